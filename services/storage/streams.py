@@ -14,6 +14,8 @@ from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.ports.blobs import Blobs, unreadable
 
 T = TypeVar("T")
+HELD_WHOLE = 1 << 20
+"""A blob up to this size is fetched once: opening and reading it in ranges takes six requests."""
 
 
 class Measured:
@@ -84,6 +86,7 @@ class OpenedObject:
         self._key, self._context, self._header = key, context, header
         self._sealed_size, self._sealed_sha256 = sealed_size, sealed_sha256
         self._on_corrupt = on_corrupt
+        self._whole = b""
         self._reader = self._guarded("header", lambda: self._checked(size))
 
     @property
@@ -125,12 +128,17 @@ class OpenedObject:
         return SealedReader(read, self._sealed_size, self._key, self._context, header=self._header)
 
     def _size_of_blob(self) -> int:
+        if self._sealed_size <= HELD_WHOLE:
+            self._whole = self._range(0, self._sealed_size + 1)  # one more shows a longer blob
+            return len(self._whole)
         try:
             return self._blobs.size(self._blob)
         except Invalid as error:
             raise object_corrupt() from error
 
     def _range(self, offset: int, length: int) -> bytes:
+        if self._whole:
+            return self._whole[offset : offset + length]
         try:
             return self._blobs.read(self._blob, offset, length)
         except Invalid as error:

@@ -36,6 +36,24 @@ def test_seal_and_open_give_back_the_same_bytes(room: Room):
     assert sealed.sha256 == sha256(DATA).hexdigest()
 
 
+def test_a_small_object_is_fetched_once(room: Room):
+    """A distant store takes its time for every request, however little is asked for."""
+    room.vault.seal("obj-1", context(), [DATA], ACTOR)
+    source = room.vault.open("obj-1", context(), READER)
+    assert (b"".join(source.chunks()), source.read_at(70_000, 9)) == (DATA, DATA[70_000:70_009])
+    assert len(room.blobs.reads) == 1
+
+
+@pytest.mark.parametrize("more", [-1, 1])
+def test_a_small_blob_of_another_length_is_not_opened(room: Room, more: int):
+    """Bytes behind the sealed ones are noticed, though they are never deciphered."""
+    room.vault.seal("obj-1", context(), [DATA], ACTOR)
+    [(key, blob)] = room.blobs.kept.items()
+    room.blobs.kept[key] = (blob + b"x")[: len(blob) + more]
+    with pytest.raises(Corrupt, match="object-corrupt"):
+        room.vault.open("obj-1", context(), READER)
+
+
 def test_the_stored_blob_is_the_one_described(room: Room):
     """The digest of the sealed bytes is that of the blob, and no readable byte is in it."""
     sealed = room.vault.seal("obj-1", context(), [DATA], ACTOR)
