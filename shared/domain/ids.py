@@ -13,7 +13,19 @@ def new_id(prefix: str) -> str:
 
     Ids sort by time of making to the millisecond and cannot be guessed.
     """
-    number = (int(time.time() * 1000) << 80) | secrets.randbits(80)
+    return _written(prefix, (int(time.time() * 1000) << 80) | secrets.randbits(80))
+
+
+def scattered_id(prefix: str) -> str:
+    """A fresh id of the same form, all random, for records that many change at the same time.
+
+    Ids that sort by time lie on one page of an index, and PostgreSQL takes transactions that read
+    and change one page for rivals: it would undo one of them.
+    """
+    return _written(prefix, secrets.randbits(128))
+
+
+def _written(prefix: str, number: int) -> str:
     digits = []
     for _ in range(26):
         number, rest = divmod(number, 32)

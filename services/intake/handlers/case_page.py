@@ -121,7 +121,7 @@ def case_page(case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1) -> 
         documents=_shown(documents, uow, desk),
         number=number,
         pages=pages,
-        uploads=tuple(uow.find(Upload, case=case_id, state=pending)),
+        uploads=tuple(uow.find(Upload, case=case_id, state=pending, order_by="started_at")),
         facts=tuple(uow.find(ClockFact, case=case_id, order_by="recorded_at")),
         moved=tuple(uow.find(DueChange, case=case_id, order_by="changed_at")),
         decision=current_decision(case_id, uow),

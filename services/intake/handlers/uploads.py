@@ -33,7 +33,7 @@ from services.intake.handlers.lasting import lasting
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.ids import new_id
+from shared.domain.ids import new_id, scattered_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext
 
@@ -92,7 +92,7 @@ def _check_may_start(given: NewUpload, uow: UnitOfWork) -> AgencyRequest:
 def _new(given: NewUpload, request: AgencyRequest, name: str, person: str, desk: Desk) -> Upload:
     now = desk.clock.now()
     return Upload(
-        id=new_id("upl"),
+        id=scattered_id("upl"),
         case=request.case,
         request=request.id,
         agency=request.agency,
