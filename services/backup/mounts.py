@@ -17,7 +17,9 @@ _ESCAPED = re.compile(r"\\([0-7]{3})")
 def is_unmounted(place: Path) -> bool:
     """Whether the machine's table names a disk for ``place``, or above it, that is not there."""
     folder = place.resolve()
-    away = _mount_points(EXPECTED) - _mount_points(MOUNTED) - {Path("/")}
+    there = _mount_points(MOUNTED) | {Path("/")}
+    # Only what seems to be away is resolved: a network disk that is mounted and dead never answers.
+    away = {point.resolve() for point in _mount_points(EXPECTED) - there} - there
     return any(folder.is_relative_to(point) for point in away)
 
 
@@ -29,4 +31,4 @@ def _mount_points(table: Path) -> set[Path]:
         return set()
     rows = (line.split() for line in lines if not line.lstrip().startswith("#"))
     points = (_ESCAPED.sub(lambda n: chr(int(n[1], 8)), row[1]) for row in rows if row[1:])
-    return {Path(point).resolve() for point in points if point.startswith("/")}
+    return {Path(point) for point in points if point.startswith("/")}
