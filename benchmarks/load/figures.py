@@ -21,10 +21,12 @@ class Slope:
     each: float
     error: float
 
-    @property
-    def grows(self) -> bool:
-        """Whether it rises by more than the measurements scatter (three standard errors)."""
-        return self.each > 3 * self.error
+    def grows(self, least: float = 0.0) -> bool:
+        """Whether it rises by more than the scatter (three standard errors), and than ``least``.
+
+        What is measured in whole steps hardly scatters: one step alone would count as growth.
+        """
+        return self.each > max(3 * self.error, least)
 
 
 def slope(points: Sequence[tuple[float, float]]) -> Slope:

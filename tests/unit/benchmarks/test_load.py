@@ -70,7 +70,14 @@ def test_a_line_tells_growth_from_scatter(each, grows):
     points = [(float(x), 1e6 + each * x + chance.gauss(0, 20)) for x in range(100)]
     found = slope(points)
     assert found.each == pytest.approx(each, abs=1)
-    assert found.grows is grows
+    assert found.grows() is grows
+
+
+def test_one_step_is_no_growth_where_steps_are_that_large():
+    """A process at rest that touches one page more has not begun to leak; a page a sample has."""
+    once = slope([(10.0 * x, 4096.0 * (x >= 60)) for x in range(120)])
+    again = slope([(10.0 * x, 4096.0 * x) for x in range(120)])
+    assert (once.grows(), once.grows(50), again.grows(50)) == (True, False, True)
 
 
 def test_what_waits_is_read_from_a_workers_figures():
