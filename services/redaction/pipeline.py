@@ -179,9 +179,9 @@ def _by_hand(wanted: Wanted) -> bool:
 def _seen(
     reading: Reading, pages: Iterator[RenderedPage], witness: Witness | None
 ) -> Iterator[RenderedPage]:
-    turns = {page.number: page.turned for page in reading.pages}
+    read = {page.number: page for page in reading.pages}
     for drawn in pages:
-        page = drawn.turned(turns.get(drawn.number, 0))
+        page = drawn.upright(read[drawn.number]) if drawn.number in read else drawn
         if witness is not None:
             witness.see(reading, page)
         yield page

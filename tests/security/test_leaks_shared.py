@@ -12,6 +12,7 @@ import pikepdf
 import pytest
 from PIL import Image, ImageDraw
 
+from services.redaction.domain.reading import Page, PageSource
 from services.redaction.editions import strips
 from services.redaction.editions.page_edition import build_page_edition
 from services.redaction.proof import ocr, verify_files
@@ -197,7 +198,7 @@ def second_picture() -> tuple[bytes, Evidence]:
 
 def upside_down() -> tuple[bytes, Evidence]:
     """Pages that lie upside down, of which the source's reader made out nothing."""
-    pages = [page.turned(2) for page in sheets()]
+    pages = [page.upright(Page(1, 1.0, 1.0, 0, 0, PageSource.OCR, turned=2)) for page in sheets()]
     return without_layer(built(pages, labels={})), evidence(list(map(grey, pages)), lambda _: None)
 
 

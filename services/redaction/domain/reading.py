@@ -127,12 +127,16 @@ class Words(Sequence[Word]):
 _WORD_COLUMNS = "iiddddi"
 
 
+MOST_TILT = 15.0
+"""Degrees by which a page is levelled at most, either way."""
+
+
 @dataclass(frozen=True, slots=True)
 class Page:
     """One page: ``number`` from 1, size in points, the character range it covers, its words.
 
-    Words are kept as ``Words``, whatever they are given as. A page that was scanned sideways or
-    upside down is described as it is after ``turned`` quarter turns clockwise: upright.
+    Words are kept as ``Words``, whatever they are given as. A page that lay askew in the scanner
+    is described upright: after ``tilt`` degrees and then ``turned`` quarter turns, both clockwise.
     """
 
     number: int
@@ -144,6 +148,7 @@ class Page:
     words: Sequence[Word] = ()
     has_images: bool = False
     turned: int = 0
+    tilt: float = 0.0
 
     def __post_init__(self) -> None:
         if not isinstance(self.words, Words):

@@ -25,6 +25,8 @@ def to_bytes(reading: Reading) -> bytes:
     raw: dict[str, Any] = asdict(bare)
     for page, its_raw in zip(reading.pages, raw["pages"], strict=True):
         its_raw["words"] = list(page.words)
+        if not page.tilt:  # the version before reads such a page; a levelled one it must not
+            del its_raw["tilt"]
     return json.dumps(raw, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
 
 

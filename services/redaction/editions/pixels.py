@@ -59,6 +59,22 @@ def _most(band: Image.Image) -> int:
     return int(cast("int", most))
 
 
+def shades_around(
+    image: Image.Image, box: tuple[float, float, float, float], reach: float
+) -> list[int]:
+    """How many pixels of each shade of grey lie in a ring round a box; all in pixels."""
+
+    def within(off: float) -> list[int]:
+        left, top = (max(int(edge - off), 0) for edge in box[:2])
+        right, bottom = (
+            min(int(edge + off) + 1, end) for edge, end in zip(box[2:], image.size, strict=True)
+        )
+        cut = image.crop((left, top, max(right, left), max(bottom, top)))
+        return cut.convert("L").histogram()
+
+    return [outer - inner for outer, inner in zip(within(reach), within(0.0), strict=True)]
+
+
 def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:
     """A shade of grey as the picture's mode wants it."""
     return level if image.mode == "L" else (level, level, level)

@@ -13,7 +13,8 @@ from dataclasses import dataclass
 
 from PIL import Image
 
-_DARK = 205
+_DARK, _CONTRAST = 205, 20
+_SAMPLE = 7  # every so many pixels tell the shade of the ground
 _THICKEST = 4.0  # points: anything thicker is a shaded area, not a line
 _SOLID = re.compile(b"[\x00-\x03]+")  # of 255: what rounding may leave of a solid line
 
@@ -49,15 +50,13 @@ class Rules:
         band = _grey(self._image.crop((0, upper, self._image.width, lower)))
         if 0 not in band.crop((0, 0, band.width, 1)).tobytes().translate(_PAPER):
             return []  # nothing comes from above, as beside most lines
-        dark = _narrowed(_told_apart(band, _PAPER), across=True)
-        return [(first + last + 1) / 2 / s for first, last in self._lines(dark)]
+        return [(first + last + 1) / 2 / s for first, last in self._lines(band, across=True)]
 
     def floors(self, left: float, right: float) -> list[float]:
         """The middles of level lines that go through a stretch of the page, from top to bottom."""
         s = self._scale
         stretch = self._image.crop((int(left * s), 0, int(right * s) + 1, self._image.height))
-        dark = _narrowed(_told_apart(stretch, _PAPER), across=False)
-        return [(first + last + 1) / 2 / s for first, last in self._lines(dark)]
+        return [(first + last + 1) / 2 / s for first, last in self._lines(stretch, across=False)]
 
     def rules(self, mask: Box, solid: tuple[float, float]) -> list[Rule]:
         """Rules through a mask; they must be solid over a stretch, given in points."""
@@ -66,10 +65,8 @@ class Rules:
         end = min(end, self._image.width)
         if end - start <= bottom - top or bottom <= top:
             return []
-        stretch = _told_apart(self._image.crop((start, top, end, bottom)), _PAPER)
-        dark = _narrowed(stretch, across=False)
         found = []
-        for first, last in self._lines(dark):
+        for first, last in self._lines(self._image.crop((start, top, end, bottom)), across=False):
             rows = self._image.crop((left, top + first, right, top + last + 1))
             seen = _told_apart(rows, _INK).getbbox()
             reach = left + seen[2] - 1 if seen is not None else left
@@ -82,11 +79,29 @@ class Rules:
         wide, high = self._image.size
         return max(box[0], 0), max(box[1], 0), min(box[2], wide), min(box[3], high)
 
-    def _lines(self, dark: bytes) -> Iterator[tuple[int, int]]:
-        """First and last position of each run of dark that is thin enough for a line."""
-        for run in _SOLID.finditer(dark):
-            if run.end() - run.start() <= _THICKEST * self._scale:
+    def _lines(self, piece: Image.Image, *, across: bool) -> Iterator[tuple[int, int]]:
+        """First and last column, or row, of each line that goes right through a piece."""
+        grey, thickest = _grey(piece), _THICKEST * self._scale
+        for run in _SOLID.finditer(_narrowed(_told_apart(grey, _PAPER), across=across)):
+            if run.end() - run.start() > thickest:
+                continue
+            low = max(run.start() - 2 * thickest, 0)
+            high = min(run.end() + 2 * thickest, grey.width if across else grey.height)
+            near = (low, 0, high, grey.height) if across else (0, low, grey.width, high)
+            if _stands_out(grey.crop(near), across=across):
                 yield run.start(), run.end() - 1
+
+
+def _stands_out(near: Image.Image, *, across: bool) -> bool:
+    """Whether a line is more than the grain of a shaded cell or a shadow.
+
+    A mask that ended at such a line in the middle of a name would end with the name instead.
+    """
+    shades = sorted(near.tobytes()[::_SAMPLE])
+    limit = shades[3 * len(shades) // 4] - _CONTRAST
+    if limit >= _DARK:
+        return True
+    return bool(_SOLID.search(_narrowed(near.point(lambda v: 255 * (v >= limit)), across=across)))
 
 
 def _narrowed(ink: Image.Image, *, across: bool) -> bytes:

@@ -16,15 +16,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 from statistics import median
 
-from PIL import Image, ImageDraw
+from PIL import Image, ImageDraw, ImageStat
 
 from services.redaction.domain.reading import Page, PageSource, Word
 from services.redaction.editions.chips import Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.pdf_writer import Placed
-from services.redaction.editions.pixels import ink
+from services.redaction.editions.pixels import ink, shades_around
 from services.redaction.editions.rules import Rules
 from services.redaction.editions.segments import Item, Segment, Stops, written
 from services.redaction.editions.strip_places import (
@@ -44,8 +45,8 @@ from services.redaction.editions.strip_places import (
 _WHITE = 255
 _LABEL_SHADE = 218
 _LIGHT = 160  # paper is at least this light, else white is used
-_INK_BELOW = 150
-_INK = bytes(255 if level < _INK_BELOW else 0 for level in range(256))
+_INK = 0.41  # of the way from a word's ground to black, or from a dark one to white
+_DARK_GROUND, _GROUND = 100, 2.0  # a shade, and points around a word in which its ground shows
 _FRINGE = 0.6  # points of ink that a scan's box may leave out around its word
 _SMALLEST = 0.4  # of their size: what words are set down to before labels lose their text
 _CUT = 4  # letters: words up to here are not shortened
@@ -168,8 +169,11 @@ class PagePainter:
         return [0 if i == 0 or item.glued else gap for i, item in enumerate(strip.items)]
 
     def _clip(self, word: Word, source: Image.Image) -> Chip:
-        cut = source.crop(self._box(word.x0, word.y0, word.x1, word.y1)).convert("L")
-        ink = Image.frombytes("L", cut.size, cut.tobytes().translate(_INK))
+        box = self._box(word.x0, word.y0, word.x1, word.y1)
+        cut = source.crop(box).convert("L")
+        around = shades_around(source, box, _GROUND * self._scale)
+        ground = ImageStat.Stat(around).median[0] if any(around) else _WHITE
+        ink = Image.frombytes("L", cut.size, cut.tobytes().translate(_ink_on(ground)))
         return Chip(Image.new("L", cut.size), ink)
 
     def _lay(self, strip: Strip, pictures: Sequence[Chip]) -> None:
@@ -201,6 +205,13 @@ class PagePainter:
         text = bracketed(item.text) if item.label else item.text
         s, top, bottom = self._scale, strip.base - 0.8 * size, strip.base + 0.2 * size
         self.placed.append(Placed(text, left / s, top, (left + wide) / s, bottom, item.at))
+
+
+@cache
+def _ink_on(ground: int) -> bytes:
+    """Which shades are ink on a ground: also in a shadow, and light letters in a dark heading."""
+    far = _WHITE if ground < _DARK_GROUND else 0
+    return bytes(255 * ((level - ground) / (far - ground) > _INK) for level in range(256))
 
 
 def _without_remnants(strip: Strip) -> Strip:

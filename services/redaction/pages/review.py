@@ -522,7 +522,7 @@ def _marked_image(desk: Desk, item_id: str, number: int) -> bytes:
     drawn = desk.page_pixels(item, number, IMAGE_DPI)
     reading, sight = desk.reading(item), desk.sight(item.document)
     page = reading.pages[number - 1]
-    pixels = drawn.turned(page.turned)
+    pixels = drawn.upright(page)
     image = Image.frombytes(
         pixels.mode, (pixels.width_px, pixels.height_px), pixels.pixels
     ).convert("RGB")

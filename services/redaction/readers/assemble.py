@@ -137,11 +137,12 @@ class Assembly:
         words: Sequence[Sequence[float | int]],
         *,
         has_images: bool,
-        turned: int = 0,
+        turn: tuple[int, float] = (0, 0.0),
     ) -> None:
         """Send one page; ``words`` are (start, end, x0, y0, x1, y1, line).
 
         They go out column by column as ``WHOLE`` numbers, lengths in hundredths of a point.
+        ``turn`` are the quarter turns and the tilt that set the page upright.
         """
         self.flush()
         starts, ends, *edges, lines = zip(*words, strict=True) if words else ((),) * 7
@@ -159,7 +160,8 @@ class Assembly:
                     "end": span[1],
                     "source": source.value,
                     "has_images": has_images,
-                    "turned": turned,
+                    "turned": turn[0],
+                    "tilt": turn[1],
                     "words": b64encode(packed).decode(),
                 }
             }

@@ -10,6 +10,7 @@ from operator import le, lt
 from typing import Any, cast
 
 from services.redaction.domain.reading import (
+    MOST_TILT,
     Block,
     BlockKind,
     EditionKind,
@@ -156,6 +157,7 @@ class ReadingCheck:
             words=_words(untrusted_value.get("words"), start, end),
             has_images=untrusted_images,
             turned=checked_int(untrusted_value.get("turned"), 0, 3),
+            tilt=checked_number(untrusted_value.get("tilt"), -MOST_TILT, MOST_TILT),
         )
         self._pages.append(page)
 

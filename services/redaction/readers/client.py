@@ -11,9 +11,11 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from services.redaction.domain.reading import Reading
+from PIL import Image
+
+from services.redaction.domain.reading import Page, Reading
 from services.redaction.readers.checking import ReadingCheck, checked_int, checked_number, crash
-from services.redaction.readers.turning import turned
+from services.redaction.readers.turning import Turn
 from shared.domain.errors import Invalid
 from shared.domain.refusals import refusal_message
 from shared.ports.sandbox import Frame, Limits, Sandbox
@@ -72,13 +74,13 @@ class RenderedPage:
         """``L`` for grey, else ``RGB``."""
         return "L" if len(self.pixels) == self.width_px * self.height_px else "RGB"
 
-    def turned(self, quarters: int) -> Self:
-        """The same after some quarter turns clockwise, 0 to 3."""
-        if not quarters:
+    def upright(self, page: Page) -> Self:
+        """The same as the reading describes its ``page``: turned, if it lay askew."""
+        turn = Turn(page.turned, page.tilt)
+        if turn == Turn():
             return self
-        size = (self.width_px, self.height_px)
-        width, height, pixels = turned(self.mode, size, self.pixels, quarters)
-        return replace(self, width_px=width, height_px=height, pixels=pixels)
+        image = turn.image(Image.frombytes(self.mode, (self.width_px, self.height_px), self.pixels))
+        return replace(self, width_px=image.width, height_px=image.height, pixels=image.tobytes())
 
 
 def read_document(

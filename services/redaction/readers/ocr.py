@@ -17,9 +17,11 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache
 
+from PIL import Image
+
 from services.redaction.readers.assemble import clean
 from services.redaction.readers.lines import RawWord
-from services.redaction.readers.turning import turned
+from services.redaction.readers.turning import Turn
 from shared.ports.program import ProgramStopped
 
 DPI = 300
@@ -47,6 +49,19 @@ class GreyImage:
     width: int
     height: int
     pixels: bytes
+
+    @classmethod
+    def of(cls, picture: Image.Image) -> GreyImage:
+        """The pixels of a grey picture."""
+        return cls(picture.width, picture.height, picture.tobytes())
+
+    def picture(self) -> Image.Image:
+        """A picture of its own with these pixels."""
+        return Image.frombytes("L", (self.width, self.height), self.pixels)
+
+    def turned(self, turn: Turn) -> GreyImage:
+        """The same after a turn."""
+        return self if turn == Turn() else self.of(turn.image(self.picture()))
 
 
 @cache
@@ -79,9 +94,8 @@ def recognise_upright(image: GreyImage, dpi: float) -> tuple[list[RawWord] | Non
     if said and said[1] == "0":
         return found, 0
     readings = [(found, 0)]
-    size = (image.width, image.height)
     for turns in (int(said[1]) // 90,) if said else (1, 2, 3):
-        again = recognise(GreyImage(*turned("L", size, image.pixels, turns)), dpi)
+        again = recognise(image.turned(Turn(turns)), dpi)
         if again is None:
             return None, 0
         readings.append((again, turns))

@@ -38,13 +38,13 @@ from services.redaction.readers.pdf_file import (
     open_page,
     open_pdf,
     share_of_page,
-    turn_page,
     usable_dpi,
 )
 from services.redaction.readers.pdf_words import PageText, ViewMatrix, read_words
-from services.redaction.readers.ruled_tables import cell_by_cell
+from services.redaction.readers.scans import read_scan
 from services.redaction.readers.second_opinion import SecondOpinion
 from services.redaction.readers.turned_words import with_turned
+from services.redaction.readers.turning import Turn
 from shared.ports.program import ProgramSource
 
 _LOGO_SHARE = 0.03
@@ -130,7 +130,7 @@ class _PageReader:
         self._fields = [self._view.box(*field) for field in fields]
         self._drawn = Drawn()
         self._source = PageSource.TEXT
-        self._turned = 0
+        self._turn = Turn()
         self._warnings: set[str] = set()
 
     def read(self) -> set[str]:
@@ -149,7 +149,7 @@ class _PageReader:
         if not placed:
             start = self._assembly.length
         span = (start, self._assembly.length)
-        size = (self._view.width, self._view.height)
+        size = self._turn.size((self._view.width, self._view.height))
         self._assembly.page(
             self._index + 1,
             size,
@@ -157,7 +157,7 @@ class _PageReader:
             self._source,
             placed,
             has_images=bool(self._drawn.images),
-            turned=self._turned,
+            turn=self._turn,
         )
         self._assembly.spots(self._index + 1, size, found)
         return self._warnings
@@ -165,13 +165,14 @@ class _PageReader:
     def _spots(self, words: list[RawWord]) -> list[Found]:
         """Regions for a person's eye; a page of nothing else counts as read by nobody."""
         size = (self._view.width, self._view.height)
-        drawn = self._drawn
-        found = spots.drawn_by_pen(drawn.curves[:_MOST_CURVES], words, size)
-        if drawn.images and self._source is not PageSource.NONE:
-            dpi = usable_dpi(*size, spots.DPI)
-            width, height, pixels = draw(self._page, dpi, grey=False)
-            picture = Image.frombytes("RGB", (width, height), pixels)
-            found += spots.find_spots(picture, words, drawn.images)
+        turn = self._turn
+        curves = [turn.box(box, size) for box in self._drawn.curves[:_MOST_CURVES]]
+        images = [turn.box(box, size) for box in self._drawn.images]
+        found = spots.drawn_by_pen(curves, words, turn.size(size))
+        if images and self._source is not PageSource.NONE:
+            width, height, pixels = draw(self._page, usable_dpi(*size, spots.DPI), grey=False)
+            picture = turn.image(Image.frombytes("RGB", (width, height), pixels))
+            found += spots.find_spots(picture, words, images)
             if self._source is PageSource.OCR and spots.is_unread(picture, found, words):
                 self._source = PageSource.NONE
                 self._warnings.add("pages-not-read")
@@ -260,7 +261,9 @@ class _PageReader:
         if not self._shared.distrusted and "letters-without-meaning" not in text.warnings:
             self._warnings.add("pages-are-images")
             self._warnings |= {"hidden-text-layer"} if layer else set()
-        found = self._recognise_upright()
+        found = None
+        if self._shared.ocr:
+            found, self._turn = read_scan(*self._drawn_to_read())
         if found is None:
             self._source = PageSource.NONE
             self._warnings.add("pages-not-read")
@@ -306,19 +309,6 @@ class _PageReader:
     def _drawn_to_read(self) -> tuple[GreyImage, float]:
         dpi = usable_dpi(self._view.width, self._view.height, recognition.DPI)
         return draw_grey(self._page, dpi), dpi
-
-    def _recognise_upright(self) -> list[RawWord] | None:
-        """The words of a page of pixels, which is turned for good if it was scanned askew."""
-        if not self._shared.ocr:
-            return None
-        drawn = self._drawn_to_read()
-        found, self._turned = recognition.recognise_upright(*drawn)
-        if self._turned:
-            turn_page(self._page, self._turned)
-            self._view = ViewMatrix(self._page)
-            self._drawn = drawn_on(self._page, self._view)
-            drawn = self._drawn_to_read()
-        return found and with_turned(cell_by_cell(found, *drawn), *drawn)
 
 
 def _as_text(words: list[RawWord]) -> list[str]:

@@ -82,12 +82,6 @@ def fields_on(document: Any, index: int) -> list[Box]:
     return found
 
 
-def turn_page(page: Any, quarters: int) -> None:
-    """Turn the page clockwise for everything that is asked of it from now on."""
-    turned = pdfium.FPDFPage_GetRotation(page) + quarters
-    pdfium.FPDFPage_SetRotation(page, turned % 4)
-
-
 def usable_dpi(width: float, height: float, dpi: float) -> float:
     """The resolution asked for, or less when the page would take too many pixels."""
     pixels = width * height * (dpi / 72) ** 2

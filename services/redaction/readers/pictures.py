@@ -20,8 +20,8 @@ from services.redaction.readers.lines import lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_words import place
 from services.redaction.readers.pdf_file import MAX_PIXELS, usable_dpi
-from services.redaction.readers.ruled_tables import cell_by_cell
-from services.redaction.readers.turned_words import with_turned
+from services.redaction.readers.scans import read_scan
+from services.redaction.readers.turning import Turn
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
 _FORMATS = ("PNG", "JPEG", "TIFF")
@@ -41,14 +41,11 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     assembly.warn("pages-are-images")
     for index in range(total):
         frame = _frame(image, index, "RGB")
-        words, turned = recognition.recognise_upright(*_to_read(frame)) if ocr else (None, 0)
-        frame = frame.rotate(-90 * turned, expand=True)
-        if words:
-            drawn = _to_read(frame)
-            words = with_turned(cell_by_cell(words, *drawn), *drawn)
-        width, height = _points(frame)
+        words, turn = read_scan(*_to_read(frame)) if ocr else (None, Turn())
+        width, height = turn.size(_points(frame))
         found: list[Found] = []
-        if words is not None and (small := _small(frame, (width, height))) is not None:
+        if words is not None and (small := _small(frame)) is not None:
+            small = turn.image(small)
             found = spots.find_spots(small, words)
             words = None if spots.is_unread(small, found, words) else words
         if words is None:
@@ -57,9 +54,7 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         placed = place(assembly, lines_of(words or []))
         span = (start if placed else assembly.length, assembly.length)
         origin = PageSource.NONE if words is None else PageSource.OCR
-        assembly.page(
-            index + 1, (width, height), span, origin, placed, has_images=True, turned=turned
-        )
+        assembly.page(index + 1, (width, height), span, origin, placed, has_images=True, turn=turn)
         assembly.spots(index + 1, (width, height), found)
         assembly.progress(index + 1, total)
 
@@ -171,8 +166,9 @@ def _pixels(points: float, dpi: float) -> int:
     return max(round(points * dpi / 72), 1)
 
 
-def _small(frame: Image.Image, size: tuple[float, float]) -> Image.Image | None:
+def _small(frame: Image.Image) -> Image.Image | None:
     """The frame with one pixel to the point; None where even that is too much."""
+    size = _points(frame)
     pixels = (_pixels(size[0], spots.DPI), _pixels(size[1], spots.DPI))
     if pixels[0] * pixels[1] > MAX_PIXELS:
         return None
@@ -189,4 +185,4 @@ def _to_read(frame: Image.Image) -> tuple[GreyImage, float]:
         size = (max(round(grey.width * factor), 1), max(round(grey.height * factor), 1))
         grey = grey.resize(size, Image.Resampling.LANCZOS)
         dpi = grey.width / width * 72
-    return GreyImage(grey.width, grey.height, grey.tobytes()), dpi
+    return GreyImage.of(grey), dpi

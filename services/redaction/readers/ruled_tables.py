@@ -14,8 +14,6 @@ from itertools import count, groupby
 from statistics import median
 from typing import NamedTuple
 
-from PIL import Image
-
 from services.redaction.editions.rules import Rules
 from services.redaction.readers.lines import RawWord
 from services.redaction.readers.ocr import GreyImage
@@ -81,8 +79,7 @@ class _Page:
     """The lines drawn on a page, each column looked at once."""
 
     def __init__(self, image: GreyImage, dpi: float) -> None:
-        picture = Image.frombytes("L", (image.width, image.height), image.pixels)
-        self._rules = Rules(picture, dpi, _AROUND)
+        self._rules = Rules(image.picture(), dpi, _AROUND)
         self._floors: dict[int, list[float]] = {}
 
     def walls(self, line: Sequence[RawWord]) -> list[float]:
@@ -104,7 +101,7 @@ class _Page:
             for wall in reversed(walls[:column]):  # a line askew is followed to its beginning
                 near = _nearest(self.levels(wall), begins)
                 begins = near if abs(near - begins) < _SAME_LINE else begins
-            row = rows.index(_nearest(rows, begins)) if rows else 0
+            row = rows.index(_nearest(rows, begins)) + 1 if rows and above else 0
             yield _Placed(row, walls[column], top, word)
 
     def levels(self, wall: float) -> list[float]:

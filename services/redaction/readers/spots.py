@@ -9,15 +9,17 @@ here hides anything.
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from itertools import accumulate
 from typing import cast
 
-from PIL import Image, ImageChops, ImageDraw, ImageFilter
+from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import SpotKind
 from services.redaction.readers.assemble import Found
-from services.redaction.readers.lines import RawWord
+from services.redaction.readers.ground import A_TEXT, as_plain_paper, paper_of
+from services.redaction.readers.lines import Line, RawWord
 
 Box = tuple[float, float, float, float]
 
@@ -29,7 +31,8 @@ _INK = 50
 _RULE = 24
 _WHOLE = 250
 _WORD_MARGIN = 2.0
-_DOUBT = 40.0
+_DOUBT, _SURE, _LEAST_LETTERS = 40.0, 80.0, 3
+_MOST_INK = 0.15  # of the area of a text: loose ink on its paper
 _LEAST_WIDE, _LEAST_HIGH, _LEAST_CELLS = 20, 8, 8
 _THREAD = 2 * _CELL
 _TOP_BAND, _BOTTOM_BAND, _LOGO_SHARE = 0.16, 0.9, 0.08
@@ -45,21 +48,15 @@ _FACE_SHAPE = (0.6, 2.4)
 _MOST_CELLS = 250_000
 
 
-@dataclass(slots=True)
 class _Patch:
-    """Cells of ink that touch each other, in cells."""
+    """Cells of ink that touch each other, and the box round them in points."""
 
-    x0: int
-    y0: int
-    x1: int
-    y1: int
-    cells: int = 1
-
-    @property
-    def box(self) -> tuple[int, int, int, int]:
-        """In points."""
-        return (
-            self.x0 * _CELL, self.y0 * _CELL, (self.x1 + 1) * _CELL, (self.y1 + 1) * _CELL,
+    def __init__(self, cells: list[tuple[int, int]]) -> None:
+        self.cells = cells
+        across, down = zip(*cells, strict=True)
+        self.box: tuple[int, int, int, int] = (
+            min(across) * _CELL, min(down) * _CELL,
+            (max(across) + 1) * _CELL, (max(down) + 1) * _CELL,
         )  # fmt: skip
 
 
@@ -75,16 +72,23 @@ def find_spots(
     pictures = [box for box in images if _sane(box, size)]
     found: list[Found] = [(box, _pictured(box, size)) for box in pictures]
     found += [(box, SpotKind.TEXT) for box in _turned(words) if not _within(box, pictures)]
-    for patch in _patches(_loose_ink(page, words, pictures)):
+    read = [word for word in words if word.sure >= _SURE and len(word.text) >= _LEAST_LETTERS]
+    plain = as_plain_paper(page, read)
+    ink = _loose_ink(plain or page.convert("L"), words, pictures)
+    patches, frames = _unframed(ink, read) if plain else (_patches(ink), [])
+    found += [(box, SpotKind.PICTURE) for box in frames]
+    for patch in patches:
         box = patch.box
         short, long = sorted((box[2] - box[0], box[3] - box[1]))  # writing may run down the page
         thread = short <= _THREAD and long > 6 * _THREAD
-        if long < _LEAST_WIDE or short < _LEAST_HIGH or patch.cells < _LEAST_CELLS or thread:
+        if long < _LEAST_WIDE or short < _LEAST_HIGH or len(patch.cells) < _LEAST_CELLS or thread:
             continue
         if _is_shaded(page, box):
             found.append((box, _pictured(box, size)))
         else:
             found.append((box, _written(box, words, size)))
+    if len(read) < A_TEXT and _is_close_up(page):  # a photograph with a date or a caption on it
+        found = [((0, 0, *size), SpotKind.PICTURE)]
     faces = [
         face
         for box, kind in found
@@ -179,10 +183,40 @@ def _is_by(word: RawWord, box: Box) -> bool:
     return below or beside
 
 
-def _loose_ink(page: Image.Image, words: Sequence[RawWord], pictures: Sequence[Box]) -> Image.Image:
+def _unframed(ink: Image.Image, read: Sequence[RawWord]) -> tuple[list[_Patch], list[Box]]:
+    """The patches of ink, but for one that goes round a text: of that, what lies on each side.
+
+    A scanner's dark edge or the table under a photographed sheet would else cover the whole page.
+    """
+    patches = _patches(ink)
+    for patch in patches:
+        held = [word for word in read if _within((word.x0, word.y0, word.x1, word.y1), [patch.box])]
+        if len(held) < A_TEXT:
+            continue
+        text = Line(held).box
+        if ImageStat.Stat(ink.crop(text)).mean[0] <= 255 * _MOST_INK:  # else they are on a picture
+            sides, rest = _sides(patch, text), ink.copy()
+            for side in sides:
+                rest.paste(0, side.box)
+            return _patches(rest), [side.box for side in sides]
+    return patches, []
+
+
+def _sides(patch: _Patch, text: Box) -> list[_Patch]:
+    """What of a patch lies outside a box, each cell with the nearest edge that it is outside at."""
+    left, top, right, bottom = (edge // _CELL for edge in text)
+    x0, y0, x1, y1 = (edge // _CELL for edge in patch.box)
+    sides: dict[int, list[tuple[int, int]]] = {}
+    for x, y in patch.cells:
+        ways = ((x < left, x - x0), (y < top, y - y0), (x > right, x1 - x), (y > bottom, y1 - y))
+        if near := [(far, side) for side, (outside, far) in enumerate(ways) if outside]:
+            sides.setdefault(min(near)[1], []).append((x, y))
+    return list(map(_Patch, sides.values()))
+
+
+def _loose_ink(grey: Image.Image, words: Sequence[RawWord], pictures: Sequence[Box]) -> Image.Image:
     """White where there is ink that is no word, no rule and no picture known already."""
-    grey = page.convert("L")
-    paper = _paper(grey)
+    paper = paper_of(grey)
     ink = grey.point(lambda level: 255 if level < paper - _INK else 0)
     rules = ImageChops.lighter(_whole(ink, (_RULE, 1)), _whole(ink, (1, _RULE)))
     solid = _whole(ink, (_CELL, _CELL))  # so thick that it is no rule
@@ -194,12 +228,6 @@ def _loose_ink(page: Image.Image, words: Sequence[RawWord], pictures: Sequence[B
         if box[0] <= box[2] and box[1] <= box[3]:
             pen.rectangle(box, fill=0)
     return ink
-
-
-def _paper(grey: Image.Image) -> int:
-    """The most common shade of the brighter half."""
-    bright = grey.histogram()[128:]
-    return 128 + bright.index(max(bright)) if any(bright) else 255
 
 
 def _whole(ink: Image.Image, cell: tuple[int, int]) -> Image.Image:
@@ -224,26 +252,16 @@ def _patches(ink: Image.Image) -> list[_Patch]:
     steps = [down * wide + across for down in range(-2, 3) for across in range(-2, 3)]
     patches = []
     while left:
-        start = left.pop()
-        patch = _Patch(start % wide, start // wide, start % wide, start // wide)
-        waiting = [start]
-        while waiting:
-            at = waiting.pop()
+        held = [left.pop()]
+        for at in held:  # which grows meanwhile
             x = at % wide
             for step in steps:
                 near = at + step
                 if near in left and abs(near % wide - x) <= 2:  # noqa: PLR2004 - not round the edge
                     left.remove(near)
-                    waiting.append(near)
-                    _grow(patch, near % wide, near // wide)
-        patches.append(patch)
-    return sorted(patches, key=lambda patch: (patch.y0, patch.x0))
-
-
-def _grow(patch: _Patch, x: int, y: int) -> None:
-    patch.x0, patch.x1 = min(patch.x0, x), max(patch.x1, x)
-    patch.y0, patch.y1 = min(patch.y0, y), max(patch.y1, y)
-    patch.cells += 1
+                    held.append(near)
+        patches.append(_Patch([(at % wide, at // wide) for at in held]))
+    return sorted(patches, key=lambda patch: (patch.box[1], patch.box[0]))
 
 
 def _is_shaded(page: Image.Image, box: tuple[int, int, int, int]) -> bool:
@@ -253,25 +271,41 @@ def _is_shaded(page: Image.Image, box: tuple[int, int, int, int]) -> bool:
     return sum(shades[slice(*_MIDDLE)]) > _SHADES * total or sum(shades[:128]) > _SOLID * total
 
 
-def _faces(page: Image.Image, box: Box) -> Iterator[Found]:
-    """Compact patches in colours of skin within a picture."""
-    left, top, right, bottom = (round(value) for value in box)
-    crop = page.crop((max(left, 0), max(top, 0), min(right, page.width), min(bottom, page.height)))
-    if crop.width < _FACE_LEAST or crop.height < _FACE_LEAST:
-        return
-    bright, blue, red = crop.convert("YCbCr").split()
-    skin = ImageChops.darker(
+def _is_close_up(page: Image.Image) -> bool:
+    """Whether most of a page is skin, which would pass for paper; tinted paper has one shade."""
+    skin = ImageStat.Stat(page.convert("L"), _skin(page))
+    return skin.count[0] > page.width * page.height / 2 and _spread_of(skin.h) > _ONE_SHADE
+
+
+def _spread_of(shades: list[int]) -> int:
+    """How many shades the middle half of some pixels takes."""
+    below = list(accumulate(shades))
+    return bisect_left(below, 0.75 * below[-1]) - bisect_left(below, 0.25 * below[-1])
+
+
+def _skin(picture: Image.Image) -> Image.Image:
+    """White where a picture has a colour of skin."""
+    bright, blue, red = picture.convert("YCbCr").split()
+    return ImageChops.darker(
         bright.point(lambda level: 255 if level > 50 else 0),  # noqa: PLR2004
         ImageChops.darker(
             blue.point(lambda level: 255 if 77 <= level <= 127 else 0),  # noqa: PLR2004
             red.point(lambda level: 255 if 133 <= level <= 180 else 0),  # noqa: PLR2004
         ),
     )
-    dense = skin.reduce(_CELL).point(lambda v: 255 if v > 127 else 0)  # noqa: PLR2004
+
+
+def _faces(page: Image.Image, box: Box) -> Iterator[Found]:
+    """Compact patches in colours of skin within a picture."""
+    left, top, right, bottom = (round(value) for value in box)
+    crop = page.crop((max(left, 0), max(top, 0), min(right, page.width), min(bottom, page.height)))
+    if crop.width < _FACE_LEAST or crop.height < _FACE_LEAST:
+        return
+    dense = _skin(crop).reduce(_CELL).point(lambda v: 255 if v > 127 else 0)  # noqa: PLR2004
     for patch in _patches(_spread(dense, (_CELL, _CELL), crop)):
         x0, y0, x1, y1 = patch.box
         across, down = x1 - x0, y1 - y0
-        fill = patch.cells / ((across // _CELL) * (down // _CELL))
+        fill = len(patch.cells) / ((across // _CELL) * (down // _CELL))
         shaped = _FACE_SHAPE[0] <= down / across <= _FACE_SHAPE[1]
         large = min(across, down) >= _FACE_LEAST
         share = across * down / (crop.width * crop.height)

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 
-from PIL import Image, ImageDraw
+from PIL import ImageDraw
 
 from services.redaction.readers.lines import Line, RawWord
 from services.redaction.readers.ocr import GreyImage, recognise
@@ -84,7 +84,7 @@ def _read_turned(
 ) -> Run | None:
     """What is read round the doubted words alone when turned, placed on the image as it lies."""
     scale, box = dpi / 72, Line(doubted).box
-    page = Image.frombytes("L", (image.width, image.height), image.pixels)
+    page = image.picture()
     left, top = (max(int((edge - _MARGIN) * scale), 0) for edge in box[:2])
     right, bottom = (int((edge + _MARGIN) * scale) for edge in box[2:])
     around = (left, top, min(right, page.width), min(bottom, page.height))
@@ -94,7 +94,7 @@ def _read_turned(
         edges = (word.x0 - 1, word.y0 - 1, word.x1 + 1, word.y1 + 1)
         pen.rectangle([edge * scale for edge in edges], fill=paper)
     cut = page.crop(around).rotate(-90 * quarters, expand=True)
-    found = recognise(GreyImage(cut.width, cut.height, cut.tobytes()), dpi)
+    found = recognise(GreyImage.of(cut), dpi)
     if found is None:
         return None
     wide, high = cut.width / scale, cut.height / scale

@@ -6,13 +6,14 @@ import copy
 import json
 from array import array
 from base64 import b64encode
+from dataclasses import replace
 from itertools import chain
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.reading import BlockKind, Spot, SpotKind, Word
+from services.redaction.domain.reading import BlockKind, Page, PageSource, Spot, SpotKind, Word
 from services.redaction.readers.assemble import WHOLE
 from services.redaction.readers.client import read_document, render_pages
 from shared.domain.errors import Invalid
@@ -47,7 +48,7 @@ HONEST = [
     {
         "page": {
             "number": 1, "width": 595.0, "height": 842.0, "start": 0, "end": 17, "source": "text",
-            "has_images": False, "turned": 1,
+            "has_images": False, "turned": 1, "tilt": -2.5,
             "words": packed(WORDS),
         }
     },
@@ -118,6 +119,8 @@ def test_honest_frames_make_a_reading():
         ((1, "text"), ["Title"]),
         ((2, "blocks", 0, 0), "script"),
         ((3, "page", "turned"), 4),
+        ((3, "page", "tilt"), 15.5),
+        ((3, "page", "tilt"), None),
         ((2, "blocks", 0, 1), 1),
         ((2, "blocks", 0, 1), True),
         ((2, "blocks", 0, 1), 0.0),
@@ -260,9 +263,10 @@ def test_a_drawn_page_as_it_should_be():
     assert page.mode == "RGB"
     (grey,) = render_pages(Scripted([PAGE, b"12"]), SOURCE, 72)
     assert (grey.mode, grey.pixels) == ("L", b"12")
-    sideways = page.turned(1)
+    read = Page(1, 2.0, 1.0, 0, 0, PageSource.OCR)
+    sideways = page.upright(replace(read, turned=1))
     assert (sideways.width_px, sideways.height_px, sideways.pixels) == (1, 2, b"123456")
-    assert page.turned(2).pixels == b"456123"
+    assert page.upright(replace(read, turned=2)).pixels == b"456123"
 
 
 def test_missing_pages_are_noticed():

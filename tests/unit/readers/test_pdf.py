@@ -245,7 +245,7 @@ def test_a_scan_that_lies_askew_is_read_and_shown_upright(read, sandbox, builder
     assert "Amelia Okafor was seen" in text
     assert page.turned == 4 - askew
     (drawn,) = render_pages(sandbox, BytesSource(data), 72)
-    upright = drawn.turned(page.turned)
+    upright = drawn.upright(page)
     assert abs(upright.width_px - page.width) <= 1
     first = next(word for word in page.words if text[word.start : word.end] == "Amelia")
     rows = range(round(first.y0), round(first.y1))

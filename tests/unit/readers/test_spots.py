@@ -8,7 +8,7 @@ import random
 import shutil
 
 import pytest
-from PIL import Image, ImageDraw, ImageFont
+from PIL import Image, ImageChops, ImageDraw, ImageFont
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen import canvas
 
@@ -282,3 +282,101 @@ def test_a_photograph_without_words_counts_as_read_by_nobody(read):
     assert reading.pages[0].source is PageSource.NONE
     assert "pages-not-read" in reading.warnings
     assert SpotKind.FACE in {spot.kind for spot in reading.spots}
+
+
+# ---------------------------------------------------------------- paper as it comes
+
+
+def a_text(paper: str = "white") -> Sheet:
+    """A sheet with enough sure words to know what its paper looks like."""
+    sheet = Sheet(paper)
+    for y in (*range(100, 200, 20), 600):
+        sheet.type(80, y, "The weather had cleared when the visitor came round and knocked twice")
+    return sheet
+
+
+def boxes(sheet: Sheet) -> list[tuple[float, float, float, float]]:
+    """What is offered on a sheet."""
+    return [box for box, _ in find_spots(sheet.image, sheet.words)]
+
+
+def covered(sheet: Sheet, *points: tuple[float, float]) -> list[bool]:
+    """Whether each point lies in something that is offered."""
+    found = boxes(sheet)
+    return [any(b[0] <= x <= b[2] and b[1] <= y <= b[3] for b in found) for x, y in points]
+
+
+def test_a_dark_edge_is_offered_without_the_text_within():
+    """All of the edge is, and a note in the margin or between the lines beside it."""
+    sheet = a_text()
+    sheet.pen.rectangle((0, 0, 594, 841), outline="black", width=14)
+    sheet.scrawl(90, 50)
+    sheet.scrawl(90, 400)
+    assert all(covered(sheet, (5, 400), (590, 400), (300, 5), (300, 836), (120, 50), (120, 400)))
+    assert not any(covered(sheet, *((word.x0, word.y0) for word in sheet.words)))
+
+
+def test_a_note_that_touches_the_edge_is_offered_to_its_end():
+    """It is one patch with the edge, and reaches in between the lines."""
+    sheet = a_text()
+    sheet.pen.rectangle((0, 0, 594, 841), outline="black", width=14)
+    sheet.scrawl(10, 400, 300)
+    assert all(covered(sheet, *((x, 400) for x in range(20, 300, 20))))
+
+
+def test_a_photograph_with_a_text_on_it_is_offered_whole():
+    """Words that stand on it do not make it a frame."""
+    sheet = a_text()
+    sheet.photograph((40, 60, 560, 700))
+    assert all(covered(sheet, (300, 400), (100, 150), (50, 70)))
+
+
+def shadowed(sheet: Sheet) -> None:
+    """Let the light fall from the right."""
+    light = Image.linear_gradient("L").rotate(90).resize(A4).point(lambda v: 140 + v * 115 // 255)
+    sheet.image = ImageChops.multiply(sheet.image, light.convert("RGB"))
+
+
+def test_a_shadow_is_no_picture_and_hides_none():
+    """What is written or stuck in the dark half is found as in the light one."""
+    sheet = a_text()
+    shadowed(sheet)
+    assert boxes(sheet) == []
+    sheet = a_text()
+    sheet.scrawl(30, 700)
+    sheet.photograph((30, 250, 250, 500))
+    shadowed(sheet)
+    assert all(covered(sheet, (60, 700), (32, 252), (248, 498), (140, 380)))
+    assert not any(covered(sheet, (400, 380), (100, 145)))
+
+
+@pytest.mark.parametrize("shade", [50, 170])
+def test_a_shaded_row_is_no_picture_but_what_nobody_read_in_it_is_offered(shade):
+    """Its flat ground holds nothing; letters do, light or dark, and also faint ones."""
+    sheet = a_text()
+    sheet.pen.rectangle((60, 300, 540, 324), fill=(shade,) * 3)
+    sheet.type(80, 305, "What was seen")
+    assert boxes(sheet) == []
+    for ink in (0, 255, shade - 35):
+        sheet.pen.rectangle((290, 300, 540, 324), fill=(shade,) * 3)
+        sheet.pen.text((300, 305), "Amelia Okafor", fill=(ink,) * 3, font=FONT)
+        assert covered(sheet, (310, 312), (365, 312), (100, 312)) == [True, True, False], ink
+
+
+def test_skin_with_a_text_on_it_is_not_taken_for_paper_in_a_shadow():
+    """It is as smooth, and a bruise as soft; its colour tells."""
+    sheet = a_text()
+    sheet.words = [word for word in sheet.words if word.y0 < 300]
+    sheet.pen.rectangle((40, 60, 560, 300), fill=(190, 140, 110))
+    assert all(covered(sheet, (300, 250), (100, 150), (50, 70)))
+
+
+@pytest.mark.parametrize("lit", [True, False])
+def test_a_close_photograph_of_skin_is_offered_though_a_date_was_read_on_it(lit):
+    """Nothing on it is much darker than the rest; a note on paper of that colour is only a note."""
+    sheet = Sheet("#e0b090")
+    sheet.type(400, 800, "14 March")
+    if lit:
+        light = Image.linear_gradient("L").resize(A4).point(lambda v: 215 + v * 40 // 255)
+        sheet.image = ImageChops.multiply(sheet.image, light.convert("RGB"))
+    assert covered(sheet, (10, 10), (300, 400)) == [lit, lit]

@@ -1,0 +1,145 @@
+"""What words stand on where it is not white paper: a shadow, a shaded cell, a dark heading.
+
+Works on grey pages. None of this changes what anybody is shown: it lets text recognition read such
+words, and keeps their ground from being taken for a picture.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import cast
+
+from PIL import Image, ImageChops, ImageFilter, ImageStat
+
+from services.redaction.editions.pixels import shades_around
+from services.redaction.readers.lines import Line, RawWord
+
+A_TEXT = 20
+"""So many words show what the paper of their page looks like."""
+_GRAIN, _CELL = 3, 12  # points: between lines there is paper so wide; light is judged by so much
+_FADE = 6  # shades from cell to cell: a shadow comes no faster, a picture's edge does
+_DIMMEST, _UNEVEN = 110, 30
+_DARK = 110
+_RUN, _LETTERS, _LEAST_BAND = 20, 8, 4  # points to either side
+_SAME, _MOSTLY = 12, 0.6
+_PALE = 50  # saturation, of 255: skin has more
+_TINTED, _BLEACHED = 25, 190  # shades below the paper; the shade that becomes white
+_ROW = 24  # points that a cell's shade reaches above and below its words
+_OFF = 1.5  # points around a word in which its ground shows
+
+
+def evenly_lit(page: Image.Image, dpi: float) -> Image.Image:
+    """The page without the shadows that a camera sees; the same page where there are none."""
+    grains = page.reduce(max(round(_GRAIN * dpi / 72), 1)).filter(ImageFilter.MaxFilter(5))
+    light = grains.reduce(_CELL // _GRAIN)
+    for _ in range((255 - _DIMMEST) // _FADE):
+        beside = light.filter(ImageFilter.MaxFilter(3)).point(lambda level: level - _FADE)
+        light = ImageChops.lighter(light, beside)
+    low, high = cast("tuple[int, int]", light.getextrema())
+    if high - max(low, _DIMMEST) < _UNEVEN:
+        return page
+    # Times 255 / light, in three parts, because a product of two pictures is never the brighter.
+    third = light.point(lambda level: 255 * 85 // max(level, _DIMMEST))
+    gain = third.resize(page.size, Image.Resampling.BILINEAR)
+    return ImageChops.multiply(page, gain).point(lambda level: 3 * level)
+
+
+def on_white(page: Image.Image, dpi: float) -> Image.Image:
+    """The page with dark bands inverted and shaded ones bleached: headings and rows of tables."""
+    size = (max(round(page.width * 72 / dpi), 1), max(round(page.height * 72 / dpi), 1))
+    small = page.resize(size, Image.Resampling.BOX)
+    paper = ImageStat.Stat(small).median[0]
+    shaded = _either_way(_bands, _darker_than(small, paper - _TINTED))
+    # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
+    dark = _grown(_either_way(_dark_bands, _darker_than(small, _DARK)), (1, 1))
+    for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
+        if where.getbbox():
+            mask = where.resize(page.size, Image.Resampling.NEAREST)
+            page = Image.composite(change(page), page, mask)
+    return page
+
+
+def _either_way(find: Callable[[Image.Image], Image.Image], mask: Image.Image) -> Image.Image:
+    """What is found across the page or down it: it may lie on its side."""
+    swap = Image.Transpose.TRANSPOSE
+    return ImageChops.lighter(find(mask), find(mask.transpose(swap)).transpose(swap))
+
+
+def _bands(mask: Image.Image) -> Image.Image:
+    return _opened(mask, (_RUN, _LEAST_BAND))
+
+
+def _dark_bands(dark: Image.Image) -> Image.Image:
+    runs = _opened(dark, (_RUN, 0))
+    if runs.getbbox() is None:
+        return runs
+    filled = _closed(runs, (0, _LETTERS))
+    # Between two rules there is paper above and below the letters; in a band there is none.
+    paper = ImageChops.darker(_opened(ImageChops.invert(dark), (_RUN, 0)), filled)
+    return _bands(ImageChops.subtract(filled, _closed(paper, (0, _LETTERS))))
+
+
+def _darker_than(page: Image.Image, shade: int) -> Image.Image:
+    return page.point(lambda level: 255 if level < shade else 0)
+
+
+def _bleached(page: Image.Image) -> Image.Image:
+    return page.point(lambda level: level * 255 // _BLEACHED)
+
+
+def paper_of(page: Image.Image) -> int:
+    """The most common shade of the brighter half."""
+    bright = page.histogram()[128:]
+    return 128 + bright.index(max(bright)) if any(bright) else 255
+
+
+def as_plain_paper(page: Image.Image, read: Sequence[RawWord]) -> Image.Image | None:
+    """A page in colour, one pixel to the point, in grey without shadows and shaded cells.
+
+    None unless the words that were surely ``read`` are a text on paper. On a photograph with a
+    caption the same would wipe out what somebody has to see.
+    """
+    if len(read) < A_TEXT:
+        return None
+    lit, text = evenly_lit(page.convert("L"), 72), Line(list(read)).box
+    paper = paper_of(lit)
+    plain = _unshaded(lit, read, paper)
+    colour = ImageStat.Stat(page.crop(text).convert("HSV")).median[1]
+    return plain if _is_flat(plain.crop(text).histogram(), paper) and colour <= _PALE else None
+
+
+def _is_flat(shades: list[int], shade: int) -> bool:
+    return sum(shades[max(shade - _SAME, 0) : shade + _SAME + 1]) >= _MOSTLY * sum(shades)
+
+
+def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.Image:
+    """Paper in place of the flat shades behind words: of those very shades, at their height."""
+    rows: dict[int, Image.Image] = {}
+    for word in words:
+        shades = shades_around(page, (word.x0, word.y0, word.x1, word.y1), _OFF)
+        shade = ImageStat.Stat(shades).median[0] if any(shades) else paper
+        if _is_flat(shades, shade) and shade < paper - _TINTED:
+            shade = next((known for known in rows if abs(known - shade) <= _SAME // 2), shade)
+            row = (0, int(word.y0) - _ROW, page.width, int(word.y1) + _ROW)
+            rows.setdefault(shade, Image.new("L", page.size)).paste(255, row)
+    plain = page.copy()
+    for shade, where in rows.items():
+        same = page.point([255 if abs(level - shade) <= _SAME else 0 for level in range(256)])
+        plain.paste(paper, mask=ImageChops.darker(same, where))
+    return plain
+
+
+def _opened(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
+    """White where a box that reaches so far to either side fits into the white."""
+    return _grown(ImageChops.invert(_grown(ImageChops.invert(mask), reach)), reach)
+
+
+def _closed(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
+    """White also in the gaps that such a box does not fit into."""
+    return ImageChops.invert(_opened(ImageChops.invert(mask), reach))
+
+
+def _grown(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
+    for way in ((reach[0], 0), (0, reach[1])) if mask.getbbox() else ():
+        mask = mask.filter(ImageFilter.BoxBlur(way)).point(lambda level: 255 if level else 0)
+    return mask
