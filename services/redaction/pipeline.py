@@ -22,11 +22,13 @@ from PIL import Image
 
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import may_stay, replacements
-from services.redaction.domain.reading import EditionKind, PageSource, Reading, Word
+from services.redaction.domain.reading import EditionKind, Page, PageSource, Reading, Word
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.spans import Category, Replacement, Span
+from services.redaction.editions.faint import without_faint
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
+from services.redaction.editions.pixels import as_image
 from services.redaction.editions.table_edition import build_csv, build_xlsx
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.proof.report import FileReport, Finding, Report
@@ -181,10 +183,20 @@ def _seen(
 ) -> Iterator[RenderedPage]:
     read = {page.number: page for page in reading.pages}
     for drawn in pages:
-        page = drawn.upright(read[drawn.number]) if drawn.number in read else drawn
+        page = _as_shown(drawn, read[drawn.number], reading) if drawn.number in read else drawn
         if witness is not None:
             witness.see(reading, page)
         yield page
+
+
+def _as_shown(drawn: RenderedPage, page: Page, reading: Reading) -> RenderedPage:
+    """A page of the source upright and, if it was recognised, without what nobody looked at."""
+    upright = drawn.upright(page)
+    if page.source is not PageSource.OCR:
+        return upright
+    spots = [spot for spot in reading.spots if spot.page == page.number]
+    clean = without_faint(as_image(upright, page), upright.dpi, page, spots)
+    return replace(upright, pixels=clean.tobytes())
 
 
 def proof_register(register: Register, audience: Audience) -> str:

@@ -5,12 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import cast
 
-from PIL import Image, ImageChops
+from PIL import Image, ImageChops, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import Page
 from services.redaction.readers.client import RenderedPage
 from shared.domain.errors import Invalid
 
+DARK_GROUND = 100
+"""The shade below which a ground carries light letters."""
+_GROUND = 2.0  # points around a word in which its ground shows
 _SLACK_PX = 2
 _TINT = 12  # channel difference below which a scan counts as grey
 
@@ -59,6 +62,12 @@ def _most(band: Image.Image) -> int:
     return int(cast("int", most))
 
 
+def ground_of(image: Image.Image, box: tuple[int, int, int, int], scale: float) -> int:
+    """The shade that a word stands on; its box in pixels, of which ``scale`` make a point."""
+    around = shades_around(image, box, _GROUND * scale)
+    return ImageStat.Stat(around).median[0] if any(around) else 255
+
+
 def shades_around(
     image: Image.Image, box: tuple[float, float, float, float], reach: float
 ) -> list[int]:
@@ -78,3 +87,20 @@ def shades_around(
 def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:
     """A shade of grey as the picture's mode wants it."""
     return level if image.mode == "L" else (level, level, level)
+
+
+def opened(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
+    """White where a box that reaches so far to either side fits into the white."""
+    return grown(ImageChops.invert(grown(ImageChops.invert(mask), reach)), reach)
+
+
+def closed(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
+    """White also in the gaps that such a box does not fit into."""
+    return ImageChops.invert(opened(ImageChops.invert(mask), reach))
+
+
+def grown(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
+    """White so many pixels further to either side, and up and down; 200 at most."""
+    for way in ((reach[0], 0), (0, reach[1])) if mask.getbbox() else ():
+        mask = mask.filter(ImageFilter.BoxBlur(way)).point(lambda level: 255 if level else 0)
+    return mask

@@ -14,18 +14,18 @@ that was drawn later. They say where to mask, and nothing of them is written any
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
 from statistics import median
 
-from PIL import Image, ImageDraw, ImageStat
+from PIL import Image, ImageDraw
 
 from services.redaction.domain.reading import Page, PageSource, Word
 from services.redaction.editions.chips import Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.pdf_writer import Placed
-from services.redaction.editions.pixels import ink, shades_around
+from services.redaction.editions.pixels import DARK_GROUND, ground_of, ink
 from services.redaction.editions.rules import Rules
 from services.redaction.editions.segments import Item, Segment, Stops, written
 from services.redaction.editions.strip_places import (
@@ -45,8 +45,7 @@ from services.redaction.editions.strip_places import (
 _WHITE = 255
 _LABEL_SHADE = 218
 _LIGHT = 160  # paper is at least this light, else white is used
-_INK = 0.41  # of the way from a word's ground to black, or from a dark one to white
-_DARK_GROUND, _GROUND = 100, 2.0  # a shade, and points around a word in which its ground shows
+_INK, _LEAST_CONTRAST = 0.42, 40  # of the way from a word's ground to its deepest ink; shades
 _FRINGE = 0.6  # points of ink that a scan's box may leave out around its word
 _SMALLEST = 0.4  # of their size: what words are set down to before labels lose their text
 _CUT = 4  # letters: words up to here are not shortened
@@ -113,8 +112,13 @@ class PagePainter:
 
     def _fill(self, blank: Blank) -> None:
         box = self._box(*blank.box)
-        kept = self._rules.rules(box, blank.solid)
         drawing = ImageDraw.Draw(self._image)
+        if blank.slope:  # no level rule runs through it from end to end
+            left, top, right, bottom = box
+            corners = ((left, top), (right, top), (right, bottom), (left, bottom))
+            drawing.polygon([(x, y + blank.slope * x) for x, y in corners], fill=self._paper)
+            return
+        kept = self._rules.rules(box, blank.solid)
         drawing.rectangle(box, fill=self._paper)
         for rule in kept:
             drawing.rectangle(rule.box, fill=rule.shade)
@@ -171,9 +175,10 @@ class PagePainter:
     def _clip(self, word: Word, source: Image.Image) -> Chip:
         box = self._box(word.x0, word.y0, word.x1, word.y1)
         cut = source.crop(box).convert("L")
-        around = shades_around(source, box, _GROUND * self._scale)
-        ground = ImageStat.Stat(around).median[0] if any(around) else _WHITE
-        ink = Image.frombytes("L", cut.size, cut.tobytes().translate(_ink_on(ground)))
+        ground = ground_of(source, box, self._scale)
+        shades = cut.tobytes()
+        far = max(shades, default=0) if ground < DARK_GROUND else min(shades, default=0)
+        ink = Image.frombytes("L", cut.size, shades.translate(_ink_between(ground, far)))
         return Chip(Image.new("L", cut.size), ink)
 
     def _lay(self, strip: Strip, pictures: Sequence[Chip]) -> None:
@@ -194,7 +199,7 @@ class PagePainter:
                 chip = Chip(Image.new("L", size, _LABEL_SHADE), Image.new("L", size, _WHITE))
             cut = item.word is not None and self._cuts
             above = rise(item.text, size[1], em, self._page.source) if cut else _ON_CHIP * size[1]
-            top = round(strip.base * self._scale - above)
+            top = round(strip.base * self._scale + strip.slope * (at + size[0] / 2) - above)
             chip.lay_on(self._image, at, top)
             if item.label or self._believed:
                 height = strip.label_size * scale if item.label else strip.size
@@ -203,15 +208,16 @@ class PagePainter:
 
     def _place(self, item: Item, strip: Strip, left: int, wide: int, size: float) -> None:
         text = bracketed(item.text) if item.label else item.text
-        s, top, bottom = self._scale, strip.base - 0.8 * size, strip.base + 0.2 * size
+        s = self._scale
+        base = strip.base + strip.slope * (left + wide / 2) / s
+        top, bottom = base - 0.8 * size, base + 0.2 * size
         self.placed.append(Placed(text, left / s, top, (left + wide) / s, bottom, item.at))
 
 
-@cache
-def _ink_on(ground: int) -> bytes:
-    """Which shades are ink on a ground: also in a shadow, and light letters in a dark heading."""
-    far = _WHITE if ground < _DARK_GROUND else 0
-    return bytes(255 * ((level - ground) / (far - ground) > _INK) for level in range(256))
+def _ink_between(ground: int, far: int) -> bytes:
+    """Which shades are a word's ink: also on a pale copy, in a shadow or in a dark heading."""
+    span = math.copysign(max(abs(far - ground), _LEAST_CONTRAST), far - ground)
+    return bytes(255 * ((level - ground) / span > _INK) for level in range(256))
 
 
 def _without_remnants(strip: Strip) -> Strip:

@@ -11,7 +11,7 @@ from typing import cast
 
 from PIL import Image, ImageChops, ImageFilter, ImageStat
 
-from services.redaction.editions.pixels import shades_around
+from services.redaction.editions.pixels import closed, grown, opened, shades_around
 from services.redaction.readers.lines import Line, RawWord
 
 A_TEXT = 20
@@ -20,6 +20,7 @@ _GRAIN, _CELL = 3, 12  # points: between lines there is paper so wide; light is 
 _FADE = 6  # shades from cell to cell: a shadow comes no faster, a picture's edge does
 _DIMMEST, _UNEVEN = 110, 30
 _DARK = 110
+_SPECK, _ALONE = 0.55, 2.2  # square points of ink at most, within so many points
 _RUN, _LETTERS, _LEAST_BAND = 20, 8, 4  # points to either side
 _SAME, _MOSTLY = 12, 0.6
 _PALE = 50  # saturation, of 255: skin has more
@@ -44,6 +45,16 @@ def evenly_lit(page: Image.Image, dpi: float) -> Image.Image:
     return ImageChops.multiply(page, gain).point(lambda level: 3 * level)
 
 
+def without_specks(page: Image.Image, dpi: float) -> Image.Image:
+    """The page without the lone dots of a fax or a copy, which are read as accents and stops."""
+    scale, ink = dpi / 72, _darker_than(page, 128)
+    reach = max(round(_ALONE * scale), 1)
+    most = 255 * _SPECK * scale**2 / (2 * reach + 1) ** 2
+    alone = ink.filter(ImageFilter.BoxBlur(reach)).point(lambda level: 255 * (level <= most))
+    specks = ImageChops.darker(ink, alone)
+    return ImageChops.lighter(page, grown(specks, (1, 1))) if specks.getbbox() else page
+
+
 def on_white(page: Image.Image, dpi: float) -> Image.Image:
     """The page with dark bands inverted and shaded ones bleached: headings and rows of tables."""
     size = (max(round(page.width * 72 / dpi), 1), max(round(page.height * 72 / dpi), 1))
@@ -51,7 +62,7 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     paper = ImageStat.Stat(small).median[0]
     shaded = _either_way(_bands, _darker_than(small, paper - _TINTED))
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
-    dark = _grown(_either_way(_dark_bands, _darker_than(small, _DARK)), (1, 1))
+    dark = grown(_either_way(_dark_bands, _darker_than(small, _DARK)), (1, 1))
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():
             mask = where.resize(page.size, Image.Resampling.NEAREST)
@@ -66,17 +77,17 @@ def _either_way(find: Callable[[Image.Image], Image.Image], mask: Image.Image) -
 
 
 def _bands(mask: Image.Image) -> Image.Image:
-    return _opened(mask, (_RUN, _LEAST_BAND))
+    return opened(mask, (_RUN, _LEAST_BAND))
 
 
 def _dark_bands(dark: Image.Image) -> Image.Image:
-    runs = _opened(dark, (_RUN, 0))
+    runs = opened(dark, (_RUN, 0))
     if runs.getbbox() is None:
         return runs
-    filled = _closed(runs, (0, _LETTERS))
+    filled = closed(runs, (0, _LETTERS))
     # Between two rules there is paper above and below the letters; in a band there is none.
-    paper = ImageChops.darker(_opened(ImageChops.invert(dark), (_RUN, 0)), filled)
-    return _bands(ImageChops.subtract(filled, _closed(paper, (0, _LETTERS))))
+    paper = ImageChops.darker(opened(ImageChops.invert(dark), (_RUN, 0)), filled)
+    return _bands(ImageChops.subtract(filled, closed(paper, (0, _LETTERS))))
 
 
 def _darker_than(page: Image.Image, shade: int) -> Image.Image:
@@ -125,21 +136,8 @@ def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.
     plain = page.copy()
     for shade, where in rows.items():
         same = page.point([255 if abs(level - shade) <= _SAME else 0 for level in range(256)])
-        plain.paste(paper, mask=ImageChops.darker(same, where))
+        flat = ImageChops.darker(same, where)
+        band = closed(opened(flat, (_CELL // 2, 0)), (_LETTERS, _LETTERS))
+        soft_edge = ImageChops.subtract(grown(band, (2, 2)), band)
+        plain.paste(paper, mask=ImageChops.lighter(flat, soft_edge))
     return plain
-
-
-def _opened(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
-    """White where a box that reaches so far to either side fits into the white."""
-    return _grown(ImageChops.invert(_grown(ImageChops.invert(mask), reach)), reach)
-
-
-def _closed(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
-    """White also in the gaps that such a box does not fit into."""
-    return ImageChops.invert(_opened(ImageChops.invert(mask), reach))
-
-
-def _grown(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
-    for way in ((reach[0], 0), (0, reach[1])) if mask.getbbox() else ():
-        mask = mask.filter(ImageFilter.BoxBlur(way)).point(lambda level: 255 if level else 0)
-    return mask

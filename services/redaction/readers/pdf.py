@@ -176,6 +176,8 @@ class _PageReader:
             if self._source is PageSource.OCR and spots.is_unread(picture, found, words):
                 self._source = PageSource.NONE
                 self._warnings.add("pages-not-read")
+            if self._source is PageSource.OCR and spots.has_faint_marks(picture, found, words):
+                self._warnings.add("faint-marks")
         return found
 
     def _is_plain(self, text: PageText) -> bool:

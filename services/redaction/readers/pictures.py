@@ -47,7 +47,10 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         if words is not None and (small := _small(frame)) is not None:
             small = turn.image(small)
             found = spots.find_spots(small, words)
-            words = None if spots.is_unread(small, found, words) else words
+            if spots.is_unread(small, found, words):
+                words = None
+            elif spots.has_faint_marks(small, found, words):
+                assembly.warn("faint-marks")
         if words is None:
             assembly.warn("pages-not-read")
         start = assembly.next_start

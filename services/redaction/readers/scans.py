@@ -7,7 +7,7 @@ from dataclasses import replace
 from PIL import Image
 
 from services.redaction.readers import ocr
-from services.redaction.readers.ground import evenly_lit, on_white
+from services.redaction.readers.ground import evenly_lit, on_white, without_specks
 from services.redaction.readers.lines import RawWord
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.ruled_tables import cell_by_cell
@@ -25,7 +25,7 @@ def read_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, Turn]
     """
     if ocr.engine() is None:
         return None, Turn()
-    page = evenly_lit(image.picture(), dpi)
+    page = without_specks(evenly_lit(image.picture(), dpi), dpi)
     turn = Turn(tilt=tilt_of(page))
     level = GreyImage.of(on_white(turn.image(page), dpi))
     words, quarters = ocr.recognise_upright(level, dpi)

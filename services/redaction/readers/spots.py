@@ -17,6 +17,7 @@ from typing import cast
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import SpotKind
+from services.redaction.editions.pixels import grown, opened
 from services.redaction.readers.assemble import Found
 from services.redaction.readers.ground import A_TEXT, as_plain_paper, paper_of
 from services.redaction.readers.lines import Line, RawWord
@@ -27,7 +28,8 @@ DPI = 72
 """Pages are looked at with one pixel to the point."""
 
 _CELL = 4
-_INK = 50
+_INK, _PALE = 50, 8
+_DENSE = 30  # of 255: as much of a square as letters take
 _RULE = 24
 _WHOLE = 250
 _WORD_MARGIN = 2.0
@@ -103,6 +105,22 @@ def drawn_by_pen(
 ) -> list[Found]:
     """Curves the file draws itself: a signature, or writing by hand."""
     return [(box, _written(box, words, size)) for box in curves]
+
+
+def has_faint_marks(page: Image.Image, found: Iterable[Found], words: Sequence[RawWord]) -> bool:
+    """Whether a page holds something like writing that is too pale to be read or offered."""
+    grey = page.convert("L")
+    ground = grey.filter(ImageFilter.BoxBlur(_CELL))
+    depth = ImageChops.subtract(ground, grey)
+    ink = grown(depth.point(lambda level: 255 * (level > _INK)), (_CELL, _CELL))
+    marks = ImageChops.subtract(depth.point(lambda level: 255 * (level > _PALE)), ink)
+    known = [(w.x0, w.y0, w.x1, w.y1) for w in words] + [box for box, _ in found]
+    for x0, y0, x1, y1 in known:
+        marks.paste(0, (int(x0) - 2, int(y0) - 2, int(x1) + 3, int(y1) + 3))
+    for reach in ((_RULE // 2, 0), (0, _RULE // 2)):
+        marks = ImageChops.subtract(marks, grown(opened(marks, reach), (2, 2)))
+    dense = marks.reduce(2 * _CELL).histogram()[_DENSE:]
+    return sum(dense) >= _LEAST_CELLS
 
 
 def is_unread(page: Image.Image, found: Iterable[Found], words: Sequence[RawWord]) -> bool:

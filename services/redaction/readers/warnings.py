@@ -17,6 +17,9 @@ WARNINGS = MappingProxyType(
         "external-data": "The file refers to data stored elsewhere. It is not fetched.",
         "extractors-disagree": "Two programs read different text from a page. Compare the text "
         "with the picture of the page.",
+        "faint-marks": "A scanned page has very faint marks, such as pencil or the back of the "
+        "sheet showing through. Outside the marked regions they are left out of every edition. If "
+        "they matter, ask for a better scan.",
         "form-fields": "The document is a form; its answers are read together with its pages.",
         "formulas-without-values": "Some formulas have no stored result and show as empty cells.",
         "hidden-columns": "A sheet has hidden columns; they follow under their own heading.",

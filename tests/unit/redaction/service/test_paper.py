@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
+import io
 import json
 import shutil
 from pathlib import Path
 
 import pytest
-from PIL import Image, ImageChops, ImageDraw, ImageFont
+from PIL import Image, ImageChops, ImageDraw, ImageFont, ImageOps
 
 from services.demo.cast import REGISTER
 from services.redaction import offline
 from services.redaction.domain.register import load_register
+from services.redaction.readers.client import read_document
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.audience import Audience
-from tests.builders.vector_scan import scan_pixels
+from shared.ports.source import BytesSource
+from tests.builders.vector_scan import drawn, scan_pixels
 from tests.platform_kit import START
 
 pytestmark = pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
@@ -54,19 +57,71 @@ def photographed() -> Image.Image:
     return ImageChops.multiply(table.rotate(4, Image.Resampling.BICUBIC, fillcolor=70), light)
 
 
+def in_perspective() -> Image.Image:
+    """The sheet photographed from one side: its lines run together, and no turn levels all."""
+    seen = (1.0, 0.0, 0.0, 0.02, 1.0, 0.0, 0.00012, 0.0)
+    return sheet().transform(
+        (1400, 720), Image.Transform.PERSPECTIVE, seen, Image.Resampling.BICUBIC, fillcolor=255
+    )
+
+
+def pale() -> Image.Image:
+    """A copy made when the toner was nearly out."""
+    return sheet().crop((0, 0, 1100, 300)).point(lambda level: 170 + level // 3)
+
+
+def released(file: Path) -> bytes:
+    """A reviewer's edition of a file."""
+    register, audience = load_register(json.dumps(REGISTER)), Audience.parse("REVIEWER")
+    out = file.parent / "out"
+    run = offline.Run(
+        sandbox=ProcessSandbox(), register=register, audience=audience, out=out, ocr=True, now=START
+    )
+    (row,) = offline.redact(run, [file], lambda _line: None)
+    assert row["status"] == "released"
+    return (out / row["output"][0]).read_bytes()
+
+
 @pytest.mark.parametrize(
     ("name", "page"),
-    [("scan.pdf", tilted(1.5)), ("sideways.png", tilted(-97)), ("photo.jpg", photographed())],
+    [
+        ("scan.pdf", tilted(1.5)),
+        ("sideways.png", tilted(-97)),
+        ("photo.jpg", photographed()),
+        ("perspective.jpg", in_perspective()),
+    ],
 )
 def test_names_go_and_the_lines_beside_them_stay_legible(tmp_path: Path, name, page):
     """A level mask on a sloping page would cut through them; a table round it would cover all."""
     page.save(tmp_path / name, dpi=(150, 150))
-    register, audience = load_register(json.dumps(REGISTER)), Audience.parse("REVIEWER")
-    out = tmp_path / "out"
-    run = offline.Run(
-        sandbox=ProcessSandbox(), register=register, audience=audience, out=out, ocr=True, now=START
-    )
-    (row,) = offline.redact(run, [tmp_path / name], lambda _line: None)
-    assert row["status"] == "released"
     wanted = {*NAMES, *KEPT, "told the nurse"}
-    assert scan_pixels((out / row["output"][0]).read_bytes(), wanted) == wanted - NAMES
+    assert scan_pixels(released(tmp_path / name), wanted) == wanted - NAMES
+
+
+def test_the_words_beside_a_name_stay_on_a_pale_copy(tmp_path: Path):
+    """They are cut out and set again, and none of their ink is dark."""
+    pale().save(tmp_path / "copy.png", dpi=(150, 150))
+    wanted = {*NAMES, "came to the clinic with a bruise"}
+    assert scan_pixels(released(tmp_path / "copy.png"), wanted) == wanted - NAMES
+
+
+def test_the_back_of_a_sheet_does_not_go_out_with_its_front(tmp_path: Path):
+    """It shows through, mirrored and too pale for any machine; the person who checks is told."""
+    back = ImageOps.mirror(sheet().crop((0, 100, 1100, 270))).point(lambda v: 205 + v * 50 // 255)
+    page = Image.new("L", (1100, 700), 255)
+    page.paste(sheet())
+    page.paste(back, (0, 480))
+    page.save(tmp_path / "both.png", dpi=(150, 150))
+    data = (tmp_path / "both.png").read_bytes()
+    [shown] = drawn(released(tmp_path / "both.png"))
+    assert names_behind(page) == {"Tilly", "Doyle"}
+    assert names_behind(shown) == set()
+    reading = read_document(ProcessSandbox(), BytesSource(data), ocr=True).reading
+    assert "faint-marks" in reading.warnings
+
+
+def names_behind(page: Image.Image) -> set[str]:
+    """Those that are read with a mirror, once the palest grey is made black."""
+    file = io.BytesIO()
+    ImageOps.mirror(page).point(lambda level: 255 * (level > 235)).save(file, "PNG")
+    return scan_pixels(file.getvalue(), NAMES)
