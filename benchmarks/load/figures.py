@@ -5,6 +5,8 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import groupby, pairwise
+from statistics import mean, stdev
 
 
 def percentile(values: Sequence[float], share: float) -> float:
@@ -16,25 +18,24 @@ def percentile(values: Sequence[float], share: float) -> float:
 
 @dataclass(frozen=True, slots=True)
 class Slope:
-    """A straight line through measurements: how much a unit more brings, and its uncertainty."""
+    """By how much something changes in a unit of time, and the standard error of that."""
 
     each: float
     error: float
 
-    def grows(self, least: float = 0.0) -> bool:
-        """Whether it rises by more than the scatter (three standard errors), and than ``least``.
-
-        What is measured in whole steps hardly scatters: one step alone would count as growth.
-        """
-        return self.each > max(3 * self.error, least)
+    @property
+    def grows(self) -> bool:
+        """Whether it rises by more than its changes scatter (three standard errors)."""
+        return self.each > 3 * self.error
 
 
-def slope(points: Sequence[tuple[float, float]]) -> Slope:
-    """The line of least squares; needs three points."""
-    count = len(points)
-    mean_x = sum(x for x, _ in points) / count
-    mean_y = sum(y for _, y in points) / count
-    spread = sum((x - mean_x) ** 2 for x, _ in points)
-    each = sum((x - mean_x) * (y - mean_y) for x, y in points) / spread
-    off = sum((y - mean_y - each * (x - mean_x)) ** 2 for x, y in points)
-    return Slope(each, math.sqrt(off / (count - 2) / spread))
+def slope(points: Sequence[tuple[float, float]], span: float) -> Slope:
+    """The mean change of the lowest value from each ``span`` of time to the next; needs three.
+
+    Memory moves in steps that last, so its samples are not independent: a line of least squares
+    takes one step for a certain rise, or fall. A leak shows as a rise again and again.
+    """
+    spans = groupby(points, key=lambda point: (point[0] - points[0][0]) // span)
+    lows = [min(value for _, value in within) for _, within in spans]
+    changes = [(after - before) / span for before, after in pairwise(lows)]
+    return Slope(mean(changes), stdev(changes) / math.sqrt(len(changes)))

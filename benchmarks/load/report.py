@@ -40,15 +40,12 @@ _CALLED = {
     "backlog": "A backlog of events about documents, worked off",
     "soak": "Memory over time",
 }
-_LEAST = 50
-"""Bytes a second: 15 pages in the 20 minutes that count."""
 _SOAK = """\
-Growth of each process in half an hour of a file every 2 s and 50 people at the board, by a line of
-least squares through samples every 10 s after the first third. Pages of files, which the system
-takes back as it likes, are not counted. Memory comes in pages of 4 KB, and a single one more shows
-as 5 bytes a second without any scatter. So a process grows when the line rises by more than three
-standard errors and by more than {least} bytes a second, which is 4 MB a day; a slower leak would
-not be seen in half an hour. Files and pages that failed meanwhile: {failed}.
+Growth of each process in half an hour of a file every 2 s and 50 people at the board. After the
+first third its memory is sampled every 10 s, without pages of files, which the system takes back as
+it likes. Shown is the mean change of each minute's lowest sample. A process grows when that is more
+than three standard errors; a slower leak would not be seen. Files and pages that failed meanwhile:
+{failed}.
 
 | process | bytes a second | standard error | grows |
 |---|---|---|---|
@@ -66,7 +63,7 @@ def _section(name: str, found: dict[str, Any]) -> str:
     head = f"## {_CALLED[name]}\n\n`{name}`, {OBJECTS} {found[OBJECTS]}.\n\n"
     if name == "soak":
         lines = (_line(process, Slope(**one)) for process, one in sorted(found["slopes"].items()))
-        return head + _SOAK.format(failed=found["failed"], least=_LEAST) + "".join(lines)
+        return head + _SOAK.format(failed=found["failed"]) + "".join(lines)
     rows = (
         f"| {what} | {_number(value)} | {_AIMS.get((name, what), '')} |\n"
         for what, value in found.items()
@@ -80,5 +77,5 @@ def _number(value: float) -> str:
 
 
 def _line(process: str, line: Slope) -> str:
-    grows = "yes" if line.grows(_LEAST) else "no"
+    grows = "yes" if line.grows else "no"
     return f"| {process} | {line.each:,.0f} | {line.error:,.0f} | {grows} |\n"

@@ -14,9 +14,10 @@ from benchmarks.load import board, uploads
 from benchmarks.load.estate import Estate
 from benchmarks.load.figures import slope
 
-EVERY = 10.0
 PEOPLE, RATE = 50, 0.5
 """How many look at the board meanwhile, and how many files come a second."""
+_SAMPLES, _SPANS = 180, 30
+"""In half an hour: one every 10 s, and minutes."""
 _WARM = 1 / 3
 """Share of the run that is left out: caches fill and pools open."""
 
@@ -27,7 +28,7 @@ def run(estate: Estate, people: list[requests.Session], *, seconds: float) -> di
     stop, began = threading.Event(), time.monotonic()
 
     def watch() -> None:
-        while not stop.wait(EVERY):
+        while not stop.wait(seconds / _SAMPLES):
             for name, size in estate.resident().items():
                 samples.setdefault(name, []).append((time.monotonic() - began, float(size)))
 
@@ -41,7 +42,7 @@ def run(estate: Estate, people: list[requests.Session], *, seconds: float) -> di
     watching.result()
     failed = sent["failed"] + sent["lost"] + looking.result()["failed"]
     slopes = {
-        name: asdict(slope([point for point in points if point[0] > seconds * _WARM]))
+        name: asdict(slope([one for one in points if one[0] > seconds * _WARM], seconds / _SPANS))
         for name, points in samples.items()
     }
     return {"failed": failed, "slopes": slopes}

@@ -68,16 +68,16 @@ def test_a_line_tells_growth_from_scatter(each, grows):
     """What rises by more than the measurements scatter grows; what falls or stays does not."""
     chance = random.Random(3)
     points = [(float(x), 1e6 + each * x + chance.gauss(0, 20)) for x in range(100)]
-    found = slope(points)
+    found = slope(points, 10)
     assert found.each == pytest.approx(each, abs=1)
-    assert found.grows() is grows
+    assert found.grows is grows
 
 
-def test_one_step_is_no_growth_where_steps_are_that_large():
-    """A process at rest that touches one page more has not begun to leak; a page a sample has."""
-    once = slope([(10.0 * x, 4096.0 * (x >= 60)) for x in range(120)])
-    again = slope([(10.0 * x, 4096.0 * x) for x in range(120)])
-    assert (once.grows(), once.grows(50), again.grows(50)) == (True, False, True)
+def test_one_step_is_no_growth_and_a_small_one_again_and_again_is():
+    """A process that takes one arena more has not begun to leak; a page a minute has."""
+    once = slope([(10.0 * x, 2e6 * (x >= 60)) for x in range(120)], 60)
+    again = slope([(10.0 * x, 4096.0 * (x // 6) + 2e7 * (x % 4 == 0)) for x in range(120)], 60)
+    assert (once.grows, again.grows) == (False, True)
 
 
 def test_what_waits_is_read_from_a_workers_figures():
@@ -94,7 +94,7 @@ def test_what_waits_is_read_from_a_workers_figures():
 
 def test_the_page_shows_every_scenario_with_its_aim():
     """A figure stands beside what it should be; memory has a table of its own."""
-    level = asdict(slope([(0, 1), (1, 1), (2, 1)]))
+    level = asdict(slope([(0, 1), (1, 1), (2, 1)], 1))
     found = {
         "uploads": {"sent": 12, "lost": 0, "receipt p99": 0.8125, OBJECTS: "SeaweedFS"},
         "soak": {"slopes": {"intake web": level}, "failed": 0, OBJECTS: "a folder"},
