@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from statistics import median
 from typing import cast
 
-from PIL import Image, ImageChops, ImageFilter
+from PIL import Image, ImageChops
 
 from services.redaction.domain.reading import Page, Spot
 from services.redaction.editions.pixels import DARK_GROUND, ground_of, grown, opened
@@ -56,7 +56,9 @@ def _deeper(depth: Image.Image, least: float) -> Image.Image:
 
 def _ground(image: Image.Image, grain: int) -> Image.Image:
     """The page without its strokes: paper, shadows and shaded cells."""
-    small = image.reduce(grain)
-    closed = small.filter(ImageFilter.MaxFilter(5)).filter(ImageFilter.MinFilter(5))
+    closed = image.reduce(grain)
+    for pick in (ImageChops.lighter, ImageChops.darker):  # a rank filter takes ten times as long
+        for x, y in ((1, 0), (0, 1)) * 2:
+            closed = pick(closed, pick(*(ImageChops.offset(closed, n * x, n * y) for n in (1, -1))))
     whole = (0, 0, image.width / grain, image.height / grain)
     return closed.resize(image.size, Image.Resampling.BILINEAR, whole)

@@ -15,6 +15,7 @@ DARK_GROUND = 100
 """The shade below which a ground carries light letters."""
 _GROUND = 2.0  # points around a word in which its ground shows
 _SLACK_PX = 2
+_WHITE = 254  # what rounding may leave of it
 _TINT = 12  # channel difference below which a scan counts as grey
 
 
@@ -91,6 +92,9 @@ def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:
 
 def opened(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
     """White where a box that reaches so far to either side fits into the white."""
+    cells = mask.reduce((reach[0] + 1, reach[1] + 1))  # any such box holds one of them whole
+    if _most(cells) < _WHITE:
+        return Image.new("L", mask.size)
     return grown(ImageChops.invert(grown(ImageChops.invert(mask), reach)), reach)
 
 
@@ -100,7 +104,8 @@ def closed(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
 
 
 def grown(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
-    """White so many pixels further to either side, and up and down; 200 at most."""
-    for way in ((reach[0], 0), (0, reach[1])) if mask.getbbox() else ():
-        mask = mask.filter(ImageFilter.BoxBlur(way)).point(lambda level: 255 if level else 0)
+    """White so many pixels further to either side, and up and down; 100 at most."""
+    for way in ((reach[0], 0), (0, reach[1])):
+        if any(way) and mask.getbbox():
+            mask = mask.filter(ImageFilter.BoxBlur(way)).point(lambda level: 255 * (level > 0))
     return mask

@@ -47,18 +47,23 @@ def evenly_lit(page: Image.Image, dpi: float) -> Image.Image:
 
 def without_specks(page: Image.Image, dpi: float) -> Image.Image:
     """The page without the lone dots of a fax or a copy, which are read as accents and stops."""
-    scale, ink = dpi / 72, _darker_than(page, 128)
-    reach = max(round(_ALONE * scale), 1)
+    middle = page.crop((0, page.height * 7 // 16, page.width, page.height * 9 // 16 + 1))
+    if _specks(middle, dpi / 72).getbbox() is None:  # where there are any, they are everywhere
+        return page
+    return ImageChops.lighter(page, grown(_specks(page, dpi / 72), (1, 1)))
+
+
+def _specks(page: Image.Image, scale: float) -> Image.Image:
+    ink, reach = _darker_than(page, 128), max(round(_ALONE * scale), 1)
     most = 255 * _SPECK * scale**2 / (2 * reach + 1) ** 2
     alone = ink.filter(ImageFilter.BoxBlur(reach)).point(lambda level: 255 * (level <= most))
-    specks = ImageChops.darker(ink, alone)
-    return ImageChops.lighter(page, grown(specks, (1, 1))) if specks.getbbox() else page
+    return ImageChops.darker(ink, alone)
 
 
 def on_white(page: Image.Image, dpi: float) -> Image.Image:
     """The page with dark bands inverted and shaded ones bleached: headings and rows of tables."""
     size = (max(round(page.width * 72 / dpi), 1), max(round(page.height * 72 / dpi), 1))
-    small = page.resize(size, Image.Resampling.BOX)
+    small = page.resize(size, Image.Resampling.BOX, reducing_gap=1.0)
     paper = ImageStat.Stat(small).median[0]
     shaded = _either_way(_bands, _darker_than(small, paper - _TINTED))
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.

@@ -9,6 +9,7 @@ from PIL import Image, ImageStat
 
 Box = tuple[float, float, float, float]
 Size = tuple[float, float]
+_FINE = 6_000_000  # pixels: from here on nobody sees the blur of the faster way
 
 
 class Turn(NamedTuple):
@@ -51,7 +52,7 @@ class Turn(NamedTuple):
             (width, height),
             Image.Transform.AFFINE,
             (cos, sin, left, -sin, cos, top),
-            Image.Resampling.BICUBIC,
+            Image.Resampling.BILINEAR if width * height > _FINE else Image.Resampling.BICUBIC,
             fillcolor=tuple(ImageStat.Stat(image).median),
         )
 
