@@ -1,7 +1,7 @@
 """What words stand on where it is not white paper: a shadow, a shaded cell, a dark heading.
 
-Works on grey pages. None of this changes what anybody is shown: it lets text recognition read such
-words, and keeps their ground from being taken for a picture.
+None of this changes what anybody is shown: it lets text recognition read such words, and
+keeps their ground from being taken for a picture.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from typing import cast
 
 from PIL import Image, ImageChops, ImageFilter, ImageStat
 
-from services.redaction.editions.pixels import closed, grown, opened, shades_around
+from services.redaction.editions.pixels import DARK_GROUND, closed, grown, opened, shades_around
 from services.redaction.readers.lines import Line, RawWord
 
 A_TEXT = 20
@@ -19,12 +19,12 @@ A_TEXT = 20
 _GRAIN, _CELL = 3, 12  # points: between lines there is paper so wide; light is judged by so much
 _FADE = 6  # shades from cell to cell: a shadow comes no faster, a picture's edge does
 _DIMMEST, _UNEVEN = 110, 30
-_DARK = 110
 _SPECK, _ALONE = 0.55, 2.2  # square points of ink at most, within so many points
 _RUN, _LETTERS, _LEAST_BAND = 20, 8, 4  # points to either side
 _SAME, _MOSTLY = 12, 0.6
 _PALE = 50  # saturation, of 255: skin has more
 _TINTED, _BLEACHED = 25, 190  # shades below the paper; the shade that becomes white
+_CARRIES_LIGHT = 160  # a ground darker than this may have light letters on it
 _ROW = 24  # points that a cell's shade reaches above and below its words
 _OFF = 1.5  # points around a word in which its ground shows
 
@@ -67,7 +67,7 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     paper = ImageStat.Stat(small).median[0]
     shaded = _either_way(_bands, _darker_than(small, paper - _TINTED))
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
-    dark = grown(_either_way(_dark_bands, _darker_than(small, _DARK)), (1, 1))
+    dark = grown(_either_way(_dark_bands, _darker_than(small, DARK_GROUND)), (1, 1))
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():
             mask = where.resize(page.size, Image.Resampling.NEAREST)
@@ -117,6 +117,8 @@ def as_plain_paper(page: Image.Image, read: Sequence[RawWord]) -> Image.Image | 
     """
     if len(read) < A_TEXT:
         return None
+    if ImageStat.Stat(page.convert("L")).median[0] < DARK_GROUND:  # a screen in its dark mode
+        page = ImageChops.invert(page)
     lit, text = evenly_lit(page.convert("L"), 72), Line(list(read)).box
     paper = paper_of(lit)
     plain = _unshaded(lit, read, paper)
@@ -145,4 +147,6 @@ def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.
         band = closed(opened(flat, (_CELL // 2, 0)), (_LETTERS, _LETTERS))
         soft_edge = ImageChops.subtract(grown(band, (2, 2)), band)
         plain.paste(paper, mask=ImageChops.lighter(flat, soft_edge))
+        if shade < _CARRIES_LIGHT:  # letters that nobody read would now be white on white
+            plain.paste(0, mask=ImageChops.subtract(band, _darker_than(page, shade + 2 * _TINTED)))
     return plain

@@ -380,3 +380,23 @@ def test_a_close_photograph_of_skin_is_offered_though_a_date_was_read_on_it(lit)
         light = Image.linear_gradient("L").resize(A4).point(lambda v: 215 + v * 40 // 255)
         sheet.image = ImageChops.multiply(sheet.image, light.convert("RGB"))
     assert covered(sheet, (10, 10), (300, 400)) == [lit, lit]
+
+
+def test_a_dark_screen_is_no_picture_but_a_picture_on_it_is():
+    """Messages are photographed from telephones as their owners have set them."""
+    sheet = a_text()
+    sheet.image = ImageChops.invert(sheet.image)
+    assert boxes(sheet) == []
+    sheet.pen = ImageDraw.Draw(sheet.image)
+    sheet.photograph((80, 250, 250, 400))
+    assert covered(sheet, (82, 252), (248, 398), (400, 300)) == [True, True, False]
+
+
+def test_crisp_white_letters_that_nobody_read_in_a_dark_row_are_offered():
+    """They have no soft edges, and the shade of the paper."""
+    sheet = a_text()
+    sheet.pen.rectangle((60, 300, 540, 324), fill=(40, 40, 40))
+    sheet.type(80, 305, "What was seen")
+    sheet.pen.fontmode = "1"
+    sheet.pen.text((300, 305), "Amelia Okafor", fill="white", font=FONT)
+    assert covered(sheet, (310, 312), (365, 312), (100, 312)) == [True, True, False]
