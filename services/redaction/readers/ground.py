@@ -25,6 +25,7 @@ _SAME, _MOSTLY = 12, 0.6
 _PALE = 50  # saturation, of 255: skin has more
 _TINTED, _BLEACHED = 25, 190  # shades below the paper; the shade that becomes white
 _CARRIES_LIGHT = 160  # a ground darker than this may have light letters on it
+_THIN = 2  # points: no rule is thicker
 _ROW = 24  # points that a cell's shade reaches above and below its words
 _OFF = 1.5  # points around a word in which its ground shows
 
@@ -130,6 +131,21 @@ def _is_flat(shades: list[int], shade: int) -> bool:
     return sum(shades[max(shade - _SAME, 0) : shade + _SAME + 1]) >= _MOSTLY * sum(shades)
 
 
+def _unruled(page: Image.Image, paper: int) -> Image.Image:
+    """The page without its long thin lines: with a shade gone from them, crumbs would be left."""
+    plain = page.copy()
+    plain.paste(paper, mask=_either_way(_rules, page))
+    return plain
+
+
+def _rules(page: Image.Image) -> Image.Image:
+    """White on lines across the page that are darker than what lies close above and below."""
+    above, below = (ImageChops.offset(page, 0, way * _THIN) for way in (1, -1))
+    depth = ImageChops.subtract(ImageChops.darker(above, below), page)
+    lines = depth.point(lambda level: 255 * (level > _SAME))
+    return grown(opened(lines, (_RUN // 2, 0)), (0, 1))
+
+
 def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.Image:
     """Paper in place of the flat shades behind words: of those very shades, at their height."""
     rows: dict[int, Image.Image] = {}
@@ -140,7 +156,7 @@ def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.
             shade = next((known for known in rows if abs(known - shade) <= _SAME // 2), shade)
             row = (0, int(word.y0) - _ROW, page.width, int(word.y1) + _ROW)
             rows.setdefault(shade, Image.new("L", page.size)).paste(255, row)
-    plain = page.copy()
+    plain = _unruled(page, paper) if rows else page
     for shade, where in rows.items():
         same = page.point([255 if abs(level - shade) <= _SAME else 0 for level in range(256)])
         flat = ImageChops.darker(same, where)
