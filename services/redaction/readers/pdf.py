@@ -169,16 +169,24 @@ class _PageReader:
         curves = [turn.box(box, size) for box in self._drawn.curves[:_MOST_CURVES]]
         images = [turn.box(box, size) for box in self._drawn.images]
         found = spots.drawn_by_pen(curves, words, turn.size(size))
-        if images and self._source is not PageSource.NONE:
-            width, height, pixels = draw(self._page, usable_dpi(*size, spots.DPI), grey=False)
-            picture = turn.image(Image.frombytes("RGB", (width, height), pixels))
-            found += spots.find_spots(picture, words, images)
-            if self._source is PageSource.OCR and spots.is_unread(picture, found, words):
-                self._source = PageSource.NONE
-                self._warnings.add("pages-not-read")
-            if self._source is PageSource.OCR and spots.has_faint_marks(picture, found, words):
+        if not images or self._source is PageSource.NONE:
+            return found
+        if usable_dpi(*size, spots.DPI) < spots.DPI:  # too large to be searched for regions
+            self._unread()
+            return found
+        width, height, pixels = draw(self._page, spots.DPI, grey=False)
+        picture = turn.image(Image.frombytes("RGB", (width, height), pixels))
+        found += spots.find_spots(picture, words, images)
+        if self._source is PageSource.OCR:
+            if spots.is_unread(picture, found, words):
+                self._unread()
+            elif spots.has_faint_marks(picture, found, words):
                 self._warnings.add("faint-marks")
         return found
+
+    def _unread(self) -> None:
+        self._source = PageSource.NONE
+        self._warnings.add("pages-not-read")
 
     def _is_plain(self, text: PageText) -> bool:
         """Whether every word must show, without drawing the page to see.
@@ -267,8 +275,7 @@ class _PageReader:
         if self._shared.ocr:
             found, self._turn = read_scan(*self._drawn_to_read())
         if found is None:
-            self._source = PageSource.NONE
-            self._warnings.add("pages-not-read")
+            self._unread()
             return lines_of(layer)
         self._source = PageSource.OCR
         if layer:
@@ -287,8 +294,7 @@ class _PageReader:
         if found is None:
             self._warnings.add("images-not-read")
             if share >= _LOGO_SHARE or _like_words(outlines):
-                self._source = PageSource.NONE
-                self._warnings.add("pages-not-read")
+                self._unread()
             return []
         if share >= _LOGO_SHARE:
             self._warnings.add("pages-are-images")

@@ -16,10 +16,10 @@ from services.redaction.domain.reading import EditionKind, PageSource
 from services.redaction.readers import ocr as recognition
 from services.redaction.readers import spots
 from services.redaction.readers.assemble import Assembly, Found
-from services.redaction.readers.lines import lines_of
+from services.redaction.readers.lines import RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_words import place
-from services.redaction.readers.pdf_file import MAX_PIXELS, usable_dpi
+from services.redaction.readers.pdf_file import usable_dpi
 from services.redaction.readers.scans import read_scan
 from services.redaction.readers.turning import Turn
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
@@ -28,6 +28,8 @@ _FORMATS = ("PNG", "JPEG", "TIFF")
 _MAX_PIXELS = 120_000_000
 _MAX_PAGES = 2_000
 _LONG_SIDE = 842.0
+_NARROWEST, _WIDEST = 380.0, 900.0  # points: a long screenshot stays legible; wider than A3
+_SCREEN_DPI = 100.0
 _SIDEWAYS = (5, 6, 7, 8)  # orientations by EXIF
 _SANE_DPI = (60.0, 2400.0)
 _MAX_POINTS = 14_400.0
@@ -44,13 +46,8 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         words, turn = read_scan(*_to_read(frame)) if ocr else (None, Turn())
         width, height = turn.size(_points(frame))
         found: list[Found] = []
-        if words is not None and (small := _small(frame)) is not None:
-            small = turn.image(small)
-            found = spots.find_spots(small, words)
-            if spots.is_unread(small, found, words):
-                words = None
-            elif spots.has_faint_marks(small, found, words):
-                assembly.warn("faint-marks")
+        if words is not None:
+            words, found = _looked_over(frame, turn, words, assembly)
         if words is None:
             assembly.warn("pages-not-read")
         start = assembly.next_start
@@ -60,6 +57,23 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         assembly.page(index + 1, (width, height), span, origin, placed, has_images=True, turn=turn)
         assembly.spots(index + 1, (width, height), found)
         assembly.progress(index + 1, total)
+
+
+def _looked_over(
+    frame: Image.Image, turn: Turn, words: list[RawWord], assembly: Assembly
+) -> tuple[list[RawWord] | None, list[Found]]:
+    """The words, None where the page counts as read by nobody after all, and its regions."""
+    size = _points(frame)
+    if usable_dpi(*size, spots.DPI) < spots.DPI:  # too large to be searched for regions
+        return None, []
+    pixels = (_pixels(size[0], spots.DPI), _pixels(size[1], spots.DPI))
+    small = turn.image(frame.resize(pixels, Image.Resampling.BOX))
+    found = spots.find_spots(small, words)
+    if spots.is_unread(small, found, words):
+        return None, found
+    if spots.has_faint_marks(small, found, words):
+        assembly.warn("faint-marks")
+    return words, found
 
 
 def render(source: ProgramSource, emit: Emit, dpi: int, pages: Sequence[int] | None) -> None:
@@ -150,8 +164,11 @@ def _flat(image: Image.Image) -> Image.Image:
 def _points(image: Image.Image) -> tuple[float, float]:
     """The frame's size in points, from its own resolution when that makes sense."""
     dpi = _dpi(image.info["dpi"], 0)
-    longest = max(image.size)
-    scale = 72.0 / dpi if dpi else _LONG_SIDE / longest
+    shortest, longest = sorted(image.size)
+    if dpi and (dpi > _SCREEN_DPI or shortest * 72 / dpi <= _WIDEST):
+        scale = 72.0 / dpi
+    else:  # a telephone says 72 of every photograph, which would make it a poster
+        scale = max(_LONG_SIDE / longest, min(_NARROWEST / shortest, 1.0))
     scale = min(scale, _MAX_POINTS / longest)
     return max(image.width * scale, 1.0), max(image.height * scale, 1.0)
 
@@ -167,15 +184,6 @@ def _dpi(value: Any, way: int) -> float:
 
 def _pixels(points: float, dpi: float) -> int:
     return max(round(points * dpi / 72), 1)
-
-
-def _small(frame: Image.Image) -> Image.Image | None:
-    """The frame with one pixel to the point; None where even that is too much."""
-    size = _points(frame)
-    pixels = (_pixels(size[0], spots.DPI), _pixels(size[1], spots.DPI))
-    if pixels[0] * pixels[1] > MAX_PIXELS:
-        return None
-    return frame.resize(pixels, Image.Resampling.BOX)
 
 
 def _to_read(frame: Image.Image) -> tuple[GreyImage, float]:

@@ -89,7 +89,7 @@ def find_spots(
             found.append((box, _pictured(box, size)))
         else:
             found.append((box, _written(box, words, size)))
-    if len(read) < A_TEXT and _is_close_up(page):  # a photograph with a date or a caption on it
+    if not pictures and len(read) < A_TEXT and _is_close_up(page):  # with a date on it, say
         found = [((0, 0, *size), SpotKind.PICTURE)]
     faces = [
         face
@@ -265,8 +265,9 @@ def _patches(ink: Image.Image) -> list[_Patch]:
     wide = cells.width
     raw = cells.tobytes()
     left = {at for at, level in enumerate(raw) if level > 12}  # noqa: PLR2004 - a faint stroke
-    if len(left) > _MOST_CELLS:
-        return []
+    if len(left) > _MOST_CELLS:  # too many to tell apart: all of it is one, known by its outline
+        across = [(x, y) for x in range(wide) for y in (0, cells.height - 1)]
+        return [_Patch(across)]
     steps = [down * wide + across for down in range(-2, 3) for across in range(-2, 3)]
     patches = []
     while left:

@@ -400,3 +400,43 @@ def test_crisp_white_letters_that_nobody_read_in_a_dark_row_are_offered():
     sheet.pen.fontmode = "1"
     sheet.pen.text((300, 305), "Amelia Okafor", fill="white", font=FONT)
     assert covered(sheet, (310, 312), (365, 312), (100, 312)) == [True, True, False]
+
+
+def portrait(size: tuple[int, int]) -> Image.Image:
+    """A face in a dark room."""
+    room = Image.linear_gradient("L").resize(size).point(lambda v: 30 + v // 3).convert("RGB")
+    wide, high = size
+    ImageDraw.Draw(room).ellipse((0.4 * wide, 0.3 * high, 0.6 * wide, 0.7 * high), (215, 165, 130))
+    return room
+
+
+def test_more_ink_than_can_be_told_apart_is_offered_whole():
+    """Unknown is not clean."""
+    found = find_spots(portrait((2600, 2000)), [])
+    assert (0, 0, 2600, 2000) in [box for box, _ in found]
+
+
+@needs_ocr
+@pytest.mark.parametrize("kind", ["JPEG", "PDF"])
+def test_a_photograph_as_a_telephone_takes_it_waits_for_a_person(read, kind):
+    """It says that it has 72 dots to the inch, and would be a page as large as a door."""
+    file = io.BytesIO()
+    portrait((2600, 2000)).save(file, kind, dpi=(72, 72))
+    [page] = read(file.getvalue(), ocr=True).reading.pages
+    assert page.source is PageSource.NONE
+    assert page.width == (842 if kind == "JPEG" else 2600)
+
+
+@needs_ocr
+def test_a_page_too_large_to_be_searched_waits_for_a_person(read):
+    """Drawn smaller, its regions would be offered in the wrong places."""
+    file = io.BytesIO()
+    files.picture(["The weather had cleared at last."] * 3).save(file, "PDF", resolution=12)
+    assert read(file.getvalue(), ocr=True).reading.pages[0].source is PageSource.NONE
+
+
+def test_a_long_screenshot_stays_wide_enough_to_be_read(read):
+    """A whole conversation on one picture is not squeezed onto the height of A4."""
+    file = io.BytesIO()
+    Image.new("L", (1080, 9000), 255).save(file, "PNG")
+    assert read(file.getvalue()).reading.pages[0].width == 380
