@@ -16,13 +16,15 @@ from operator import mul
 from typing import Any
 
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.readers.lines import around
 from services.redaction.readers.warnings import WARNINGS
 from shared.ports.program import Emit, ProgramRefusal
 
 MAX_TEXT = 20_000_000
 MAX_BLOCKS = 1_000_000
 MAX_LEVEL = 99
-MAX_SPOTS = 5_000
+SPOTS_APART, MAX_SPOTS = 5_000, 10_000
+"""Beyond the first number the regions of a page are offered as one: none is ever left out."""
 WHOLE = "i"
 """How the columns of a page's words are packed, for ``array``."""
 _FLUSH_CHARS = 200_000
@@ -174,9 +176,13 @@ class Assembly:
         for (x0, y0, x1, y1), kind in found:
             left, right = (round(min(max(x, 0.0), width), 2) for x in (x0, x1))
             top, bottom = (round(min(max(y, 0.0), height), 2) for y in (y0, y1))
-            if left < right and top < bottom and self._spots < MAX_SPOTS:
+            if left < right and top < bottom:
                 rows.append([page, left, top, right, bottom, kind.value])
-                self._spots += 1
+        if rows and self._spots + len(rows) > SPOTS_APART:
+            rows = [[page, *around([row[1:5] for row in rows]), SpotKind.PICTURE.value]]
+        self._spots += len(rows)
+        if self._spots > MAX_SPOTS:
+            raise ProgramRefusal("file-too-large")
         if rows:
             self.emit({"spots": rows})
 

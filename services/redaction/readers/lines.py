@@ -113,6 +113,12 @@ class Line:
         return cut
 
 
+def around(boxes: Iterable[Sequence[float]]) -> Box:
+    """The smallest box that holds some boxes."""
+    x0, y0, x1, y1 = zip(*boxes, strict=True)
+    return min(x0), min(y0), max(x1), max(y1)
+
+
 def _parted(words: list[RawWord], places: Sequence[float]) -> list[list[RawWord]]:
     parts = [[words[0]]]
     for before, word in pairwise(words):

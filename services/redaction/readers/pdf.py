@@ -52,7 +52,6 @@ _SPECK_SHARE = 0.001
 _SCAN_SHARE = 0.6
 _MOST_SAMPLES = 12
 _MOST_OPEN = 24
-_MOST_CURVES = 50
 _LEAST_WORDS = 20
 _LONG_WORD = 4
 _LEAST_READ = 0.35
@@ -166,7 +165,7 @@ class _PageReader:
         """Regions for a person's eye; a page of nothing else counts as read by nobody."""
         size = (self._view.width, self._view.height)
         turn = self._turn
-        curves = [turn.box(box, size) for box in self._drawn.curves[:_MOST_CURVES]]
+        curves = [turn.box(box, size) for box in self._drawn.curves]
         images = [turn.box(box, size) for box in self._drawn.images]
         found = spots.drawn_by_pen(curves, words, turn.size(size))
         if not images or self._source is PageSource.NONE:

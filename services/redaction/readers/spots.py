@@ -20,7 +20,7 @@ from services.redaction.domain.reading import SpotKind
 from services.redaction.editions.pixels import grown, opened
 from services.redaction.readers.assemble import Found
 from services.redaction.readers.ground import A_TEXT, as_plain_paper, paper_of
-from services.redaction.readers.lines import Line, RawWord
+from services.redaction.readers.lines import Line, RawWord, around
 
 Box = tuple[float, float, float, float]
 
@@ -47,7 +47,7 @@ _PHOTO_WORDS = 0.05
 _ONE_SHADE = 8
 _FACE_LEAST, _FACE_SHARE, _FACE_FILL = 12, 0.004, 0.5
 _FACE_SHAPE = (0.6, 2.4)
-_MOST_CELLS = 250_000
+_MOST_CELLS, _MOST_CURVES = 250_000, 50
 
 
 class _Patch:
@@ -101,10 +101,11 @@ def find_spots(
 
 
 def drawn_by_pen(
-    curves: Iterable[Box], words: Sequence[RawWord], size: tuple[float, float]
+    curves: Sequence[Box], words: Sequence[RawWord], size: tuple[float, float]
 ) -> list[Found]:
-    """Curves the file draws itself: a signature, or writing by hand."""
-    return [(box, _written(box, words, size)) for box in curves]
+    """Curves the file draws itself: a signature, or writing by hand; very many are one region."""
+    boxes = curves if len(curves) <= _MOST_CURVES else [around(curves)]
+    return [(box, _written(box, words, size)) for box in boxes]
 
 
 def has_faint_marks(page: Image.Image, found: Iterable[Found], words: Sequence[RawWord]) -> bool:
@@ -145,8 +146,7 @@ def _turned(words: Sequence[RawWord]) -> list[Box]:
         m = _WORD_MARGIN
         box = (word.x0 - m, word.y0 - m, word.x1 + m, word.y1 + m)
         near = [one for one in boxes if _gap(one, box) < _THREAD]
-        x0, y0, x1, y1 = zip(box, *near, strict=True)
-        boxes = [*(one for one in boxes if one not in near), (min(x0), min(y0), max(x1), max(y1))]
+        boxes = [*(one for one in boxes if one not in near), around([box, *near])]
     return boxes
 
 

@@ -160,7 +160,7 @@ def test_honest_frames_make_a_reading():
         ((4, "spots", 0, 4), 900),
         ((4, "spots", 0, 5), "Amelia Okafor"),
         ((4, "spots", 0), [1, 2]),
-        ((4, "spots"), [[1, 50.0, 60.0, 70.0, 80.0, "face"]] * 10_000),
+        ((4, "spots"), [[1, 50.0, 60.0, 70.0, 80.0, "face"]] * 10_001),
         ((5, "attachment", "size"), 2),
         ((5, "attachment", "size"), 4),
         ((5, "attachment", "size"), -1),

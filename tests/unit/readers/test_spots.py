@@ -13,6 +13,7 @@ from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen import canvas
 
 from services.redaction.domain.reading import PageSource, SpotKind
+from services.redaction.readers.assemble import SPOTS_APART, Assembly
 from services.redaction.readers.lines import RawWord
 from services.redaction.readers.spots import drawn_by_pen, find_spots, is_unread
 from tests.builders import files
@@ -440,3 +441,20 @@ def test_a_long_screenshot_stays_wide_enough_to_be_read(read):
     file = io.BytesIO()
     Image.new("L", (1080, 9000), 255).save(file, "PNG")
     assert read(file.getvalue()).reading.pages[0].width == 380
+
+
+def test_no_stroke_of_a_page_written_on_a_tablet_is_left_out():
+    """There are too many to offer one by one."""
+    strokes = [(50.0, 100.0 + 5 * n, 300.0, 110.0 + 5 * n) for n in range(100)]
+    assert [box for box, _ in drawn_by_pen(strokes, [], A4)] == [(50, 100, 300, 605)]
+
+
+def test_the_last_pages_of_a_long_handwritten_file_have_their_regions_too():
+    """Once there are very many, those of each further page come as one."""
+    sent: list = []
+    assembly = Assembly(sent.append, "pdf")
+    notes = [((50.0, 7.0 * n, 300.0, 7.0 * n + 5), SpotKind.HANDWRITING) for n in range(100)]
+    for page in range(1, SPOTS_APART // len(notes) + 2):
+        assembly.spots(page, A4, notes)
+    assert len(sent[-2]["spots"]) == len(notes)
+    assert sent[-1]["spots"] == [[page, 50, 0, 300, 698, "picture"]]
