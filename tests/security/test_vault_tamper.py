@@ -10,8 +10,10 @@ from pathlib import Path
 import pytest
 
 from services.storage.domain.records import LogLeaf
+from services.storage.streams import HELD_WHOLE
 from shared.adapters.keyring_record import Entry, key_place
 from shared.domain.errors import Corrupt, LockgateError
+from shared.ports.source import Source
 from shared.ports.vault import ObjectContext
 from tests.unit.crypto.support import flip
 from tests.unit.storage.builders import ACTOR, READER, Room, sqlite_url
@@ -163,19 +165,35 @@ def test_a_missing_blob_is_corrupt_not_empty(room: Room):
         room.vault.open("obj-1", context(), READER)
 
 
-def test_a_blob_that_changes_while_it_is_read_is_refused(room: Room):
-    """Between opening and reading nothing can be slipped in."""
-    [key] = room.blobs.kept
-    source = room.vault.open("obj-1", context(), READER)
+def changed_once_open(room: Room, data: bytes) -> Source:
+    """An opened object with these bytes, in whose blob a bit was turned since."""
+    before = set(room.blobs.kept)
+    room.vault.seal("obj-2", context(), [data], ACTOR)
+    [key] = set(room.blobs.kept) - before
+    source = room.vault.open("obj-2", context(), READER)
     blob = bytearray(room.blobs.kept[key])
     blob[168 + 56 + 2 * 16_400 + 5] ^= 0x80
     room.blobs.kept[key] = bytes(blob)
+    return source
+
+
+def test_a_blob_that_changes_while_it_is_read_is_refused(room: Room):
+    """Between opening and reading nothing can be slipped in."""
+    data = DATA * (HELD_WHOLE // len(DATA) + 1)
     given: list[bytes] = []
+    source = changed_once_open(room, data)
     with pytest.raises(Corrupt, match="object-corrupt"):
         given.extend(source.chunks())
-    assert DATA.startswith(b"".join(given))
-    assert len(b"".join(given)) < len(DATA)
+    assert data.startswith(b"".join(given))
+    assert len(b"".join(given)) < len(data)
     assert b'"reason":"stream"' in refusals(room)[-1]
+
+
+def test_a_small_blob_that_changes_once_it_is_open_is_refused_the_next_time(room: Room):
+    """It was fetched whole when it was opened, so that reader gets what was sealed."""
+    assert b"".join(changed_once_open(room, DATA).chunks()) == DATA
+    with pytest.raises(Corrupt, match="object-corrupt"):
+        read_all(room, "obj-2", context())
 
 
 def test_an_older_blob_of_the_same_object_is_refused(room: Room):
