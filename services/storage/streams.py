@@ -117,7 +117,12 @@ class OpenedObject:
             yield held
 
     def _checked(self, size: int) -> SealedReader:
-        if self._size_of_blob() != self._sealed_size:
+        if self._sealed_size <= HELD_WHOLE:
+            self._whole = self._range(0, self._sealed_size + 1)  # one more shows a longer blob
+            found = len(self._whole)
+        else:
+            found = self._size_of_blob()
+        if found != self._sealed_size:
             raise object_corrupt()
         reader = self._reader_of(self._range)
         if reader.size != size:
@@ -128,9 +133,6 @@ class OpenedObject:
         return SealedReader(read, self._sealed_size, self._key, self._context, header=self._header)
 
     def _size_of_blob(self) -> int:
-        if self._sealed_size <= HELD_WHOLE:
-            self._whole = self._range(0, self._sealed_size + 1)  # one more shows a longer blob
-            return len(self._whole)
         try:
             return self._blobs.size(self._blob)
         except Invalid as error:
