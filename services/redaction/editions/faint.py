@@ -14,7 +14,7 @@ from typing import cast
 from PIL import Image, ImageChops
 
 from services.redaction.domain.reading import Page, Spot
-from services.redaction.editions.pixels import DARK_GROUND, ground_of, grown, opened
+from services.redaction.editions.pixels import DARK_GROUND, above, ground_of, grown, opened
 
 _FAINT, _MOST = 0.45, 80  # of the contrast of the page's words, and in shades at most
 _GRAIN = 1.5  # points; five of them are wider than any stroke
@@ -35,23 +35,19 @@ def without_faint(image: Image.Image, dpi: float, page: Page, spots: Iterable[Sp
     boxes = [pixels(word.x0, word.y0, word.x1, word.y1) for word in page.words]
     deepest = [cast("int", depth.crop(box).getextrema()[1]) for box in boxes]
     faint = min(_FAINT * median(deepest or [255]), _MOST)
-    stays = _deeper(depth, faint)
+    stays = above(depth, faint)
     for box, most in zip(boxes, deepest, strict=True):
         if ground_of(image, box, scale) < DARK_GROUND:  # light letters are not told from it
             stays.paste(255, box)
         elif faint < most < faint / _FAINT:  # in a shadow, or printed in grey
-            stays.paste(_deeper(depth.crop(box), _FAINT * most), box)
+            stays.paste(above(depth.crop(box), _FAINT * most), box)
     halo, run = max(round(_HALO * scale), 1), round(_RULE * scale)
-    stays, seen = grown(stays, (halo, halo)), _deeper(depth, _SEEN)
+    stays, seen = grown(stays, (halo, halo)), above(depth, _SEEN)
     for reach in ((run, 0), (0, run)):
         stays = ImageChops.lighter(stays, opened(seen, reach))
     for spot in spots:
         stays.paste(255, pixels(spot.x0, spot.y0, spot.x1, spot.y1))
     return Image.composite(image, ground, stays)
-
-
-def _deeper(depth: Image.Image, least: float) -> Image.Image:
-    return depth.point(lambda level: 255 * (level > least))
 
 
 def _ground(image: Image.Image, grain: int) -> Image.Image:

@@ -90,6 +90,16 @@ def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:
     return level if image.mode == "L" else (level, level, level)
 
 
+def above(grey: Image.Image, level: float) -> Image.Image:
+    """White where a grey picture is lighter than a level, black elsewhere."""
+    return grey.point(lambda shade: 255 * (shade > level))
+
+
+def below(grey: Image.Image, level: float) -> Image.Image:
+    """White where a grey picture is darker than a level, black elsewhere."""
+    return grey.point(lambda shade: 255 * (shade < level))
+
+
 def opened(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
     """White where a box that reaches so far to either side fits into the white."""
     cells = mask.reduce((reach[0] + 1, reach[1] + 1))  # any such box holds one of them whole
@@ -107,5 +117,5 @@ def grown(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
     """White so many pixels further to either side, and up and down; 100 at most."""
     for way in ((reach[0], 0), (0, reach[1])):
         if any(way) and mask.getbbox():
-            mask = mask.filter(ImageFilter.BoxBlur(way)).point(lambda level: 255 * (level > 0))
+            mask = above(mask.filter(ImageFilter.BoxBlur(way)), 0)
     return mask

@@ -11,7 +11,15 @@ from typing import cast
 
 from PIL import Image, ImageChops, ImageFilter, ImageStat
 
-from services.redaction.editions.pixels import DARK_GROUND, closed, grown, opened, shades_around
+from services.redaction.editions.pixels import (
+    DARK_GROUND,
+    above,
+    below,
+    closed,
+    grown,
+    opened,
+    shades_around,
+)
 from services.redaction.readers.lines import Line, RawWord
 
 A_TEXT = 20
@@ -55,7 +63,7 @@ def without_specks(page: Image.Image, dpi: float) -> Image.Image:
 
 
 def _specks(page: Image.Image, scale: float) -> Image.Image:
-    ink, reach = _darker_than(page, 128), max(round(_ALONE * scale), 1)
+    ink, reach = below(page, 128), max(round(_ALONE * scale), 1)
     most = 255 * _SPECK * scale**2 / (2 * reach + 1) ** 2
     alone = ink.filter(ImageFilter.BoxBlur(reach)).point(lambda level: 255 * (level <= most))
     return ImageChops.darker(ink, alone)
@@ -66,9 +74,9 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     size = (max(round(page.width * 72 / dpi), 1), max(round(page.height * 72 / dpi), 1))
     small = page.resize(size, Image.Resampling.BOX, reducing_gap=1.0)
     paper = ImageStat.Stat(small).median[0]
-    shaded = _either_way(_bands, _darker_than(small, paper - _TINTED))
+    shaded = _either_way(_bands, below(small, paper - _TINTED))
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
-    dark = grown(_either_way(_dark_bands, _darker_than(small, DARK_GROUND)), (1, 1))
+    dark = grown(_either_way(_dark_bands, below(small, DARK_GROUND)), (1, 1))
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():
             mask = where.resize(page.size, Image.Resampling.NEAREST)
@@ -94,10 +102,6 @@ def _dark_bands(dark: Image.Image) -> Image.Image:
     # Between two rules there is paper above and below the letters; in a band there is none.
     paper = ImageChops.darker(opened(ImageChops.invert(dark), (_RUN, 0)), filled)
     return _bands(ImageChops.subtract(filled, closed(paper, (0, _LETTERS))))
-
-
-def _darker_than(page: Image.Image, shade: int) -> Image.Image:
-    return page.point(lambda level: 255 if level < shade else 0)
 
 
 def _bleached(page: Image.Image) -> Image.Image:
@@ -140,10 +144,9 @@ def _unruled(page: Image.Image, paper: int) -> Image.Image:
 
 def _rules(page: Image.Image) -> Image.Image:
     """White on lines across the page that are darker than what lies close above and below."""
-    above, below = (ImageChops.offset(page, 0, way * _THIN) for way in (1, -1))
-    depth = ImageChops.subtract(ImageChops.darker(above, below), page)
-    lines = depth.point(lambda level: 255 * (level > _SAME))
-    return grown(opened(lines, (_RUN // 2, 0)), (0, 1))
+    over, under = (ImageChops.offset(page, 0, way * _THIN) for way in (1, -1))
+    depth = ImageChops.subtract(ImageChops.darker(over, under), page)
+    return grown(opened(above(depth, _SAME), (_RUN // 2, 0)), (0, 1))
 
 
 def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.Image:
@@ -164,5 +167,5 @@ def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.
         soft_edge = ImageChops.subtract(grown(band, (2, 2)), band)
         plain.paste(paper, mask=ImageChops.lighter(flat, soft_edge))
         if shade < _CARRIES_LIGHT:  # letters that nobody read would now be white on white
-            plain.paste(0, mask=ImageChops.subtract(band, _darker_than(page, shade + 2 * _TINTED)))
+            plain.paste(0, mask=ImageChops.subtract(band, below(page, shade + 2 * _TINTED)))
     return plain

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from PIL import Image
 
+from services.redaction.editions.pixels import below
 from services.redaction.readers import ocr
 from services.redaction.readers.ground import evenly_lit, on_white, without_specks
 from services.redaction.readers.lines import RawWord
@@ -51,7 +52,7 @@ def _boxed(words: list[RawWord], page: Image.Image, scale: float) -> list[RawWor
             continue
         x, y = round(left * scale), round(min(before.y0, after.y0) * scale)
         between = page.crop((x, y, round(right * scale), round(word.y1 * scale)))
-        if ink := between.point(lambda level: 255 * (level < _INK)).getbbox():
+        if ink := below(between, _INK).getbbox():
             x0, y0, x1, y1 = (
                 (edge + start) / scale for edge, start in zip(ink, (x, y, x, y), strict=True)
             )

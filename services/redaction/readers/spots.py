@@ -17,7 +17,7 @@ from typing import cast
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import SpotKind
-from services.redaction.editions.pixels import grown, opened
+from services.redaction.editions.pixels import above, below, grown, opened
 from services.redaction.readers.assemble import Found
 from services.redaction.readers.ground import A_TEXT, as_plain_paper, paper_of
 from services.redaction.readers.lines import Line, RawWord, around
@@ -113,8 +113,8 @@ def has_faint_marks(page: Image.Image, found: Iterable[Found], words: Sequence[R
     grey = page.convert("L")
     ground = grey.filter(ImageFilter.BoxBlur(_CELL))
     depth = ImageChops.subtract(ground, grey)
-    ink = grown(depth.point(lambda level: 255 * (level > _INK)), (_CELL, _CELL))
-    marks = ImageChops.subtract(depth.point(lambda level: 255 * (level > _PALE)), ink)
+    ink = grown(above(depth, _INK), (_CELL, _CELL))
+    marks = ImageChops.subtract(above(depth, _PALE), ink)
     known = [(w.x0, w.y0, w.x1, w.y1) for w in words] + [box for box, _ in found]
     for x0, y0, x1, y1 in known:
         marks.paste(0, (int(x0) - 2, int(y0) - 2, int(x1) + 3, int(y1) + 3))
@@ -196,9 +196,9 @@ def _written(box: Box, words: Sequence[RawWord], size: tuple[float, float]) -> S
 
 
 def _is_by(word: RawWord, box: Box) -> bool:
-    below = 0 <= box[1] - word.y0 < _BELOW and box[0] < word.x1 + _BESIDE and box[2] > word.x0
+    under = 0 <= box[1] - word.y0 < _BELOW and box[0] < word.x1 + _BESIDE and box[2] > word.x0
     beside = box[1] < word.y1 and box[3] > word.y0 and 0 <= box[0] - word.x0 < _BESIDE
-    return below or beside
+    return under or beside
 
 
 def _unframed(ink: Image.Image, read: Sequence[RawWord]) -> tuple[list[_Patch], list[Box]]:
@@ -235,7 +235,7 @@ def _sides(patch: _Patch, text: Box) -> list[_Patch]:
 def _loose_ink(grey: Image.Image, words: Sequence[RawWord], pictures: Sequence[Box]) -> Image.Image:
     """White where there is ink that is no word, no rule and no picture known already."""
     paper = paper_of(grey)
-    ink = grey.point(lambda level: 255 if level < paper - _INK else 0)
+    ink = below(grey, paper - _INK)
     rules = ImageChops.lighter(_whole(ink, (_RULE, 1)), _whole(ink, (1, _RULE)))
     solid = _whole(ink, (_CELL, _CELL))  # so thick that it is no rule
     ink = ImageChops.subtract(ink, ImageChops.subtract(rules, solid))
@@ -298,8 +298,8 @@ def _is_close_up(page: Image.Image) -> bool:
 
 def _spread_of(shades: list[int]) -> int:
     """How many shades the middle half of some pixels takes."""
-    below = list(accumulate(shades))
-    return bisect_left(below, 0.75 * below[-1]) - bisect_left(below, 0.25 * below[-1])
+    so_far = list(accumulate(shades))
+    return bisect_left(so_far, 0.75 * so_far[-1]) - bisect_left(so_far, 0.25 * so_far[-1])
 
 
 def _skin(picture: Image.Image) -> Image.Image:

@@ -18,6 +18,7 @@ from statistics import median
 from PIL import Image, ImageChops, ImageFilter
 
 from services.redaction.domain.reading import MOST_TILT
+from services.redaction.editions.pixels import above
 from services.redaction.readers.turning import Turn
 
 _LONG_SIDE = 1200  # pixels: A4 at about 100 dots per inch
@@ -35,7 +36,7 @@ def tilt_of(page: Image.Image) -> float:
     if min(small.size) < _STRIPS:
         return 0.0
     darker = ImageChops.subtract(small.filter(ImageFilter.BoxBlur(_AROUND)), small)
-    ink = darker.point(lambda level: 255 if level > _INK else 0)
+    ink = above(darker, _INK)
     ways = (_Rows(ink), _Rows(ink.transpose(Image.Transpose.ROTATE_90)))
     _, tilt = max(rows.sharpest() for rows in ways)
     width, height = Turn(tilt=tilt).size(page.size)

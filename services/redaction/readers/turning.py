@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from PIL import Image, ImageStat
 
-Box = tuple[float, float, float, float]
+from services.redaction.readers.lines import Box
+
 Size = tuple[float, float]
 _FINE = 6_000_000  # pixels: from here on nobody sees the blur of the faster way
 
