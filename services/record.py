@@ -14,7 +14,7 @@ from services.composition import LOG_ORIGIN, storage_at_hand
 from services.identity import LOG_KEY, signing_key
 from services.storage import export as exporting
 from services.storage.fsck import public
-from services.storage.fsck.account import account
+from services.storage.fsck.account import confirmed_account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.public import describe, given, reader, text_in, verify_public
 from services.storage.fsck.public import main as check_public
@@ -93,11 +93,15 @@ def account_for(*, deep: bool, running: bool, strict: bool, as_json: bool) -> in
     settings = load_settings()
     own_log_key(settings)
     try:
-        blobs = _blobs(settings)  # before the databases: see fsck
-        rows = open_tables(database_url(settings))
-        receivers = _receivers(settings)
-        log = verify_rows(rows, LogKey.parse(own_log_key(settings)))
-        found = account(rows, blobs, receivers, deep=deep, running=running, strict=strict)
+        tables = open_tables(database_url(settings))
+        log = verify_rows(tables, LogKey.parse(own_log_key(settings)))
+        found = confirmed_account(
+            tables,
+            lambda: (_blobs(settings), _receivers(settings)),
+            deep=deep,
+            running=running,
+            strict=strict,
+        )
     except UnreadableError as error:
         click.echo(f"lockgate: cannot account: {error}", err=True)
         return _UNREADABLE
@@ -128,8 +132,11 @@ def _blobs(settings: Settings) -> Blobs:
 def _store_blobs(store: BlobStore) -> Blobs:
     def digest(key: str) -> str:
         found = sha256()
-        for piece in store.stream(key):
-            found.update(piece)
+        try:
+            for piece in store.stream(key):
+                found.update(piece)
+        except Invalid:  # gone since it was listed
+            return ""
         return found.hexdigest()
 
     def look(key: str) -> int | None:

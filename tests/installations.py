@@ -297,20 +297,14 @@ class Compose:
                 _only_data(path)
 
     def account(self) -> tuple[int, bytes]:
-        """The account of everything, by the operator's container.
-
-        The log may grow between the reading of two tables: what is wrong must be so three times.
-        """
+        """The account of everything, by the operator's container."""
         seen = [
             f"{self.project}_mail-data:/data/mail:ro",
             f"{self.project}_panel-data:/data/panel-gateway:ro",
         ]
         shared = [f"--volume={one}" for one in seen]
         asked = ["run", "--rm", "-T", *shared, "operator", "fsck", "--deep", "--running", "--json"]
-        for _ in range(3):
-            done = self.attempt(*asked)
-            if done.returncode == 0:
-                break
+        done = self.attempt(*asked)
         return done.returncode, done.stdout
 
     def kill(self) -> None:

@@ -14,7 +14,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.storage.export import export_log
 from services.storage.fsck.__main__ import main
 from services.storage.fsck.log import LogKey, verify_rows
-from services.storage.fsck.tables import UnreadableError, sqlite_rows
+from services.storage.fsck.tables import UnreadableError, open_tables
 from services.storage.log import Log
 from services.storage.tiles import bundle_of, split
 from shared.crypto.notes import NoteSigner
@@ -51,7 +51,7 @@ def checkpoint(room: Room) -> str:
 
 def reasons(room: Room, held: tuple[str, ...] = ()) -> set[str]:
     """What the verifier finds wrong."""
-    rows = sqlite_rows(Path(str(room.engine.url.database)).parent)
+    rows = open_tables(room.url)
     return {problem.reason for problem in verify_rows(rows, key_of(room), held).problems}
 
 
@@ -249,7 +249,7 @@ def test_a_public_key_under_another_name_is_refused(room: Room):
 
 def test_the_verifier_agrees_with_the_root_computed_by_hand(room: Room):
     """The root of two entries is the hash of the documented bytes."""
-    rows = sqlite_rows(Path(str(room.engine.url.database)).parent)
+    rows = open_tables(room.url)
     from services.storage.fsck.layout import LOG_LEAF
 
     leaves = [sha256(b"\x00" + bytes(row["body"])).digest() for row in rows(LOG_LEAF)]

@@ -7,11 +7,11 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from services.storage.fsck.account import account
+from services.storage.fsck.account import confirmed_account
 from services.storage.fsck.log import LogKey, verify_folder, verify_rows
 from services.storage.fsck.public import describe
 from services.storage.fsck.report import to_json, to_table
-from services.storage.fsck.stores import Receivers, folder_blobs, mail_folder, panel_folder
+from services.storage.fsck.stores import Blobs, Receivers, folder_blobs, mail_folder, panel_folder
 from services.storage.fsck.tables import UnreadableError, open_tables
 
 
@@ -44,14 +44,16 @@ def _parser() -> argparse.ArgumentParser:
 def _fsck(asked: argparse.Namespace) -> int:
     if not asked.database or not asked.blobs:
         raise UnreadableError("give --database and --blobs")
-    # Blobs first: one that is written while the databases are read is then merely not listed yet.
-    blobs = folder_blobs(asked.blobs)
-    rows = open_tables(asked.database)
-    packs, digests = panel_folder(asked.panel) if asked.panel else (None, {})
-    receivers = Receivers(mail_folder(asked.mail) if asked.mail else None, packs, digests)
-    log = verify_rows(rows, _key(asked.log_key), _held(asked.held)) if asked.log_key else None
+
+    def look() -> tuple[Blobs, Receivers]:
+        packs, digests = panel_folder(asked.panel) if asked.panel else (None, {})
+        mail = mail_folder(asked.mail) if asked.mail else None
+        return folder_blobs(asked.blobs), Receivers(mail, packs, digests)
+
+    tables = open_tables(asked.database)
+    log = verify_rows(tables, _key(asked.log_key), _held(asked.held)) if asked.log_key else None
     how = {name: getattr(asked, name) for name in ("deep", "running", "strict")}
-    found = account(rows, blobs, receivers, **how)
+    found = confirmed_account(tables, look, **how)
     sys.stdout.write((to_json if asked.json else to_table)(found, log) + "\n")
     return 0 if found.whole and (log is None or log.ok) else 1
 

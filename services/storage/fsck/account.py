@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cache
 
 from services.storage.fsck import layout
 from services.storage.fsck.books import Books, Class, Finding, read_books
@@ -13,7 +14,9 @@ from services.storage.fsck.messages import check_messages
 from services.storage.fsck.sealed import check_objects, check_unspoken_blobs, check_unspoken_log
 from services.storage.fsck.sent import check_deliveries, check_packs, check_releases
 from services.storage.fsck.stores import Blobs, Receivers
-from services.storage.fsck.tables import Rows
+from services.storage.fsck.tables import Tables
+
+_WRONG = (Class.LOST, Class.DOUBLED, Class.UNEXPECTED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +67,7 @@ class Account:
 
 
 def account(
-    rows: Rows,
+    tables: Tables,
     blobs: Blobs,
     receivers: Receivers = Receivers(),
     *,
@@ -78,7 +81,44 @@ def account(
     to come is waiting, not lost. ``strict`` calls only what has settled whole. Raises
     UnreadableError for a database that cannot be read.
     """
-    books = read_books(rows, blobs, receivers, deep=deep, running=running)
+    return _account_of(_checked(tables, blobs, receivers, deep=deep, running=running), strict)
+
+
+def confirmed_account(
+    tables: Tables,
+    look: Callable[[], tuple[Blobs, Receivers]],
+    *,
+    deep: bool = False,
+    running: bool = False,
+    strict: bool = False,
+) -> Account:
+    """As ``account``; while work is going on, only what is wrong in two readings is called so.
+
+    Blobs and receivers cannot be seen at the databases' moment: a part is discarded, a mail sent
+    in between. So ``look`` is asked again, and what is wrong only the second time is waiting.
+    No blob is hashed twice.
+    """
+    blobs, receivers = look()
+    digest = cache(blobs.digest)
+    books = _checked(tables, replace(blobs, digest=digest), receivers, deep=deep, running=running)
+    doubted = {(one.what, one.id) for one in books.findings if one.found in _WRONG}
+    if running and doubted:
+        blobs, receivers = look()
+        books = _checked(tables, replace(blobs, digest=digest), receivers, deep=deep, running=True)
+        books.findings = [
+            replace(one, found=Class.WAITING)
+            if one.found in _WRONG and (one.what, one.id) not in doubted
+            else one
+            for one in books.findings
+        ]
+    return _account_of(books, strict)
+
+
+def _checked(
+    tables: Tables, blobs: Blobs, receivers: Receivers, *, deep: bool, running: bool
+) -> Books:
+    with tables.snapshot() as rows:  # not held while blobs are hashed, which may take hours
+        books = read_books(rows, blobs, receivers, deep=deep, running=running)
     check_objects(books)
     check_unspoken_blobs(books)
     check_unspoken_log(books)
@@ -88,7 +128,11 @@ def account(
     check_deliveries(books)
     check_packs(books)
     check_messages(books)
-    return Account(tuple(_document_rows(books)), tuple(books.findings), deep, strict)
+    return books
+
+
+def _account_of(books: Books, strict: bool) -> Account:  # noqa: FBT001 - passed on
+    return Account(tuple(_document_rows(books)), tuple(books.findings), books.deep, strict)
 
 
 def _document_rows(books: Books) -> Iterator[DocumentRow]:

@@ -149,5 +149,5 @@ TABLES = (
     *INBOXES,
     *OUTBOXES,
 )
-"""In reading order: a row is read before the rows that it relies on, so that a running system
-never looks as if something were missing that was written a moment ago."""
+"""In reading order: a service is read before those that it relies on, for on SQLite each is seen
+at a moment of its own."""

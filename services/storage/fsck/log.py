@@ -24,19 +24,20 @@ from services.storage.fsck.public import (
     reader,
     verify_public,
 )
-from services.storage.fsck.tables import Row, Rows
+from services.storage.fsck.tables import Row, Tables
 
 __all__ = ["LogAccount", "LogKey", "Problem", "sealed_objects", "verify_folder", "verify_rows"]
 
 
 def verify_rows(
-    rows: Rows, key: LogKey, held: Sequence[str] = (), witnesses: Sequence[LogKey] = ()
+    tables: Tables, key: LogKey, held: Sequence[str] = (), witnesses: Sequence[LogKey] = ()
 ) -> LogAccount:
     """Verify the log in the database; ``held`` are checkpoints that others kept, as text."""
     book = _Rows(Checker(key, held, witnesses))
-    for row in rows(LOG_LEAF):
-        book.take(row)
-    book.state(list(rows(LOG_STATE)))
+    with tables.snapshot() as rows:
+        for row in rows(LOG_LEAF):
+            book.take(row)
+        book.state(list(rows(LOG_STATE)))
     return book.checker.account()
 
 

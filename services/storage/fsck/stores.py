@@ -18,8 +18,8 @@ from services.storage.fsck.tables import UnreadableError
 class Blobs:
     """The blobs there were when listed, and ways to hash one and to look for one since then.
 
-    ``digest`` answers SHA-256 in hex, nothing for a blob on a bad sector; ``look`` the size, or
-    None for a blob that is not there.
+    ``digest`` answers SHA-256 in hex, nothing for a blob on a bad sector or gone since; ``look``
+    the size, or None for a blob that is not there.
     """
 
     sizes: Mapping[str, int]
@@ -53,7 +53,7 @@ def folder_blobs(folder: Path) -> Blobs:
             with (folder / f"{key}=").open("rb") as file:
                 return hashlib.file_digest(file, "sha256").hexdigest()
         except OSError as error:
-            if error.errno == errno.EIO:  # a bad sector: this one is lost, the others are not
+            if error.errno in (errno.EIO, errno.ENOENT):  # this one is lost, the others are not
                 return ""
             raise UnreadableError("a blob cannot be read") from error
 

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import sqlite3
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from dataclasses import dataclass
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -14,27 +17,53 @@ from psycopg import sql
 from services.storage.fsck.layout import Table
 from services.storage.fsck.public import UnreadableError
 
-__all__ = ["Row", "Rows", "UnreadableError", "open_tables", "postgresql_rows", "sqlite_rows"]
+__all__ = ["Row", "Rows", "Tables", "UnreadableError", "open_tables"]
 
 Row = Mapping[str, Any]
 Rows = Callable[[Table], Iterator[Row]]
 """All rows of a table in the order of its id; none if its service has no database here."""
 
 
-def open_tables(url: str) -> Rows:
+@dataclass(frozen=True, slots=True)
+class Tables:
+    """The databases of an installation.
+
+    Within ``snapshot()`` tables are read as they were at one moment, whatever is written
+    meanwhile: on PostgreSQL all of them, on SQLite those of one service.
+    """
+
+    snapshot: Callable[[], AbstractContextManager[Rows]]
+
+    def __call__(self, table: Table) -> Iterator[Row]:
+        """One table as it is now."""
+        with self.snapshot() as rows:
+            yield from rows(table)
+
+
+def open_tables(url: str) -> Tables:
     """A reader for a database URL: ``sqlite:///FOLDER`` or ``postgresql+psycopg://…``.
 
     Raises UnreadableError for a URL of another kind.
     """
     if url.startswith("sqlite:///"):
-        return sqlite_rows(Path(url.removeprefix("sqlite:///")))
+        return Tables(partial(_sqlite, Path(url.removeprefix("sqlite:///"))))
     if url.startswith(("postgresql+psycopg://", "postgresql://")):
-        return postgresql_rows(url.replace("+psycopg", "", 1))
+        return Tables(partial(_postgresql, url.replace("+psycopg", "", 1)))
     raise UnreadableError("use sqlite:///FOLDER or postgresql+psycopg://HOST/NAME")
 
 
-def sqlite_rows(folder: Path) -> Rows:
-    """Reads ``FOLDER/<service>.sqlite3``, opened read-only."""
+@contextmanager
+def _sqlite(folder: Path) -> Iterator[Rows]:
+    """Reads ``FOLDER/<service>.sqlite3``, each opened read-only, in one transaction each."""
+
+    @cache
+    def connect(file: Path) -> sqlite3.Connection:
+        connection = sqlite3.connect(f"file:{quote(str(file))}?mode=ro", uri=True)
+        opened.callback(connection.close)
+        connection.text_factory = _text
+        connection.execute("PRAGMA query_only=ON")
+        connection.execute("BEGIN")
+        return connection
 
     def rows(table: Table) -> Iterator[Row]:
         file = folder / f"{table.service}.sqlite3"
@@ -43,22 +72,26 @@ def sqlite_rows(folder: Path) -> Rows:
         columns = ", ".join(f'"{column}"' for column in table.columns)
         query = f'SELECT {columns} FROM "{table.name}" ORDER BY "id"'  # noqa: S608 - fixed names
         try:
-            connection = sqlite3.connect(f"file:{quote(str(file))}?mode=ro", uri=True)
-            try:
-                connection.text_factory = _text
-                connection.execute("PRAGMA query_only=ON")
-                for row in connection.execute(query):
-                    yield dict(zip(table.columns, row, strict=True))
-            finally:
-                connection.close()
+            for row in connect(file).execute(query):
+                yield dict(zip(table.columns, row, strict=True))
         except sqlite3.Error as error:
             raise _unreadable(table) from error
 
-    return rows
+    with ExitStack() as opened:
+        yield rows
 
 
-def postgresql_rows(dsn: str) -> Rows:
-    """Reads ``<service>.<table>``, in read-only transactions."""
+@contextmanager
+def _postgresql(dsn: str) -> Iterator[Rows]:
+    """Reads ``<service>.<table>``, in one read-only transaction."""
+
+    @cache
+    def connect() -> psycopg.Connection[Any]:
+        connection = psycopg.connect(dsn)
+        opened.callback(connection.close)
+        connection.read_only = True
+        connection.isolation_level = psycopg.IsolationLevel.REPEATABLE_READ
+        return connection
 
     def rows(table: Table) -> Iterator[Row]:
         query = sql.SQL('SELECT {columns} FROM {table} ORDER BY "id" COLLATE "C"').format(
@@ -66,17 +99,16 @@ def postgresql_rows(dsn: str) -> Rows:
             table=sql.Identifier(table.service, table.name),
         )
         try:
-            with psycopg.connect(dsn) as connection:
-                connection.read_only = True
-                if _has_schema(connection, table.service):
-                    with connection.cursor(name="fsck") as cursor:
-                        cursor.execute(query)
-                        for row in cursor:
-                            yield dict(zip(table.columns, row, strict=True))
+            if _has_schema(connect(), table.service):
+                with connect().cursor(name=f"{table.service}_{table.name}") as cursor:
+                    cursor.execute(query)
+                    for row in cursor:
+                        yield dict(zip(table.columns, row, strict=True))
         except psycopg.Error as error:
             raise _unreadable(table) from error
 
-    return rows
+    with ExitStack() as opened:
+        yield rows
 
 
 def _has_schema(connection: psycopg.Connection[Any], service: str) -> bool:
