@@ -29,13 +29,17 @@ class Slope:
         return self.each > 3 * self.error
 
 
+def lows(points: Sequence[tuple[float, float]], span: float) -> list[float]:
+    """The lowest value of each ``span`` of time."""
+    spans = groupby(points, key=lambda point: (point[0] - points[0][0]) // span)
+    return [min(value for _, value in within) for _, within in spans]
+
+
 def slope(points: Sequence[tuple[float, float]], span: float) -> Slope:
     """The mean change of the lowest value from each ``span`` of time to the next; needs three.
 
     Memory moves in steps that last, so its samples are not independent: a line of least squares
     takes one step for a certain rise, or fall. A leak shows as a rise again and again.
     """
-    spans = groupby(points, key=lambda point: (point[0] - points[0][0]) // span)
-    lows = [min(value for _, value in within) for _, within in spans]
-    changes = [(after - before) / span for before, after in pairwise(lows)]
+    changes = [(after - before) / span for before, after in pairwise(lows(points, span))]
     return Slope(mean(changes), stdev(changes) / math.sqrt(len(changes)))

@@ -44,11 +44,11 @@ _SOAK = """\
 Growth of each process in half an hour of a file every 2 s and 50 people at the board. After the
 first third its memory is sampled every 10 s, without pages of files, which the system takes back as
 it likes. Shown is the mean change of each minute's lowest sample. A process grows when that is more
-than three standard errors; a slower leak would not be seen. Files and pages that failed meanwhile:
-{failed}.
+than three standard errors; a slower leak would not be seen. Every minute's lowest sample is in
+[load.json](load.json). Files and pages that failed meanwhile: {failed}.
 
-| process | bytes a second | standard error | grows |
-|---|---|---|---|
+| process | first minute, MB | last minute, MB | bytes a second | standard error | grows |
+|---|---|---|---|---|---|
 """
 
 
@@ -62,7 +62,10 @@ def page(found: dict[str, dict[str, Any]]) -> str:
 def _section(name: str, found: dict[str, Any]) -> str:
     head = f"## {_CALLED[name]}\n\n`{name}`, {OBJECTS} {found[OBJECTS]}.\n\n"
     if name == "soak":
-        lines = (_line(process, Slope(**one)) for process, one in sorted(found["slopes"].items()))
+        lines = (
+            _line(process, found["lows"][process], Slope(**one))
+            for process, one in sorted(found["slopes"].items())
+        )
         return head + _SOAK.format(failed=found["failed"]) + "".join(lines)
     rows = (
         f"| {what} | {_number(value)} | {_AIMS.get((name, what), '')} |\n"
@@ -76,6 +79,7 @@ def _number(value: float) -> str:
     return f"{value:,}" if isinstance(value, int) else f"{value:,.3f}"
 
 
-def _line(process: str, line: Slope) -> str:
+def _line(process: str, lows: list[float], line: Slope) -> str:
     grows = "yes" if line.grows else "no"
-    return f"| {process} | {line.each:,.0f} | {line.error:,.0f} | {grows} |\n"
+    held = f"{lows[0] / 1e6:.1f} | {lows[-1] / 1e6:.1f}"
+    return f"| {process} | {held} | {line.each:,.0f} | {line.error:,.0f} | {grows} |\n"

@@ -12,7 +12,7 @@ import requests
 
 from benchmarks.load import board, uploads
 from benchmarks.load.estate import Estate
-from benchmarks.load.figures import slope
+from benchmarks.load.figures import lows, slope
 
 PEOPLE, RATE = 50, 0.5
 """How many look at the board meanwhile, and how many files come a second."""
@@ -23,7 +23,7 @@ _WARM = 1 / 3
 
 
 def run(estate: Estate, people: list[requests.Session], *, seconds: float) -> dict[str, Any]:
-    """How many files and pages ``failed``, and the ``slopes`` of memory in bytes a second."""
+    """Files and pages that ``failed``; of memory, ``slopes`` a second and ``lows``, in bytes."""
     samples: dict[str, list[tuple[float, float]]] = {}
     stop, began = threading.Event(), time.monotonic()
 
@@ -41,8 +41,12 @@ def run(estate: Estate, people: list[requests.Session], *, seconds: float) -> di
             stop.set()
     watching.result()
     failed = sent["failed"] + sent["lost"] + looking.result()["failed"]
-    slopes = {
-        name: asdict(slope([one for one in points if one[0] > seconds * _WARM], seconds / _SPANS))
-        for name, points in samples.items()
+    warm = {
+        name: [one for one in taken if one[0] > seconds * _WARM] for name, taken in samples.items()
     }
-    return {"failed": failed, "slopes": slopes}
+    span = seconds / _SPANS
+    return {
+        "failed": failed,
+        "slopes": {name: asdict(slope(points, span)) for name, points in warm.items()},
+        "lows": {name: lows(points, span) for name, points in warm.items()},
+    }

@@ -97,9 +97,14 @@ def test_the_page_shows_every_scenario_with_its_aim():
     level = asdict(slope([(0, 1), (1, 1), (2, 1)], 1))
     found = {
         "uploads": {"sent": 12, "lost": 0, "receipt p99": 0.8125, OBJECTS: "SeaweedFS"},
-        "soak": {"slopes": {"intake web": level}, "failed": 0, OBJECTS: "a folder"},
+        "soak": {
+            "slopes": {"intake web": level},
+            "lows": {"intake web": [8e7, 7e7, 81e6]},
+            "failed": 0,
+            OBJECTS: "a folder",
+        },
     }
     written = page(found)
     assert "`uploads`, objects in SeaweedFS." in written
     assert "| receipt p99 | 0.812 | below 1 |" in written
-    assert "| intake web | 0 | 0 | no |" in written
+    assert "| intake web | 80.0 | 81.0 | 0 | 0 | no |" in written
