@@ -23,7 +23,9 @@ PARTICLES = words(
 )
 _POST = words("""jr snr sr junior senior ii iii obe mbe qc kc phd md ba bsc msc esq""")
 # Titles and letters after a name that are names as well: "Major Shepherd", "Di Lee", "John Senior".
-_NAMES_TOO = words("major justice judge master canon lady sister imam di col hon senior junior ba")
+_NAMES_TOO = words(
+    "major captain justice judge master canon lady lord dame sister imam rabbi di col hon senior junior ba"
+)
 _UMLAUTS = str.maketrans(
     {"ä": "ae", "ö": "oe", "ü": "ue", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "å": "aa", "Å": "Aa",
      "ø": "oe", "Ø": "Oe"}

@@ -13,7 +13,8 @@ from collections.abc import Collection, Mapping, Sequence
 from enum import StrEnum
 from itertools import filterfalse
 
-from services.redaction.domain.register import GENERIC, Entry, EntryKind, Register
+from services.redaction.domain.generic import GENERIC
+from services.redaction.domain.register import Entry, EntryKind, Register
 
 _TITLE = re.compile(
     r"^(?:(?:mr|mrs|ms|miss|mx|dr|prof|professor|sir|lady|dame|rev|pc|dc|ds|di|dci|sgt|the|his|her"

@@ -14,6 +14,8 @@ from datetime import date
 from enum import StrEnum
 from typing import Any
 
+from services.redaction.domain import typed
+from services.redaction.domain.generic import GENERIC
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid
 
@@ -102,129 +104,10 @@ _ENTRY_KEYS = (
 )  # fmt: skip
 _LABEL = re.compile(r"(?=.*[^\W\d_])[\w][\w '’()/.&+-]*")  # noqa: RUF001 - a typed apostrophe
 _KEY_SHOWN = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,29}")
-GENERIC = frozenset(
-    [
-        "a",
-        "an",
-        "and",
-        "the",
-        "of",
-        "to",
-        "child",
-        "children",
-        "sibling",
-        "brother",
-        "sister",
-        "twin",
-        "baby",
-        "mother",
-        "mum",
-        "father",
-        "dad",
-        "parent",
-        "carer",
-        "partner",
-        "step",
-        "half",
-        "foster",
-        "adoptive",
-        "adopter",
-        "guardian",
-        "grandmother",
-        "grandfather",
-        "grandparent",
-        "gran",
-        "nan",
-        "maternal",
-        "paternal",
-        "aunt",
-        "uncle",
-        "cousin",
-        "niece",
-        "nephew",
-        "relative",
-        "friend",
-        "neighbour",
-        "lodger",
-        "adult",
-        "person",
-        "subject",
-        "victim",
-        "witness",
-        "applicant",
-        "young",
-        "man",
-        "woman",
-        "boy",
-        "girl",
-        "male",
-        "female",
-        "worker",
-        "social",
-        "police",
-        "officer",
-        "doctor",
-        "nurse",
-        "midwife",
-        "teacher",
-        "head",
-        "professional",
-        "staff",
-        "school",
-        "nursery",
-        "college",
-        "gp",
-        "surgery",
-        "practice",
-        "hospital",
-        "place",
-        "home",
-        "house",
-        "address",
-        "town",
-        "village",
-        "street",
-        "organisation",
-        "club",
-        "charity",
-        "church",
-        "team",
-        "other",
-        "unknown",
-        "ex",
-        "husband",
-        "wife",
-        "son",
-        "daughter",
-        "mgm",
-        "mgf",
-        "pgm",
-        "pgf",
-        "lead",
-        "manager",
-        "judge",
-        "solicitor",
-        "advocate",
-        "reviewer",
-        "key",
-        "support",
-        "family",
-        "health",
-        "visitor",
-        "consultant",
-        "registered",
-        "landlord",
-        "tenant",
-        "driver",
-        "manager",
-        "named",
-    ]
-)
-"""Words of labels that name nobody."""
 
 
 def load_register(text: str | bytes) -> Register:
-    """The register in ``text``.
+    """The register in ``text``; a value typed with a remark or beside another is taken apart.
 
     Raises:
         Invalid: not JSON, a key nobody knows (named), a value of the wrong type or shape (its
@@ -280,11 +163,6 @@ def dump_register(register: Register) -> str:
     return json.dumps(whole, ensure_ascii=False, indent=2)
 
 
-def dump(register: Register) -> str:
-    """The same as ``dump_register``."""
-    return dump_register(register)
-
-
 def _plain(entry: Entry) -> dict[str, Any]:
     plain: dict[str, Any] = {"label": entry.label, "kind": str(entry.kind)}
     if entry.role:
@@ -304,16 +182,19 @@ def _plain(entry: Entry) -> dict[str, Any]:
 def _entry(raw: object, place: str) -> Entry:
     item = _object(raw, place)
     _known_keys(item, _ENTRY_KEYS, place)
+    label = _label(item.get("label"), f"{place}.label")
+    kind = _kind(item.get("kind"), f"{place}.kind")
+    names = typed.person_names if kind is EntryKind.PERSON else typed.body_names
     entry = Entry(
-        label=_label(item.get("label"), f"{place}.label"),
-        kind=_kind(item.get("kind"), f"{place}.kind"),
+        label=label,
+        kind=kind,
         role=_text(item.get("role", ""), f"{place}.role", empty=True),
-        names=_texts(item, "names", place),
+        names=typed.apart(_texts(item, "names", place), names),
         dob=_date(item["dob"], f"{place}.dob") if "dob" in item else None,
-        addresses=_texts(item, "addresses", place),
-        phones=_texts(item, "phones", place),
-        emails=_texts(item, "emails", place),
-        handles=_texts(item, "handles", place),
+        addresses=typed.apart(_texts(item, "addresses", place), typed.addresses),
+        phones=typed.apart(_texts(item, "phones", place), typed.phones),
+        emails=typed.apart(_texts(item, "emails", place), typed.emails),
+        handles=typed.apart(_texts(item, "handles", place), typed.handles),
         identifiers=_identifiers(item.get("identifiers", []), f"{place}.identifiers"),
         keep_for=_audiences(item.get("keep_for", []), f"{place}.keep_for"),
     )
@@ -426,13 +307,10 @@ def _identifiers(raw: object, place: str) -> tuple[Identifier, ...]:
         here = f"{place}[{number}]"
         item = _object(one, here)
         _known_keys(item, ("type", "value"), here)
-        made.append(
-            Identifier(
-                type=_text(item.get("type"), f"{here}.type"),
-                value=_text(item.get("value"), f"{here}.value"),
-            )
-        )
-    return tuple(made)
+        kind = _text(item.get("type"), f"{here}.type")
+        line = _text(item.get("value"), f"{here}.value")
+        made += [Identifier(kind, code) for code in typed.apart([line], typed.codes)]
+    return tuple(dict.fromkeys(made))
 
 
 def _audiences(raw: object, place: str) -> tuple[Audience, ...]:

@@ -54,6 +54,8 @@ def test_every_form_is_covered_with_any_one_letter_misread(
         ("Ali Li", "I weighed {} twice.", "Ali"),
         ("Sam Child", "She says that {} has moved.", "5am Child"),
         ("Mai Van Do", "It was {} who rang.", "Ms Do"),
+        ("Rabbi Hasan", "I weighed {} twice.", "Rabbi"),
+        ("Captain Solano", "13:35 {}: will do", "Captain"),
         ("Di Nurse", "I weighed {} twice.", "Di"),
         ("John Senior", "Then {} rang.", "Mr Senior"),
         ("Sai Lê", "The {} were rehoused.", "Lês"),

@@ -13,7 +13,6 @@ from services.redaction.domain.register import (
     Identifier,
     Register,
     check_relatives,
-    dump,
     dump_register,
     load_register,
 )
@@ -63,8 +62,8 @@ def test_register_reads_every_key() -> None:
 def test_register_written_is_read_back_equal() -> None:
     """Writing and reading change nothing."""
     register = load_register(json.dumps(WHOLE))
-    assert load_register(dump(register)) == register
-    assert dump_register(Register()) == dump(Register())
+    assert load_register(dump_register(register)) == register
+    assert load_register(dump_register(Register())) == Register()
 
 
 def test_empty_register_is_a_register() -> None:
