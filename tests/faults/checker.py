@@ -17,6 +17,7 @@ import time
 import zipfile
 from collections import Counter
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
@@ -144,37 +145,37 @@ def _by_bytes(place: Place, ledger: Ledger) -> Iterator[Wrong]:
     rows = open_tables(compose.database_url(place.settings))
     documents = {row["id"]: row for row in rows(layout.DOCUMENT)}
     objects = {row["id"]: row for row in rows(layout.OBJECT)}
-    vault = open_vault(place.storage) if ledger.documents else None
-    for document, content in ledger.documents.items():
-        row = documents.get(document)
-        kept = objects.get(row["object"]) if row else None
-        if kept is None:
-            yield Wrong("lost", "document missing")
-            continue
-        assert vault is not None
-        bound = ObjectContext(kept["case"], kept["document"], kept["version"], kept["kind"])
-        try:
-            read = b"".join(vault.open(kept["id"], bound, WAITED).chunks())
-        except LockgateError as error:
-            yield Wrong("lost", f"document {error.code}")
-            continue
-        if read != content:
-            yield Wrong("lost", "document differs from what was sent")
+    if not ledger.documents:
+        return
+    with open_vault(place.storage) as vault:
+        for document, content in ledger.documents.items():
+            row = documents.get(document)
+            kept = objects.get(row["object"]) if row else None
+            if kept is None:
+                yield Wrong("lost", "document missing")
+                continue
+            bound = ObjectContext(kept["case"], kept["document"], kept["version"], kept["kind"])
+            try:
+                read = b"".join(vault.open(kept["id"], bound, WAITED).chunks())
+            except LockgateError as error:
+                yield Wrong("lost", f"document {error.code}")
+                continue
+            if read != content:
+                yield Wrong("lost", "document differs from what was sent")
 
 
-def open_vault(settings: Settings) -> StorageVault:
+@contextmanager
+def open_vault(settings: Settings) -> Iterator[StorageVault]:
     """The vault of an installation, opened beside the processes that run."""
     keys, clock = settings.under_data("keys"), SystemClock()
-    units = sql_unit_of_work(
-        "storage",
-        compose.open_database(settings, "storage"),
-        RECORDS["storage"],
-        signing_key(keys, "storage").sign,
-        clock,
-    )
+    engine, sign = compose.open_database(settings, "storage"), signing_key(keys, "storage").sign
+    units = sql_unit_of_work("storage", engine, RECORDS["storage"], sign, clock)
     log = Log(NoteSigner(LOG_ORIGIN, signing_key(keys, LOG_KEY)), clock)
     blobs, root = compose.open_blobs(settings), compose.open_keys(settings)
-    return StorageVault(units, blobs, root, compose.open_keyring(settings), log, clock)
+    try:
+        yield StorageVault(units, blobs, root, compose.open_keyring(settings), log, clock)
+    finally:
+        engine.dispose()
 
 
 def _by_packs(place: Place, ledger: Ledger) -> Iterator[Wrong]:
