@@ -12,6 +12,7 @@ from shared.adapters.db import create_all, open_engine
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.observe import trace
 from shared.ports.records import Record
+from tests.faults.frame import Report
 from tests.platform_kit import FakeClock, fake_sign
 
 settings.load_profile("ci")  # the same examples each time, however long one takes
@@ -29,6 +30,14 @@ def no_work_under_way() -> None:
 def clock() -> FakeClock:
     """A clock that stands at 2 March 2026, 09:00 UTC until it is moved."""
     return FakeClock()
+
+
+@pytest.fixture
+def faults(request: pytest.FixtureRequest) -> Iterator[Report]:
+    """The table of faults of this run; a test that breaks off has a row that says so."""
+    report = Report()
+    yield report
+    report.ended(request.node.name)
 
 
 MakeDatabase = Callable[[str, Sequence[Record]], SqlUnits]

@@ -13,6 +13,7 @@ import ssl
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from itertools import compress
 from pathlib import Path
 from typing import Any
@@ -45,24 +46,22 @@ def broker(parameters: pika.ConnectionParameters) -> set[str]:
     """What the user may do on the broker: send, write, read, make."""
     connection = pika.BlockingConnection(parameters)
     try:
-        return set(_broker(connection))
+        return {cell for cell, act in broker_cells() if _allowed(connection, act)}
     finally:
         connection.close()
 
 
-def _broker(connection: Any) -> Iterator[str]:
+def broker_cells() -> Iterator[tuple[str, Callable[[Any], None]]]:
+    """Each cell, and how it is tried on a channel."""
     for spec in events.specs():
-        if _allowed(connection, _sending(topology.EXCHANGE, f"{spec.type}.0")):
-            yield f"send {spec.type}"
+        yield f"send {spec.type}", _sending(topology.EXCHANGE, f"{spec.type}.0")
     for exchange in ("", *PLAN.exchanges):
-        if exchange != topology.EXCHANGE and _allowed(connection, _sending(exchange, "nowhere.0")):
-            yield f"write {exchange or 'default'}"
+        if exchange != topology.EXCHANGE:
+            yield f"write {exchange or 'default'}", _sending(exchange, "nowhere.0")
     for queue in PLAN.queues:
-        if _allowed(connection, lambda channel, queue=queue: _looked(channel, queue)):
-            yield f"read {queue}"
+        yield f"read {queue}", partial(_looked, queue=queue)
     for name in ("intruder", *(f"{one}.intruder" for one in events.SERVICES)):
-        if _allowed(connection, lambda channel, name=name: _made(channel, name)):
-            yield f"make {name}"
+        yield f"make {name}", partial(_made, name=name)
 
 
 def _allowed(connection: Any, act: Callable[[Any], None]) -> bool:
@@ -100,27 +99,30 @@ def _made(channel: Any, name: str) -> None:
 
 
 # --- database ---------------------------------------------------------------------------------
+_OTHER_DATABASES = ("postgres", "template1")
+_POWERS = {
+    "make role": "CREATE ROLE intruder",
+    "make schema": "CREATE SCHEMA intruder",
+    "make database": "CREATE DATABASE intruder",
+    "read passwords": "SELECT 1 FROM pg_authid",
+    "read files": "SELECT pg_read_file('postgresql.conf')",
+    "run programs": "COPY (SELECT 1) TO PROGRAM 'true'",
+}
+DATABASE_CELLS = len(_OTHER_DATABASES) + 2 * len(SCHEMAS) + len(_POWERS)
+
+
 def database(connect: Callable[[str], Any], name: str, prefix: str = "") -> set[str]:
     """What the role may do: enter databases, read and make tables of schemas.
 
     ``connect`` opens a database by name; ``prefix`` stands before the names of schemas.
     """
-    found = {f"enter {one}" for one in ("postgres", "template1") if _enters(connect, one)}
+    found = {f"enter {one}" for one in _OTHER_DATABASES if _enters(connect, one)}
     with connect(name) as connection:
         connection.autocommit = True
         for schema in SCHEMAS:
             real = schema if schema == "public" else prefix + schema
             found |= {f"{verb} {schema}" for verb in _schema(connection, real)}
-        for verb, statement in (
-            ("make role", "CREATE ROLE intruder"),
-            ("make schema", "CREATE SCHEMA intruder"),
-            ("make database", "CREATE DATABASE intruder"),
-            ("read passwords", "SELECT 1 FROM pg_authid"),
-            ("read files", "SELECT pg_read_file('postgresql.conf')"),
-            ("run programs", "COPY (SELECT 1) TO PROGRAM 'true'"),
-        ):
-            if _runs(connection, statement):
-                found.add(verb)
+        found |= {verb for verb, statement in _POWERS.items() if _runs(connection, statement)}
     return found
 
 

@@ -25,6 +25,7 @@ PROJECT = Path(__file__).resolve().parents[2]
 ROWS = PROJECT / "build" / "faults"
 PAGE = PROJECT / "docs" / "faults.md"
 FIGURES = PROJECT / "docs" / "faults.json"
+TESTS = ["tests/faults", "tests/security/test_least_privilege.py", "tests/upgrade"]
 
 HEAD = """# Faults
 
@@ -46,6 +47,10 @@ recorded once, and the transparency log verifies.
 - SIGKILL leaves what the system has cached: it shows that things are done in the right order. That
   they are on the disk is seen in the system calls: an fsync before each acknowledgement. A real loss
   of power was not tried.
+- Of rights, each cell is tried once: one too many counts as doubled, one too few as stuck. Buckets,
+  keys and the network are tried in running containers (`tests/compose`), and are not in this table.
+  Of an upgrade, each message and row that the release wrote down of itself is tried; no process of
+  that release runs.
 - Which versions took part, and what each row tried in detail, is in the figures.
 
 To try some of it: `python -m tests.faults -- tests/faults/test_events.py`. In an ordinary run of the
@@ -72,7 +77,7 @@ def main() -> int:
     if not asked.write_only:
         if asked.fresh:
             shutil.rmtree(ROWS, ignore_errors=True)
-        words = asked.words or ["tests/faults"]
+        words = asked.words or TESTS
         status = subprocess.run(
             [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *words],
             cwd=PROJECT, check=False,

@@ -1,4 +1,4 @@
-"""What every fault reports to, and the installations that are attacked."""
+"""The installations that are attacked."""
 
 from __future__ import annotations
 
@@ -7,17 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.faults.frame import Report
 from tests.faults.kept import KeptApart, KeptLockgate
 from tests.faults.world import World
-
-
-@pytest.fixture
-def faults(request: pytest.FixtureRequest) -> Iterator[Report]:
-    """The table of this run; a test that breaks off has a row that says so."""
-    report = Report()
-    yield report
-    report.ended(request.node.name)
 
 
 @pytest.fixture(scope="session")

@@ -19,10 +19,17 @@ from services.prepare import broker, database
 from services.prepare.database import OPERATOR
 from shared.contracts.events import SERVICES
 from tests.compose import cells, probe
+from tests.faults.frame import Outcome
 
 USERS = (*SERVICES, OPERATOR)
 WORDS = {name: f"the password of {name}" for name in USERS}
 VHOST = "least-privilege"
+
+
+def compared(tried: int, allowed: set[str], meant: set[str]) -> Outcome:
+    """A right too many took effect though it should not have; one too few leaves work stuck."""
+    wrong = tuple(sorted(allowed ^ meant))
+    return Outcome(tried, doubled=len(allowed - meant), stuck=len(meant - allowed), found=wrong)
 
 
 @pytest.fixture(scope="module")
@@ -42,11 +49,13 @@ def vhost(rabbitmq, tmp_path_factory) -> Iterator[dict[str, pika.ConnectionParam
         rabbitmq.control("delete_user", name)
 
 
-def test_each_user_of_the_broker_may_do_its_own_and_nothing_else(vhost):
-    """Service by event, exchange and queue: about seven hundred cells."""
+def test_each_user_of_the_broker_may_do_its_own_and_nothing_else(vhost, faults):
+    """Service by event, exchange and queue."""
+    tried = len(list(probe.broker_cells()))
+    outcome = compared(tried, probe.broker(vhost[OPERATOR]), cells.dead_letters())
     for name in SERVICES:
-        assert probe.broker(vhost[name]) == cells.on_broker(name), name
-    assert probe.broker(vhost[OPERATOR]) == cells.dead_letters()
+        outcome += compared(tried, probe.broker(vhost[name]), cells.on_broker(name))
+    faults.row("least privilege: users by events, exchanges and queues", outcome)
 
 
 def test_a_right_too_many_on_the_broker_is_seen(vhost, rabbitmq):
@@ -98,13 +107,15 @@ def role(postgres_url) -> Iterator[dict[str, partial]]:
     admin.dispose()
 
 
-def test_each_role_of_the_database_sees_its_own_schema_and_nothing_else(role, postgres_url):
+def test_each_role_of_the_database_sees_its_own_schema_and_nothing_else(role, postgres_url, faults):
     """Service by schema, and by what only a superuser may; running the roles again is harmless."""
     # other databases of a cluster are entered by anybody until their owner says otherwise
     elsewhere = {"enter postgres", "enter template1"}
+    tried = probe.DATABASE_CELLS - len(elsewhere)
+    outcome = compared(tried, role[OPERATOR]() - elsewhere, cells.operator_in_database())
     for name in SERVICES:
-        assert role[name]() - elsewhere == cells.in_database(name), name
-    assert role[OPERATOR]() - elsewhere == cells.operator_in_database()
+        outcome += compared(tried, role[name]() - elsewhere, cells.in_database(name))
+    faults.row("least privilege: roles by schemas and powers", outcome)
     url = make_url(postgres_url)
     admin = create_engine(url, isolation_level="AUTOCOMMIT")
     with admin.connect() as connection:

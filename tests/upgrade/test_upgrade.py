@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -18,6 +19,8 @@ from shared.adapters.migrate import differences, folder_of, migrate
 from shared.contracts import events
 from shared.contracts.envelope import from_bytes
 from shared.contracts.events import SERVICES
+from shared.domain.errors import LockgateError
+from tests.faults.frame import Outcome, Report
 from tests.upgrade import made_up
 from tests.upgrade.record import RELEASED, descriptions, fill, messages, units_of
 from tests.upgrade.rules import broken_promises, misfits, rule_of
@@ -43,21 +46,28 @@ def kept(release: Path, name: str) -> dict | list:
 
 # --- messages -------------------------------------------------------------------------------------
 @releases
-def test_messages_of_the_release_are_understood(release: Path) -> None:
+def test_messages_of_the_release_are_understood(release: Path, faults: Report) -> None:
     """Every message that a worker of the release sent is read, and heard on the same queues."""
-    for line in (release / "messages.jsonl").read_bytes().splitlines():
-        event = from_bytes(line, made_up.verify)
-        events.check_body(event.type, event.version, event.producer, event.body)
+    sent, refused = (release / "messages.jsonl").read_bytes().splitlines(), []
+    for line in sent:
+        try:
+            event = from_bytes(line, made_up.verify)
+            events.check_body(event.type, event.version, event.producer, event.body)
+        except LockgateError as error:
+            refused.append(f"{json.loads(line)['type']}: {error.code}")
+    outcome = Outcome(len(sent), stuck=len(refused), found=tuple(refused))
+    faults.row(f"upgrade: messages of {release.name} to today's workers", outcome)
     for rule in kept(release, "events.json"):
         assert set(rule["queues"]) <= set(events.spec(rule["type"], rule["version"]).queues)
 
 
 @releases
-def test_messages_of_today_are_understood_by_the_release(release: Path) -> None:
+def test_messages_of_today_are_understood_by_the_release(release: Path, faults: Report) -> None:
     """What today's workers send of the types it knows is of a version and form that it takes."""
     rules = {(rule["type"], rule["version"]): rule for rule in kept(release, "events.json")}
     members = json.loads((release / "messages.jsonl").read_bytes().splitlines()[0]).keys()
     known = {name for name, _ in rules}
+    outcome = Outcome()
     for line in messages():
         event = json.loads(line)
         if event["type"] not in known:
@@ -66,7 +76,10 @@ def test_messages_of_today_are_understood_by_the_release(release: Path) -> None:
         assert (event["type"], sent) in rules, f"{event['type']} is sent before it is understood"
         if event["version"] == sent:
             assert event.keys() == members
-            assert list(misfits(rules[event["type"], sent], event["body"])) == [], event["type"]
+            wrong = misfits(rules[event["type"], sent], event["body"])
+            found = tuple(f"{event['type']}: {member}" for member in wrong)
+            outcome += Outcome(1, stuck=bool(found), found=found)
+    faults.row(f"upgrade: today's messages by the contract of {release.name}", outcome)
 
 
 @releases
@@ -88,9 +101,15 @@ def test_clients_of_the_release_are_answered(release: Path) -> None:
 
 # --- databases ------------------------------------------------------------------------------------
 @releases
-@each_service
-def test_rows_of_the_release_are_kept(release: Path, service: str, url: str) -> None:
+def test_rows_of_the_release_are_kept(release: Path, url: str, faults: Report) -> None:
     """A database of the release is brought up with its rows, and down again as it was."""
+    outcome = sum((up_and_down(release, service, url) for service in SERVICES), Outcome())
+    engine = "SQLite" if url.startswith("sqlite") else "PostgreSQL"
+    faults.row(f"upgrade: rows of {release.name} up and down again, {engine}", outcome)
+
+
+def up_and_down(release: Path, service: str, url: str) -> Outcome:
+    """What became of the rows of one service."""
     before = (release / f"rows-{service}.jsonl").read_bytes()
     step = kept(release, "steps.json")[service]
     units = units_of(url, service)
@@ -105,8 +124,16 @@ def test_rows_of_the_release_are_kept(release: Path, service: str, url: str) -> 
             assert len(uow.find(one.kind)) == (2 if one.table in tables else 0)
     migrate(service, units.engine, step)
 
-    assert dumped(units.engine) == by_column(before)
+    were, are = _counted(by_column(before)), _counted(dumped(units.engine))
     units.engine.dispose()
+    changed = tuple(sorted({table for table, _ in (were - are) + (are - were)}))
+    return Outcome(were.total(), (were - are).total(), (are - were).total(), found=changed)
+
+
+def _counted(tables: dict[str, list[dict]]) -> Counter[tuple[str, str]]:
+    return Counter(
+        (name, json.dumps(row, sort_keys=True)) for name, table in tables.items() for row in table
+    )
 
 
 @each_service
