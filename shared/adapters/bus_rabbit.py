@@ -263,8 +263,8 @@ class RabbitBus:
         with self._nodes.channel() as channel:
             return _count(channel, topology.dead_queue(queue))
 
-    def dead_letters(self, queue: str, limit: int = 100) -> list[DeadLetter]:
-        """The oldest dead letters of a queue, left where they are."""
+    def dead_letters(self, queue: str) -> list[DeadLetter]:
+        """All dead letters of a queue, oldest first, left where they are."""
         self._known(queue)
         with self._nodes.channel() as channel:
             held = list(_browse(channel, topology.dead_queue(queue)))
@@ -273,7 +273,7 @@ class RabbitBus:
                 dead_letter(queue, properties, body, self._clock.now())
                 for _, properties, body in held
             ]
-        return sorted(letters, key=lambda letter: letter.died_at)[:limit]
+        return sorted(letters, key=lambda letter: letter.died_at)
 
     def replay(self, queue: str, message_id: str) -> bool:
         """Put a dead letter back on its queue with a fresh count; False when not found."""

@@ -358,15 +358,14 @@ class SqlBus:
         """How many dead letters a queue has."""
         return self._count(queue, MESSAGES.c.died_at.is_not(None))
 
-    def dead_letters(self, queue: str, limit: int = 100) -> list[DeadLetter]:
-        """The oldest dead letters of a queue, left where they are."""
+    def dead_letters(self, queue: str) -> list[DeadLetter]:
+        """All dead letters of a queue, oldest first, left where they are."""
         self._known(queue)
         with reading(self._engine) as connection:
             rows = connection.execute(
                 select(MESSAGES)
                 .where(MESSAGES.c.queue == queue, MESSAGES.c.died_at.is_not(None))
                 .order_by(MESSAGES.c.died_at, MESSAGES.c.position)
-                .limit(limit)
             ).mappings()
             return [_dead_letter(row) for row in rows]
 

@@ -126,8 +126,8 @@ class Bus(Protocol):
         """How many dead letters a queue has."""
         ...
 
-    def dead_letters(self, queue: str, limit: int = 100) -> list[DeadLetter]:
-        """The oldest dead letters of a queue, left where they are."""
+    def dead_letters(self, queue: str) -> list[DeadLetter]:
+        """All dead letters of a queue, oldest first, left where they are."""
         ...
 
     def replay(self, queue: str, message_id: str) -> bool:

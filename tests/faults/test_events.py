@@ -73,7 +73,7 @@ def test_hostile_messages(one_machine: World, bus: SqlBus, faults: Report) -> No
     reasons = {
         letter.message.id: letter.reason
         for queue in QUEUES
-        for letter in bus.dead_letters(queue, 10_000)
+        for letter in bus.dead_letters(queue)
     }
     wrong = [
         f"{one.kind}: {reasons.get(one.message.id, 'accepted')}"

@@ -288,18 +288,23 @@ def test_verdict_never_is_a_dead_letter_with_its_reason(bus, kit):
 
 
 def test_looking_at_dead_letters_leaves_them(bus, kit):
-    """Browsing is harmless however often, and honours its limit."""
+    """Browsing is harmless however often."""
     heard = Heard(*[Outcome(Verdict.DEAD, "no")] * 3)
     bus.publish([msg(number) for number in (1, 2, 3)])
     with consuming(bus, kit.work, heard):
         assert eventually(lambda: len(bus.dead_letters(kit.work)) == 3)
 
     assert all(len(bus.dead_letters(kit.work)) == 3 for _ in range(25))
-    assert [letter.message.id for letter in bus.dead_letters(kit.work, limit=2)] == [
-        "evt-1",
-        "evt-2",
-    ]
+    assert [one.message.id for one in bus.dead_letters(kit.work)] == ["evt-1", "evt-2", "evt-3"]
     assert bus.dead_letters(kit.facts) == []
+
+
+def test_no_dead_letter_is_hidden_behind_many_others(bus, kit):
+    """A flood of refused messages must not keep a parked one from the administrator."""
+    bus.publish([msg(number) for number in range(120)])
+    with consuming(bus, kit.work, Heard(*[Outcome(Verdict.DEAD, "no")] * 120)):
+        assert eventually(lambda: bus.depth(kit.work) == 0)
+        assert eventually(lambda: len(bus.dead_letters(kit.work)) == 120)
 
 
 def test_dead_letters_are_counted(bus, kit):

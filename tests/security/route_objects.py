@@ -334,7 +334,7 @@ class TwoDeadLetters:
     def __init__(self, now: datetime) -> None:
         self._now = now
 
-    def dead_letters(self, queue: str, limit: int = 100) -> list[DeadLetter]:
+    def dead_letters(self, queue: str) -> list[DeadLetter]:
         """Both, on the queue where they died."""
         return [
             DeadLetter(queue, Message(name, "upload.received", CASE, b""), "test", 1, self._now)

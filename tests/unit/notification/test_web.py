@@ -31,7 +31,7 @@ class Letters:
     def __init__(self) -> None:
         self.kept = {"evt-1": '<script>alert("x")</script>'}
 
-    def dead_letters(self, queue: str, limit: int = 100) -> list[DeadLetter]:
+    def dead_letters(self, queue: str) -> list[DeadLetter]:
         """Those of one queue."""
         if queue != QUEUE:
             return []
