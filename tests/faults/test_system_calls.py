@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from shared.adapters.routes import DELIVERY_LIMIT
 from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.syscalls import GROUPS, Injection, Strace
 from tests.faults.world import World
@@ -69,10 +70,11 @@ class Traffic(threading.Thread):
 def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:
     """Kill whatever makes the n-th call of a group, for every process and group in turn.
 
-    A process that makes no such call is not waited for again and again.
+    A process that makes no such call is not waited for again and again. A message that a process
+    died of ten times is parked, as it should be: so work may catch up before that can happen.
     """
     chance, landed, missed = random.Random(SEED), 0, 0
-    idle = Counter[tuple[str, str]]()
+    idle, deaths = Counter[tuple[str, str]](), Counter[str]()
     turns = deque(product(GROUPS, world.keeper.names))
     while turns and landed < wanted and missed < wanted + 40:
         group, name = turn = turns.popleft()
@@ -83,6 +85,11 @@ def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:
         strace.let_go()
         landed += died
         missed += not died
+        deaths[name] += died
+        if deaths[name] == DELIVERY_LIMIT - 2:
+            world.installation.await_up(name)
+            world.catch_up()
+            deaths.clear()
         idle[turn] = 0 if died else idle[turn] + 1
         if idle[turn] < _GIVEN_UP:
             turns.append(turn)

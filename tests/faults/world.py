@@ -11,6 +11,8 @@ from services.composition import RECORDS
 from services.demo import client
 from services.demo.client import Player
 from services.identity import signing_key
+from services.storage.fsck import layout
+from services.storage.fsck.tables import open_tables
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.contracts.events import QUEUES
@@ -68,6 +70,19 @@ class World:
     def drain(self, bus: Bus) -> None:
         """Return when nothing waits on any queue."""
         self.keeper.await_ready(lambda: not any(bus.depth(queue) for queue in QUEUES))
+
+    def catch_up(self) -> None:
+        """Return when every message that was sent up to now has taken effect."""
+        tables = open_tables(compose.database_url(self.place.settings))
+        sent = {
+            (row["id"], queue)
+            for table in layout.OUTBOXES
+            for row in tables(table)
+            for queue in layout.ROUTES[row["type"]]
+        }
+        self.keeper.await_ready(
+            lambda: sent <= {(r["id"], r["queue"]) for one in layout.INBOXES for r in tables(one)}
+        )
 
     def units(self, service: str) -> SqlUnits:
         """A service's own units of work, beside those of its processes."""
