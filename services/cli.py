@@ -271,6 +271,7 @@ def redact(
     import shutil
 
     from services.redaction.detectors.plugged import detecting
+    from services.redaction.disputed import with_disputed
     from services.redaction.domain.register import load_register
     from services.redaction.offline import Run
     from services.redaction.offline import redact as rebuild
@@ -287,7 +288,7 @@ def redact(
         out=out,
         ocr=not no_ocr and shutil.which("tesseract") is not None,
         now=SystemClock().now(),
-        find=detecting(settings.detectors),
+        find=with_disputed(detecting(settings.detectors)),
         dpi=settings.page_dpi,
     )
     rows = rebuild(run_, files, lambda line: click.echo(line, err=True))

@@ -13,6 +13,7 @@ from services.redaction import api, pages, pipeline
 from services.redaction.desk import Desk
 from services.redaction.detectors import detect
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
+from services.redaction.domain.spans import Detect
 from services.redaction.handlers import (
     decision_texts,
     editions,
@@ -51,7 +52,7 @@ def build(
     web: WebSettings,
     verify: Verify,
     prove: editions.Prove = pipeline.prove,
-    detect: readings.Detect = detect,
+    detect: Detect = detect,
     page_dpi: int = pipeline.DPI,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions."""
@@ -93,7 +94,7 @@ def _consumers(
     vault: Vault,
     sandbox: Sandbox,
     workshop: editions.Workshop,
-    detect: readings.Detect,
+    detect: Detect,
 ) -> dict[str, Consumer]:
     read = partial(read_document, sandbox, ocr=ocr_available())
     return {

@@ -21,11 +21,12 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.redaction import pipeline
 from services.redaction.detectors import detect
+from services.redaction.disputed import with_disputed
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Span
+from services.redaction.domain.spans import Detect, Span
 from services.redaction.editions.page_edition import Region
 from services.redaction.proof.certificate import Provenance, issue_certificate
 from services.redaction.readers.client import RenderedPage, read_document, render_pages
@@ -52,7 +53,7 @@ class Run:
     out: Path
     ocr: bool
     now: datetime
-    find: Callable[[str, Register], list[Span]] = detect
+    find: Detect = with_disputed(detect)  # noqa: RUF009 - a function
     dpi: int = pipeline.DPI
     labeller: Labeller = field(default_factory=Labeller)
     key: Ed25519PrivateKey = field(default_factory=new_signing_key, repr=False)

@@ -71,9 +71,7 @@ def test_hostile_messages(one_machine: World, bus: SqlBus, faults: Report) -> No
         direct(one_machine, one)
     one_machine.drain(bus)
     reasons = {
-        letter.message.id: letter.reason
-        for queue in QUEUES
-        for letter in bus.dead_letters(queue)
+        letter.message.id: letter.reason for queue in QUEUES for letter in bus.dead_letters(queue)
     }
     wrong = [
         f"{one.kind}: {reasons.get(one.message.id, 'accepted')}"

@@ -338,7 +338,7 @@ class TwoDeadLetters:
         """Both, on the queue where they died."""
         return [
             DeadLetter(queue, Message(name, "upload.received", CASE, b""), "test", 1, self._now)
-            for name in ("evt-1", "evt-2")[:limit]
+            for name in ("evt-1", "evt-2")
             if queue == "intake.work"
         ]
 

@@ -24,7 +24,7 @@ from typing import Any, NamedTuple, TypeVar
 from services.redaction.detectors.base import DEFAULT, Detector, detect
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Detect, Reason, Span
 from shared.domain.errors import Invalid
 
 SETTING = "LOCKGATE_DETECTORS"
@@ -169,7 +169,7 @@ class Native:
         return spans
 
 
-def detecting(factories: Sequence[str]) -> Callable[[str, Register], list[Span]]:
+def detecting(factories: Sequence[str]) -> Detect:
     """Detection with Lockgate's own detectors, then those the factories make."""
     return partial(detect, detectors=(*DEFAULT, *plug_in(factories))) if factories else detect
 

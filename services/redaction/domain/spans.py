@@ -6,9 +6,12 @@ editions replace them; this module holds the shapes and the pure rules for combi
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
+
+from services.redaction.domain.register import Register
 
 
 class Category(StrEnum):
@@ -79,6 +82,10 @@ class Span(NamedTuple):
     detector: str
     confidence: float
     entry: str = ""
+
+
+Detect = Callable[[str, Register], list[Span]]
+"""Every proposal for a text: sorted, not overlapping, in its offsets."""
 
 
 @dataclass(frozen=True, slots=True, order=True)

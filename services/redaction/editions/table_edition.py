@@ -30,7 +30,7 @@ _LONGEST_CELL = 32_000
 _NOTICE = (
     "This workbook was rebuilt from the original: values only. Labels in square brackets, such as "
     "[Child A], stand for names and details that were taken out. A label means the same everywhere "
-    "in this review. An apostrophe before =, +, - or @ keeps a value from acting as a formula."
+    "in this review. The apostrophe before =, +, - or @ keeps a value from acting as a formula."
 )
 
 Row = tuple[str, ...]

@@ -16,8 +16,8 @@ from typing import Any
 
 from services.redaction.domain.records import CaseRegister, CheckedText
 from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Detect
 from services.redaction.handlers.editions import Prove
-from services.redaction.handlers.readings import Detect
 from services.redaction.handlers.registers import open_register
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience, AudienceKind

@@ -7,7 +7,7 @@ it is the document itself, the whole document is.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Protocol
@@ -30,8 +30,7 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.regions import carried_regions, same_pages
-from services.redaction.domain.register import Register
-from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.domain.spans import BY_HAND, Category, Detect, Reason, Span
 from services.redaction.figures import measured
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reviews import open_reading, reading_context, unreadable
@@ -55,8 +54,6 @@ must not lend its files to what reads otherwise.
 """
 _PROGRESS_STEP = 10
 _SETTLED = (*UNDER_REVIEW, ReviewState.QUARANTINED, ReviewState.SUPERSEDED)
-
-Detect = Callable[[str, Register], list[Span]]
 
 
 class ReadFile(Protocol):

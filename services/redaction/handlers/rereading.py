@@ -18,7 +18,8 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.handlers.readings import READER, Detect, ReadItem, propose
+from services.redaction.domain.spans import Detect
+from services.redaction.handlers.readings import READER, ReadItem, propose
 from services.redaction.handlers.registers import CaseSecrets, open_register
 from services.redaction.handlers.reviews import (
     current_proposals,

@@ -12,6 +12,7 @@ from urllib.parse import unquote
 
 from services.redaction.proof.fold import plain
 from services.redaction.proof.search import View
+from services.redaction.proof.syntax import without_syntax
 
 _CHARACTER = rb"[\t\x20-\x7e]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}"
 _STRINGS = re.compile(rb"(?:" + _CHARACTER + rb"){6,}")
@@ -91,7 +92,7 @@ def byte_views(
         yield from _texts(sure.decode("utf-8", "replace"), f"{place}:ascii", raw=False)
     if not data.isascii():
         latin = b"\n".join((_DENSE_LATIN if pixels else _LATIN).findall(_LATIN_TEXT.of(data)))
-        yield View(f"{place}:ascii", _unaccented(latin), raw=True)
+        yield View(f"{place}:ascii", without_syntax(_unaccented(latin)), raw=True)
     classes = data.translate(_WIDE_CLASS)
     for pattern, mark, encoding in (
         (_UTF16LE, b"10" * 5, "utf-16-le"), (_UTF16BE, b"01" * 5, "utf-16-be"),
@@ -125,6 +126,7 @@ def _unaccented(latin: bytes) -> str:
 def _texts(text: str, place: str, *, raw: bool) -> Iterator[View]:
     if not text:
         return
+    text = without_syntax(text)
     yield View(place, text, raw=raw)
     if _ESCAPES.search(text) or "\\'" in text:
         yield View(place.replace(":ascii", ":escaped"), unescaped(text), raw=raw)

@@ -19,15 +19,15 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from services.redaction.proof.days import Day, written_as
+from services.redaction.proof.everyday import EVERYDAY
 from services.redaction.proof.fold import plain, tight, word_set, words
 from services.redaction.proof.register import Value, Values
-from services.redaction.proof.wordlike import WORDLIKE
+from services.redaction.proof.wordlike import TITLES, WORDLIKE
 
 TIGHT_FROM = 8  # shorter run-together forms occur by chance
 GLUED_FROM = 5
 _DIGITS_FROM = 6
 _SHORT = 3  # given names this short count only when they begin with a capital
-_TITLES = word_set("mr mrs miss ms mx dr prof professor sir dame rev master")
 _PARTICLES = word_set("de da di do du del van von der den la le el al bin ibn the of and")
 _CALLED = word_set("uncle aunt aunty auntie nan nana gran granny grandad baby")
 _POSTCODE = re.compile(r"\b([A-Z]{1,2}\d[A-Z\d]?)\s*(\d[A-Z]{2})\b", re.IGNORECASE)
@@ -124,7 +124,7 @@ def _add(needles: Needles, value: Value) -> None:
 def _add_person(needles: Needles, value: Value) -> None:
     names = [word.split("'") for word in re.split(r"[\s,]+", plain(value.text)) if word]
     parts = [words("'".join(name)) for name in names]
-    parts = [p for p in parts if p and not (len(p) == 1 and p[0] in _TITLES)]
+    parts = [p for p in parts if p and not (len(p) == 1 and p[0] in TITLES)]
     if not parts:
         return
     full = [part for part in parts if len("".join(part)) > 1]
@@ -143,31 +143,39 @@ def _add_person(needles: Needles, value: Value) -> None:
     if len("".join(last)) == 1:
         return  # two initials name nobody, and stand anywhere
     initials = tuple(part[0][0] for part in parts[:-1])
-    wordlike = "".join(last) in WORDLIKE  # "A. Fox", and not "a fox"
+    wordlike = _is_word("".join(last))  # "A. Fox", and not "a fox"
     for form in (initials[:1] + last, initials + last, ("".join(initials), *last)):
         _add_phrase(needles, value, form, capital=wordlike)
         _add_phrase(needles, value, last + form[: -len(last)], capital=wordlike)
-        _add_tight(needles, value, form)
+        if not wordlike:  # "speaks English" holds S English
+            _add_tight(needles, value, form)
+
+
+def _is_word(name: str) -> bool:
+    return name in WORDLIKE or name in EVERYDAY
 
 
 def _add_part(needles: Needles, value: Value, part: tuple[str, ...], *, alone: bool) -> None:
     joined = "".join(part)
     if len(joined) < 2 or (joined in _PARTICLES and not alone):  # noqa: PLR2004 - a single letter
         return
-    capital = len(joined) <= _SHORT or joined in WORDLIKE
+    capital = len(joined) <= _SHORT or _is_word(joined)
     _add_phrase(needles, value, part, capital=capital)
     if len(part) > 1:
         _add_phrase(needles, value, (joined,))
         for piece in part:
             if len(piece) > _SHORT:
                 _add_part(needles, value, (piece,), alone=False)
-    if not capital:
-        for ending in ("s", "es"):
-            _add_phrase(needles, value, (*part[:-1], part[-1] + ending))
-    if len(joined) >= GLUED_FROM and joined not in WORDLIKE:
+    if len(joined) <= _SHORT or joined in WORDLIKE:
+        return
+    for ending in ("s", "es"):
+        family = (*part[:-1], part[-1] + ending)
+        _add_phrase(needles, value, family, capital=capital or _is_word(joined + ending))
+    if len(joined) >= GLUED_FROM:
         needle = Needle(value.entry, value.kind, joined)
-        needles.glued.setdefault(joined, needle)
         needles.names.setdefault(joined, needle)
+        if not capital:
+            needles.glued.setdefault(joined, needle)
 
 
 def _add_address(needles: Needles, value: Value) -> None:
@@ -211,7 +219,7 @@ def _street_forms(found: tuple[str, ...]) -> Iterable[tuple[str, ...]]:
 
 def _add_handle(needles: Needles, value: Value) -> None:
     form = words(value.text)
-    _add_phrase(needles, value, form, capital=len(form) == 1 and form[0] in WORDLIKE)
+    _add_phrase(needles, value, form, capital=len(form) == 1 and _is_word(form[0]))
     _add_tight(needles, value, form)
     local = words(value.text.split("@")[0]) if value.kind == "email" else ()
     if len("".join(local)) >= GLUED_FROM and "".join(local) not in WORDLIKE:

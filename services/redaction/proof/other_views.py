@@ -15,6 +15,7 @@ from PIL import Image
 
 from services.redaction.proof.bytes_views import unescaped
 from services.redaction.proof.search import View
+from services.redaction.proof.syntax import without_syntax
 from services.redaction.proof.views import Found, Opener, Part, Unreadable, sniff
 
 _PARAGRAPH = re.compile(
@@ -42,7 +43,7 @@ def zip_views(part: Part, opener: Opener) -> Iterator[Found]:
     with archive:
         yield View(f"{place}-comment", archive.comment.decode("utf-8", "replace"))
         for entry in archive.infolist():
-            yield View(f"{place}-name", entry.filename, glued=True)
+            yield View(f"{place}-name", without_syntax(entry.filename), glued=True)
             note = entry.comment + b"\n" + entry.extra
             yield View(f"{place}-comment", note.decode("utf-8", "replace"))
             yield from _entry(part, archive, entry, opener)
@@ -131,11 +132,12 @@ def text_views(part: Part, opener: Opener) -> Iterator[Found]:
     """Text in its own encoding, without its tags, and as mail when it is mail."""
     text = _decoded(part.data)
     cells = part.data.count(b",") + part.data.count(b"\t") > 0
-    yield View(f"{part.place}/text", text, cells=cells)
+    said = without_syntax(text) if text.startswith("<?xml") else text
+    yield View(f"{part.place}/text", said, cells=cells)
     if "<" in text:
         yield from markup_views(text, part.place)
     if re.search(r"[%&=\\]", text):
-        yield View(f"{part.place}/text:escaped", unescaped(text))
+        yield View(f"{part.place}/text:escaped", unescaped(said))
     if re.match(r"(?:[A-Za-z][A-Za-z0-9-]*:[^\n]*\n(?:[ \t][^\n]*\n)*){2,}", text.lstrip("\ufeff")):
         yield from mail_views(part, opener)
 
@@ -145,7 +147,7 @@ def markup_views(text: str, place: str) -> Iterator[View]:
     broken = _PARAGRAPH.sub(lambda hit: "\n" + hit.group(), _GAP.sub(" ", text))
     yield View(f"{place}/markup", unescaped(_TAG.sub("", broken)), cells=True)
     attributes = "\n".join(a or b for a, b in _ATTRIBUTE.findall(text))
-    yield View(f"{place}/markup-attributes", unescaped(attributes))
+    yield View(f"{place}/markup-attributes", without_syntax(unescaped(attributes)))
 
 
 def mail_views(part: Part, opener: Opener) -> Iterator[Found]:

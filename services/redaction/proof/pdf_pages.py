@@ -27,6 +27,7 @@ from services.redaction.proof.pdf_values import Ref
 from services.redaction.proof.search import View
 from services.redaction.proof.shown import Matrix, Shown, follow, in_order
 from services.redaction.proof.specimen import Specimen
+from services.redaction.proof.syntax import without_syntax
 from services.redaction.proof.views import Found, Unreadable
 
 _MOST_FORMS = 400
@@ -197,7 +198,7 @@ def _rest(shown: Shown, place: str, number: int) -> Iterator[View]:
     if shown.loose:
         yield View(place, "\n".join(_string(value) for value in shown.loose), number)
     words = b" ; ".join(sorted(shown.words))
-    yield View(f"{place}:ascii", words.decode("utf-8", "replace"), number, raw=True)
+    yield View(f"{place}:ascii", without_syntax(words.decode("utf-8", "replace")), number, raw=True)
 
 
 def _string(value: bytes) -> str:

@@ -24,11 +24,13 @@ from services.redaction.proof.pdf_raw import (
 from services.redaction.proof.search import View
 from services.redaction.proof.shown import Shown, follow, in_order
 from services.redaction.proof.signature import signature_of
+from services.redaction.proof.syntax import without_syntax
 from services.redaction.proof.views import Found, Opener, Part, Unreadable
 
 _OUTLINE = frozenset({b"Title", b"Parent"})
 _SHOWS = re.compile(rb"T[jJ]\b")
 _NEAR = 64  # bytes before an operator, in which its string ends
+_PROFILE = slice(36, 40)  # where a colour profile says that it is one
 _MARKED_TEXT = re.compile(rb"\b(?:BT|Tj|TJ|BDC)\b")
 
 
@@ -60,8 +62,12 @@ def _bodies(file: PdfBytes, place: str) -> Iterator[View]:
     for kind, found in texts.items():
         yield View(kind, "\n".join(found))
     for kind, found_names in named.items():
-        ordered = sorted(found_names)
-        yield View(kind, "\n".join(name.decode("utf-8", "replace") for name in ordered))
+        yield _names_view(kind, found_names)
+
+
+def _names_view(place: str, found: set[bytes]) -> View:
+    listed = b"\n".join(b"/" + name for name in sorted(found))
+    return View(place, without_syntax(listed.decode("utf-8", "replace")))
 
 
 def _streams(file: PdfBytes, part: Part, opener: Opener) -> Iterator[Found]:
@@ -111,7 +117,7 @@ def _kind(item: RawObject, found: set[bytes]) -> str:
         ("annotation", {b"Annot", b"Annots"} if b"Subtype" in found else set()),
         ("object-stream", {b"ObjStm"}),
         ("image", {b"Image"} if item.stream is not None else set()),
-        ("font", {b"FontDescriptor", b"Font", b"FontFile", b"Length1"}),
+        ("font", {b"FontDescriptor", b"Font", b"FontFile", b"Length1", b"CIDFontType0C"}),
     ):
         if found & marks:
             return kind
@@ -136,10 +142,11 @@ def _stream_views(
     if kind in {"image", "font"}:
         return
     texts = [_string(value) for value in strings(content.data)]
-    yield View(place, " ".join(texts))
-    yield View(place, "".join(texts), glued=True)
+    coded = content.data[_PROFILE] == b"acsp" or b"begincmap" in content.data  # "Yu" by chance
+    yield View(place, " ".join(texts), raw=coded)
+    yield View(place, "".join(texts), raw=coded, glued=True)
     if b"ObjStm" in item.body:
-        yield View(place, "\n".join(n.decode("utf-8", "replace") for n in names(content.data)))
+        yield _names_view(place, names(content.data))
 
 
 def _string(value: bytes) -> str:

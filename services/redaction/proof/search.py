@@ -16,10 +16,11 @@ from services.redaction.proof.fold import (
     spaced,
     tight,
 )
+from services.redaction.proof.glued import spelled_in
 from services.redaction.proof.kept import Decided, Kept
 from services.redaction.proof.matcher import RAW_FROM, Matcher
 from services.redaction.proof.needles import GLUED_FROM, Needle, Needles
-from services.redaction.proof.wordlike import WORDLIKE, plainly_a_word
+from services.redaction.proof.wordlike import plainly_a_word
 
 _HANDLE = re.compile(r"[@_/\\#.&=?]|\d|[a-z][A-Z]")
 _EDGES = ".,;:!?()[]{}<>'\"/"
@@ -112,8 +113,7 @@ def _phrases(
                 continue
             if needle.capital and not all(found[i].capital for i in range(at, end)):
                 continue
-            wordlike = len(form) == 1 and form[0] in WORDLIKE
-            if not (wordlike and needle.capital and plainly_a_word(folded, found, at)):
+            if not (len(form) == 1 and needle.capital and plainly_a_word(folded, found, at)):
                 yield needle
 
 
@@ -142,7 +142,8 @@ def _runs(
         if form not in needles.longer or needles.stands(form, tight(folded))
     ]
     if glued:
-        yield from (needles.glued[form] for form in parts if len(form) >= RAW_FROM)
+        long = (form for form in parts if len(form) >= RAW_FROM)
+        yield from (needles.glued[form] for form in long if spelled_in(form, folded))
     if not parts:
         return
     for chunk in _handles(folded):

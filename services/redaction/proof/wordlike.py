@@ -37,6 +37,7 @@ _PLAIN = word_set(
 _ORDINARY = _PLAIN | _MONTHS
 WORDLIKE = _ORDINARY | _PLACES | _SEASONS
 
+TITLES = word_set("mr mrs miss ms mx dr prof professor sir dame rev master")
 _STARTERS = word_set(
     "the a an he she it they we you i this that these those there be not his her their our "
     "your any all to for from of also have"
@@ -55,6 +56,24 @@ _YOUNG = word_set(
     "person persons people child children carer carers adult adults man men woman women boy "
     "girl offender offenders minds lives mother mothers parent parents"
 )
+# What every case file says, by the word that begins it: "White British", "Foster carer".
+_SAID = {
+    word: word_set(following)
+    for word, following in {
+        "best": "interests wishes",
+        "black": "british african caribbean",
+        "case": "number no ref reference conference notes",
+        "child": "protection",
+        "early": "help years",
+        "foster": "carer carers care placement",
+        "good": "morning afternoon evening practice",
+        "key": "worker stage",
+        "ward": "round",
+        "white": "british irish",
+    }.items()
+}
+_LABELS = word_set("child person")  # "Child A", which every edition has
+_COUNTED = word_set("page day")
 
 
 def plainly_a_word(folded: str, found: Sequence[Token], at: int) -> bool:
@@ -75,13 +94,24 @@ def plainly_a_word(folded: str, found: Sequence[Token], at: int) -> bool:
         return True
     if word == "young" and follows in _YOUNG:
         return True
-    return (
+    return _is_a_phrase(folded, found, at) or (
         word in _ORDINARY
         and after is not None
         and not after.capital
         and follows in _STARTERS
         and _opens(folded, found, at)
     )
+
+
+def _is_a_phrase(folded: str, found: Sequence[Token], at: int) -> bool:
+    """Whether the word and the next are "Early Help" or "Page 4", with no title before them."""
+    if at + 1 == len(found) or (at and found[at - 1].word in TITLES):
+        return False
+    word, after = found[at], found[at + 1]
+    counted = word.word in _COUNTED and after.word.isdigit() and _opens(folded, found, at)
+    label = word.word in _LABELS and (len(after.word) == 1 or after.word.isdigit())
+    said = counted or label or after.word in _SAID.get(word.word, ())
+    return said and folded[word.end : after.start].isspace()
 
 
 def _opens(folded: str, found: Sequence[Token], at: int) -> bool:

@@ -1,0 +1,104 @@
+"""A family whose name is a word, or stands in a file format, gets its editions like any other."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pikepdf
+import pypdfium2
+import pytest
+
+from services.redaction import offline, pipeline
+from services.redaction.detectors import detect
+from services.redaction.disputed import LABEL, with_disputed
+from services.redaction.domain.register import Register, load_register
+from services.redaction.proof.needles import derive
+from services.redaction.proof.register import Value, Values
+from services.redaction.proof.search import View, search
+from shared.adapters.sandbox_process import ProcessSandbox
+from shared.domain.audience import Audience
+from tests.platform_kit import START
+
+REVIEWER = Audience.parse("REVIEWER")
+NAMES = (
+    "Steven Foster", "Sandra Burns", "Justin Weeks", "Hilda White", "Carrie Page", "Ferenc Strong",
+    "Nguyen Thi Lang", "Norma Roper", "Yu Stout", "Jo Child",
+)  # fmt: skip
+WORDS = (
+    "She moved to a foster placement six weeks ago and is adjusting. He rang last evening about "
+    "bruises and rashes, and carried her in with burns. Foster carer told. Ethnicity: White British."
+)
+
+
+def register_of(*names: str) -> Register:
+    """A register of relatives."""
+    entries = [
+        {"label": f"Relative {number}", "kind": "person", "names": [name]}
+        for number, name in enumerate(names, start=1)
+    ]
+    return load_register(json.dumps({"entries": entries}))
+
+
+@pytest.fixture(scope="module")
+def edition(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """What is released of a note that has every name, and the words that spell them."""
+    folder = tmp_path_factory.mktemp("ordinary")
+    (folder / "note.txt").write_text(f"Seen with {', '.join(NAMES)}.\n\n{WORDS}\n")
+    run = offline.Run(
+        ProcessSandbox(), register_of(*NAMES), REVIEWER, folder / "out", ocr=False, now=START
+    )
+    [row] = offline.redact(run, [folder / "note.txt"], lambda _line: None)
+    assert (row["status"], row["reason"]) == ("released", "")
+    return run.out / row["output"][0]
+
+
+def test_the_words_stay_and_the_names_go(edition: Path):
+    """Nothing had to be taken out to satisfy the verifier."""
+    with pypdfium2.PdfDocument(edition) as document:
+        text = " ".join(document[0].get_textpage().get_text_range().split())
+    assert WORDS in text
+    assert [name for name in NAMES if name.split()[0] in text] == []
+
+
+@pytest.mark.parametrize("name", ["Page", "Strong", "Roper", "Lang"])
+def test_such_a_name_is_still_found_as_a_value_in_the_file(edition: Path, name: str, tmp_path):
+    """``/Page`` is syntax; ``(Page)`` is not."""
+    with pikepdf.open(edition) as pdf:
+        pdf.Root.Remark = pikepdf.String(name)
+        pdf.save(tmp_path / "careless.pdf")
+    content = (tmp_path / "careless.pdf").read_bytes()
+    report = pipeline.prove("a.pdf", content, register_of(*NAMES), REVIEWER)
+    found = {NAMES[one.entry] for one in report.findings if one.reason == "value"}
+    assert found == {whole for whole in NAMES if name in whole}
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("Ann Foster", "We told Foster about it."),
+        ("Ann Foster", "Mrs Foster carer of two"),
+        ("Ann Foster", "the Fosters moved"),
+        ("Ann Foster", "told ann foster"),
+        ("Ann Smith", "told smith about it"),
+        ("Ann Page", "We told Page 4 times."),
+        ("Steven Okafor", "seenSte ven today"),
+        ("Steven Okafor", "told ste ven today"),
+        ("Steven Okafor", "s e e n s t e v e n a t"),
+        ("Steven Okafor", "the okaforfamily moved"),
+        ("Steven Okafor", "shewasseenwithokaforathome"),
+    ],
+)
+def test_what_may_be_the_name_stays_a_hit(name: str, text: str):
+    """With a capital, beside the other name, parted or run into other words."""
+    needles = derive(Values((Value(0, "name", name),), ()))
+    assert list(search(needles, View("page", text, glued=True)))
+
+
+def test_what_only_the_verifier_takes_for_a_name_is_proposed():
+    """It has no person's label, which would say what that person is called."""
+    text, register = "Seen by Ms Small.\nSmall round bruise, small scab.", register_of("Jo Small")
+    more = set(with_disputed(detect)(text, register)) - set(detect(text, register))
+    assert [(span.start, span.end, span.label, span.entry) for span in more] == [
+        (18, 23, LABEL, "")
+    ]
