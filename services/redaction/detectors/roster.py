@@ -130,6 +130,8 @@ class Roster:
         hits: list[Hit] = []
         reach = 0
         for start, minus, _, _, form in standing:
+            if start < reach and form.kind is FormKind.FULL and "," in form.text:
+                continue  # "Amelia Okafor, Tom": the surname is hers
             if -minus > reach and (
                 hit := _judged(text, start, -minus, form)
                 or self.beside.lettered(text, start, -minus, form.everyone)

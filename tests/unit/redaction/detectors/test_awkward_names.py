@@ -113,3 +113,21 @@ def test_a_birthday_is_covered_misread_and_over_the_end_of_a_line(form: str) -> 
 def test_what_only_looks_like_a_short_name_stays(name: str, around: str, form: str) -> None:
     """By itself a time, a road, a verb or a rank is nobody."""
     assert readable(name, around, form) == form
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        ("Amelia Okafor", "Tom Okafor", "Sarah Jones"),
+        ("Norma Roper", "Jo Hill", "Mia Brown"),
+        ("Norma Roper", "Yu Stout", "Jo Child"),
+    ],
+)
+def test_each_of_a_list_of_people_keeps_their_own_label(names: tuple[str, ...]) -> None:
+    """One's surname and the next one's first name are not a third person, surname first."""
+    entries = (Entry(f"Adult {n}", EntryKind.PERSON, names=(one,)) for n, one in enumerate(names))
+    text = f"Seen with {', '.join(names)}."
+    found = detect(text, Register("K", tuple(entries)))
+    assert [(text[span.start : span.end], span.label) for span in found] == [
+        (name, f"Adult {n}") for n, name in enumerate(names)
+    ]
