@@ -20,6 +20,7 @@ from services.redaction.detectors.folding import fold
 from services.redaction.detectors.identifiers import IdentifierDetector
 from services.redaction.detectors.learned import LearnedDetector
 from services.redaction.detectors.linked import later
+from services.redaction.detectors.lists import parted
 from services.redaction.detectors.proper import ProperNameDetector
 from services.redaction.detectors.relations import RelationDetector
 from services.redaction.detectors.roster import REGISTERED
@@ -79,7 +80,7 @@ def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAUL
                 found.extend(detector.find(folded.text, register))
         found = list(completed(folded.text, found))
         found.extend(later(folded.text, found))
-        found = [*folded.mapped(adopt(found)), *torn(text, register)]
+        found = [*folded.mapped(adopt(parted(folded.text, found))), *torn(text, register)]
         return resolve([_tidy(s, text) if s.category in _TIDIED else s for s in found], text)
 
 

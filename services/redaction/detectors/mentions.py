@@ -138,12 +138,17 @@ def _is_next(low: str, between: str, last: Hit, hit: Hit) -> bool:
     "Dear Mrs Okafor," above "Amelia was seen" is written to the mother.
     """
     if "\n" not in between and "\t" not in between:
-        return False
+        return "," in between and last.kind is FormKind.SURNAME and titled(low, last.start)
     if last.kind is FormKind.SURNAME and hit.kind is not FormKind.SURNAME:
-        return hit.kind in _WHOLE or bool(_TITLED.search(low, max(0, last.start - 7), last.start))
+        return hit.kind in _WHOLE or titled(low, last.start)
     if hit.kind in _WHOLE or low[last.start : last.end] == low[hit.start : hit.end]:
         return True
     return last.kind in _WHOLE and hit.kind in {FormKind.GIVEN, FormKind.NICK}
+
+
+def titled(low: str, start: int) -> bool:
+    """Whether a title stands right before this place."""
+    return _TITLED.search(low, max(0, start - 7), start) is not None
 
 
 def _with_lead(text: str, low: str, hit: Hit) -> Hit:  # noqa: PLR0911 - one line a reading

@@ -23,7 +23,7 @@ from services.redaction.detectors.folding import lowered
 from services.redaction.detectors.forms import SHORT_NAME, FormKind
 from services.redaction.detectors.lettered import is_door, lone_letters
 from services.redaction.detectors.made import in_file_name, made_into
-from services.redaction.detectors.mentions import Hit, merge
+from services.redaction.detectors.mentions import Hit, merge, titled
 from services.redaction.detectors.misread import mended
 from services.redaction.detectors.misspelt import Neighbours
 from services.redaction.detectors.naming import NAME, Naming
@@ -130,8 +130,8 @@ class Roster:
         hits: list[Hit] = []
         reach = 0
         for start, minus, _, _, form in standing:
-            if start < reach and form.kind is FormKind.FULL and "," in form.text:
-                continue  # "Amelia Okafor, Tom": the surname is hers
+            if form.kind is FormKind.FULL and _takes_anothers(low, start, -minus, reach):
+                continue
             if -minus > reach and (
                 hit := _judged(text, start, -minus, form)
                 or self.beside.lettered(text, start, -minus, form.everyone)
@@ -236,6 +236,16 @@ class Roster:
             owners = self.initials[letters]
             kind = FormKind.SHORT if owners.isdisjoint(self.people) else FormKind.MIDDLE
             yield Hit(start, end, kind, owners, sure)
+
+
+def _takes_anothers(low: str, start: int, end: int, reach: int) -> bool:
+    """Whether a name in two parts begins with a word that ends a mention of its own.
+
+    So "Okafor, Tom" does in "Amelia Okafor, Tom" and in "said Mr Okafor, Tom was late".
+    """
+    if "," in low[start:end]:
+        return start < reach or titled(low, start)
+    return start < reach and "\n" in low[reach : reach + 1]
 
 
 def _unsaid(text: str, hits: list[Hit]) -> Iterator[Hit]:

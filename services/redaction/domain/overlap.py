@@ -9,9 +9,8 @@ own, so the union of all proposals is covered afterwards.
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right, insort
+from bisect import bisect_left, insort
 from collections.abc import Iterable, Iterator
-from itertools import pairwise
 from operator import itemgetter
 
 from services.redaction.domain.spans import BY_HAND, Category, Span
@@ -22,8 +21,6 @@ _PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 _READABLE = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.AGE))
 _OR_DATES = _READABLE | {Category.DATE}
 _START = itemgetter(0)
-_WHOLE_NAME = 0.99  # how sure the register is of a given name with its surname
-_APART = 3  # characters between the names of a list: ", ", " & "
 SURE = 0.5  # a doubtful register match does not outrank a firm finding of another kind
 
 
@@ -59,30 +56,12 @@ def adopt(spans: Iterable[Span]) -> list[Span]:
     held = [s for s in every if s.detector == "register" and s.category in _PEOPLE]
     ends = {s.end: s for s in held}
     starts = {s.start: s for s in held}
-    listed = _listed(held)
     return [
         _adopted(span, starts.get(span.start), ends[span.end])
         if span.end in ends and span.category in _PEOPLE
         else span
         for span in every
-        if span.category not in _PEOPLE or not _between_two(span, listed)
     ]
-
-
-def _listed(held: list[Span]) -> list[tuple[int, int, int]]:
-    """Where two people's whole names follow each other: start, the end of the first, and end."""
-    whole = sorted(span for span in held if span.confidence >= _WHOLE_NAME)
-    return [
-        (one.start, one.end, two.end)
-        for one, two in pairwise(whole)
-        if one.label != two.label and 0 < two.start - one.end <= _APART
-    ]
-
-
-def _between_two(span: Span, listed: list[tuple[int, int, int]]) -> bool:
-    """Whether a rule made a third person of two in a list: "Roper, Jo" of "Ann Roper, Jo Hill"."""
-    at = bisect_right(listed, span.start, key=_START) - 1
-    return at >= 0 and span.start < listed[at][1] < span.end <= listed[at][2]
 
 
 def _adopted(span: Span, first: Span | None, last: Span) -> Span:

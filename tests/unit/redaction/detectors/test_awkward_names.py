@@ -131,3 +131,24 @@ def test_each_of_a_list_of_people_keeps_their_own_label(names: tuple[str, ...]) 
     assert [(text[span.start : span.end], span.label) for span in found] == [
         (name, f"Adult {n}") for n, name in enumerate(names)
     ]
+
+
+@pytest.mark.parametrize(
+    ("text", "meant"),
+    [
+        ("Amelia & Tom were seen.", ["Child A", "Sibling 1"]),
+        ("According to Mr Okafor, Tom was late.", ["Father", "Sibling 1"]),
+        ("When I saw Sarah Jones, Tom was there.", ["Mother", "Sibling 1"]),
+        ("Amelia\tOkafor\nTom\tOkafor\nSarah\tJones", ["Child A", "Sibling 1", "Mother"]),
+        ("Okafor\tTom\tM\nJones\tSarah\tF", ["Sibling 1", "Mother"]),
+        ("Okafor, Amelia; Okafor, Tom", ["Child A", "Sibling 1"]),
+    ],
+)
+def test_what_one_did_is_not_said_of_the_one_beside_them(text: str, meant: list[str]) -> None:
+    """Two people side by side stay two."""
+    family = (
+        ("Child A", "child", "Amelia Okafor"), ("Sibling 1", "sibling", "Tom Okafor"),
+        ("Father", "parent", "Daniel Okafor"), ("Mother", "parent", "Sarah Jones"),
+    )  # fmt: skip
+    entries = (Entry(label, EntryKind.PERSON, role, (name,)) for label, role, name in family)
+    assert [span.label for span in detect(text, Register("K", tuple(entries)))] == meant

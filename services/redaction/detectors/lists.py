@@ -1,0 +1,43 @@
+"""Where one person of a list ends and the next begins.
+
+Rules read "Jones, Peter" as one name, surname first, and "Amelia & Tom" as one run of capitals.
+Beside somebody whom the register knows that makes a third person of two, and says of a stranger
+what the mother did.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from services.redaction.detectors.naming import NAME
+from services.redaction.domain.overlap import moved
+from services.redaction.domain.spans import Category, Span
+
+_PEOPLE = frozenset((Category.PERSON, Category.STAFF))
+_APART = re.compile(r", ?| & ")
+_TITLE = re.compile(r"(?i:mr|mrs|ms|miss|mx|dr)\b")
+_WHOLE = 0.99  # how sure the register is of a given name with its surname
+
+
+def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
+    """The spans; a rule's person is cut in two where a registered one ends or begins in it."""
+    held = [span for span in spans if span.detector == NAME and span.category in _PEOPLE]
+    ends, starts = {span.end: span for span in held}, {span.start: span for span in held}
+    for span in spans:
+        start = span.start
+        if held and span.category in _PEOPLE and span.detector != NAME:
+            for gap in _APART.finditer(text, span.start + 1, span.end - 1):
+                if _divides(text, gap[0], ends.get(gap.start()), starts.get(gap.end())):
+                    yield moved(span, start, gap.start())
+                    start = gap.end()
+        yield span if start == span.start else moved(span, start, span.end)
+
+
+def _divides(text: str, gap: str, before: Span | None, after: Span | None) -> bool:
+    """A comma does so only beside a whole or titled name: "Quill, Sarah" may be a stranger."""
+    beside = [span for span in (before, after) if span is not None]
+    if "&" in gap:
+        return bool(beside)
+    titled = before is not None and _TITLE.match(text, before.start) is not None
+    return titled or any(span.confidence >= _WHOLE for span in beside)
