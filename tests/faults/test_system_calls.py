@@ -76,7 +76,7 @@ def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:
     chance, landed, missed = random.Random(SEED), 0, 0
     idle, deaths = Counter[tuple[str, str]](), Counter[str]()
     turns = deque(product(GROUPS, world.keeper.names))
-    while turns and landed < wanted and missed < wanted + 40:
+    while landed < wanted and missed < wanted + 40:
         group, name = turn = turns.popleft()
         injection = Injection(group, chance.randint(1, most))
         world.installation.await_up(name)
@@ -93,6 +93,9 @@ def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:
         idle[turn] = 0 if died else idle[turn] + 1
         if idle[turn] < _GIVEN_UP:
             turns.append(turn)
+        if not turns:  # all were idle for a while, as when a message waits for its next attempt
+            idle.clear()
+            turns.extend(product(GROUPS, world.keeper.names))
     return Outcome(landed)
 
 
