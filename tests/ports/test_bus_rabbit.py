@@ -300,8 +300,8 @@ def test_messages_of_a_case_come_in_order_whoever_works(rabbitmq):
     dead = bus.dead_letters(kit.work)
     kit.close()
 
-    assert (handle.together, dead) == ([], [])
-    assert in_order(handle, sent)
+    assert (handle.together, dead, len(handle.seen)) == ([], [], len(sent))
+    assert in_order(handle, sent), [received.message.id for received in handle.seen]
 
 
 def facts(*numbers, cases=1):
