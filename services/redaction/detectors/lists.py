@@ -11,10 +11,9 @@ import re
 from collections.abc import Iterator, Sequence
 
 from services.redaction.detectors.naming import NAME
-from services.redaction.domain.overlap import moved
-from services.redaction.domain.spans import Category, Span
+from services.redaction.domain.overlap import PEOPLE, moved, registered_people
+from services.redaction.domain.spans import Span
 
-_PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 _APART = re.compile(r", ?| & ")
 _TITLE = re.compile(r"(?i:mr|mrs|ms|miss|mx|dr)\b")
 _WHOLE = 0.99  # how sure the register is of a given name with its surname
@@ -22,11 +21,10 @@ _WHOLE = 0.99  # how sure the register is of a given name with its surname
 
 def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
     """The spans; a rule's person is cut in two where a registered one ends or begins in it."""
-    held = [span for span in spans if span.detector == NAME and span.category in _PEOPLE]
-    ends, starts = {span.end: span for span in held}, {span.start: span for span in held}
+    starts, ends = registered_people(spans)
     for span in spans:
         start = span.start
-        if held and span.category in _PEOPLE and span.detector != NAME:
+        if starts and span.category in PEOPLE and span.detector != NAME:
             for gap in _APART.finditer(text, span.start + 1, span.end - 1):
                 if _divides(text, gap[0], ends.get(gap.start()), starts.get(gap.end())):
                     yield moved(span, start, gap.start())

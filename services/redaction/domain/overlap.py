@@ -17,7 +17,7 @@ from services.redaction.domain.spans import BY_HAND, Category, Span
 
 DROP_BELOW = 0.3
 _PREFIX = 2  # "O'" before a surname, no more
-_PEOPLE = frozenset((Category.PERSON, Category.STAFF))
+PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 _READABLE = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.AGE))
 _OR_DATES = _READABLE | {Category.DATE}
 _START = itemgetter(0)
@@ -45,6 +45,12 @@ def moved(span: Span, start: int, end: int) -> Span:
     )  # fmt: skip
 
 
+def registered_people(spans: Iterable[Span]) -> tuple[dict[int, Span], dict[int, Span]]:
+    """The register's mentions of people, by where they start and by where they end."""
+    held = [s for s in spans if s.detector == "register" and s.category in PEOPLE]
+    return {s.start: s for s in held}, {s.end: s for s in held}
+
+
 def adopt(spans: Iterable[Span]) -> list[Span]:
     """Gives a rule's longer name to the registered person who holds both of its ends.
 
@@ -53,12 +59,10 @@ def adopt(spans: Iterable[Span]) -> list[Span]:
     A doubtful match of the register is as sure as the rule that finds a person in the same place.
     """
     every = list(spans)
-    held = [s for s in every if s.detector == "register" and s.category in _PEOPLE]
-    ends = {s.end: s for s in held}
-    starts = {s.start: s for s in held}
+    starts, ends = registered_people(every)
     return [
         _adopted(span, starts.get(span.start), ends[span.end])
-        if span.end in ends and span.category in _PEOPLE
+        if span.end in ends and span.category in PEOPLE
         else span
         for span in every
     ]
