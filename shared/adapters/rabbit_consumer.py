@@ -77,6 +77,7 @@ class _Part:
     number: int
     channel: BlockingChannel
     moved_at: float
+    shared: bool  # since this place was taken, another worker was there at some time
     most: int = 1
     waiting: deque[_Held] = field(default_factory=deque)
     had: bool = False
@@ -176,7 +177,7 @@ class Consumption:
     def _take(self, number: int) -> None:
         channel: BlockingChannel = self._connection.channel()
         channel.add_on_cancel_callback(self._on_cancel)
-        self._parts[number] = _Part(number, channel, time.monotonic())
+        self._parts[number] = _Part(number, channel, time.monotonic(), self._crowd > 1)
         self._listen(self._parts[number], 1)
 
     def _listen(self, part: _Part, most: int) -> None:
@@ -197,7 +198,8 @@ class Consumption:
         if now - part.moved_at > _QUIET:
             part.in_a_row = 0
         first = part.most == 1 and not part.had
-        early = first and self._crowd > 1 and not received.failures
+        # Not "is there now": who goes is no longer counted before what they held is back.
+        early = first and part.shared and not received.failures
         doubtful = early or (received.failures > 0 and not part.in_a_row)
         due = now + _COLLECT if doubtful else now
         part.waiting.append(_Held(part, method.delivery_tag, received, early, now, due))
@@ -207,6 +209,8 @@ class Consumption:
     def _share(self) -> None:
         """Give a part back when this worker had messages of more parts than its share."""
         self._crowd = self._workers_now()
+        for part in self._parts.values():
+            part.shared |= self._crowd > 1
         self._take_rest()
         if self._work.together:
             return

@@ -304,6 +304,31 @@ def test_messages_of_a_case_come_in_order_whoever_works(rabbitmq):
     assert in_order(handle, sent), [received.message.id for received in handle.seen]
 
 
+def test_order_is_kept_when_the_one_before_is_no_longer_counted(bus, kit, operator, monkeypatch):
+    """The broker stops counting a worker who goes before it has taken back what that one held."""
+    heard, crowds, plain = Heard(), [], Consumption._workers_now
+
+    def noting(one):
+        crowds.append(plain(one))
+        return crowds[-1]
+
+    monkeypatch.setattr(Consumption, "_workers_now", noting)
+    bus.publish([msg(number) for number in (1, 2, 3)])
+    counted = operator.basic_consume(topology.workers_queue(kit.work), lambda *_: None)
+    holder = operator.connection.channel()
+    holder.basic_qos(prefetch_count=1)
+    next(holder.consume(part_of_case_1(kit)))
+
+    with consuming(bus, kit.work, heard):
+        assert eventually(lambda: crowds.count(2) > 1)
+        operator.basic_cancel(counted)
+        assert eventually(lambda: crowds[-1] == 1)
+        holder.close()
+        heard.wait(3)
+
+    assert heard.ids == ["evt-1", "evt-2", "evt-3"]
+
+
 def facts(*numbers, cases=1):
     """Messages that may be worked on together."""
     return [msg(n, event_type="document.accepted", case=f"case-{n % cases + 1}") for n in numbers]
