@@ -82,11 +82,10 @@ class OpenedObject:
         on_corrupt: Callable[[str], None],
         header: bytes | None = None,
     ) -> None:
-        self._blobs, self._blob = blobs, blob
+        self._blob = _Blob(blobs, blob)
         self._key, self._context, self._header = key, context, header
         self._sealed_size, self._sealed_sha256 = sealed_size, sealed_sha256
         self._on_corrupt = on_corrupt
-        self._whole = b""
         self._reader = self._guarded("header", lambda: self._checked(size))
 
     @property
@@ -100,7 +99,7 @@ class OpenedObject:
 
     def chunks(self) -> Iterator[bytes]:
         """All bytes in order; the last piece comes only if the whole blob is the one sealed."""
-        prefix = _PrefixHash(self._range)
+        prefix = _PrefixHash(self._blob.read)
         try:
             reader = self._reader_of(prefix.read)
             held = b""
@@ -117,14 +116,8 @@ class OpenedObject:
             yield held
 
     def _checked(self, size: int) -> SealedReader:
-        if self._sealed_size <= HELD_WHOLE:
-            self._whole = self._range(0, self._sealed_size + 1)  # one more shows a longer blob
-            found = len(self._whole)
-        else:
-            found = self._size_of_blob()
-        if found != self._sealed_size:
-            raise object_corrupt()
-        reader = self._reader_of(self._range)
+        self._blob.check_size(self._sealed_size)
+        reader = self._reader_of(self._blob.read)
         if reader.size != size:
             raise object_corrupt()
         return reader
@@ -132,26 +125,47 @@ class OpenedObject:
     def _reader_of(self, read: Callable[[int, int], bytes]) -> SealedReader:
         return SealedReader(read, self._sealed_size, self._key, self._context, header=self._header)
 
-    def _size_of_blob(self) -> int:
-        try:
-            return self._blobs.size(self._blob)
-        except Invalid as error:
-            raise object_corrupt() from error
-
-    def _range(self, offset: int, length: int) -> bytes:
-        if self._whole:
-            return self._whole[offset : offset + length]
-        try:
-            return self._blobs.read(self._blob, offset, length)
-        except Invalid as error:
-            raise object_corrupt() from error
-
     def _guarded(self, reason: str, work: Callable[[], T]) -> T:
         try:
             return work()
         except Corrupt:
             self._on_corrupt(reason)
             raise
+
+
+class _Blob:
+    """The sealed bytes of an opened object; what is not there is Corrupt ``object-corrupt``.
+
+    Apart from ``OpenedObject`` so that its reader does not point back at it: such a ring would keep
+    the keys and the bytes in memory until Python next looks for rubbish.
+    """
+
+    def __init__(self, blobs: Blobs, name: str) -> None:
+        self._blobs, self._name = blobs, name
+        self._whole = b""
+
+    def check_size(self, sealed_size: int) -> None:
+        if sealed_size <= HELD_WHOLE:
+            self._whole = self.read(0, sealed_size + 1)  # one more shows a longer blob
+            found = len(self._whole)
+        else:
+            found = self._size()
+        if found != sealed_size:
+            raise object_corrupt()
+
+    def read(self, offset: int, length: int) -> bytes:
+        if self._whole:
+            return self._whole[offset : offset + length]
+        try:
+            return self._blobs.read(self._name, offset, length)
+        except Invalid as error:
+            raise object_corrupt() from error
+
+    def _size(self) -> int:
+        try:
+            return self._blobs.size(self._name)
+        except Invalid as error:
+            raise object_corrupt() from error
 
 
 class _PrefixHash:

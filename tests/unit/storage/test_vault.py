@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import gc
 import json
+import weakref
 from collections.abc import Iterator
 from hashlib import sha256
 from pathlib import Path
@@ -42,6 +44,20 @@ def test_a_small_object_is_fetched_once(room: Room):
     source = room.vault.open("obj-1", context(), READER)
     assert (b"".join(source.chunks()), source.read_at(70_000, 9)) == (DATA, DATA[70_000:70_009])
     assert len(room.blobs.reads) == 1
+
+
+def test_what_was_opened_goes_with_its_last_user(room: Room):
+    """Keys and bytes do not lie in memory until Python next looks for rubbish."""
+    room.vault.seal("obj-1", context(), [DATA], ACTOR)
+    gc.disable()
+    try:
+        source = room.vault.open("obj-1", context(), READER)
+        assert b"".join(source.chunks()) == DATA
+        left = weakref.ref(source)
+        del source
+        assert left() is None
+    finally:
+        gc.enable()
 
 
 @pytest.mark.parametrize("more", [-1, 1])
