@@ -45,7 +45,7 @@ Growth of each process in half an hour of a file every 2 s and 50 people at the 
 first third its memory is sampled every 10 s, without pages of files, which the system takes back as
 it likes. Shown is the mean change of each minute's lowest sample. A process grows when that is more
 than three standard errors; a slower leak would not be seen. Every minute's lowest sample is in
-[load.json](load.json); the last minute may be cut short, and then shows work under way.
+[load.json](load.json).
 Files and pages that failed meanwhile: {failed}.
 
 | process | first minute, MB | last minute, MB | bytes a second | standard error | grows |

@@ -41,8 +41,9 @@ def run(estate: Estate, people: list[requests.Session], *, seconds: float) -> di
             stop.set()
     watching.result()
     failed = sent["failed"] + sent["lost"] + looking.result()["failed"]
-    warm = {
-        name: [one for one in taken if one[0] > seconds * _WARM] for name, taken in samples.items()
+    warm = {  # what is sampled while the last files are awaited would make a span of its own
+        name: [one for one in taken if seconds * _WARM < one[0] < seconds]
+        for name, taken in samples.items()
     }
     span = seconds / _SPANS
     return {
