@@ -43,7 +43,7 @@ from shared.ports.clock import Clock
 __all__ = ["Limits", "RabbitBus"]
 
 _LOOK_AGAIN = 0.02  # seconds between looks at whether the broker has taken messages back
-_NOT_FOUND, _REFUSED, _INTERNAL_ERROR = 404, 403, 541
+_REFUSED, _NOT_FOUND, _LOCKED, _INTERNAL_ERROR = 403, 404, 405, 541
 
 
 class RabbitBus:
@@ -127,12 +127,14 @@ class RabbitBus:
         for queue in queues:
             self._known(queue)
         with self._nodes.connection() as connection:
-            parts = (part for queue in queues for part in topology.part_queues(queue, self._parts))
+            parts = [part for queue in queues for part in topology.part_queues(queue, self._parts)]
             if not all(_exists(connection, part) for part in parts):
                 return "queue-gone"
             try:
                 for queue in queues:
                     _look(connection, queue)
+                for part in parts:
+                    _knock(connection, part)
             except ConnectionClosedByBroker as error:
                 if error.reply_code == _INTERNAL_ERROR:
                     return "queue-down"
@@ -319,6 +321,18 @@ def _look(connection: Any, queue: str) -> None:
         if error.reply_code != _REFUSED:
             raise
         connection.channel().basic_get(topology.dead_queue(queue))
+
+
+def _knock(connection: Any, part: str) -> None:
+    """Ask a part for a message: one that stands refuses, one that is down ends the connection.
+
+    A full disk can take down one part and spare the queues beside it.
+    """
+    try:
+        connection.channel().basic_get(part)
+    except ChannelClosedByBroker as error:
+        if error.reply_code not in {_LOCKED, _REFUSED}:
+            raise
 
 
 def _exists(connection: Any, queue: str) -> bool:

@@ -182,15 +182,18 @@ def on_a_small_disk(folder: Path) -> Iterator[Node]:
     try:
         node.start()
         yield node
-        node.end()
     finally:
+        node.end()
         epmd.close()
         subprocess.run(["umount", "--lazy", str(node.data)], check=True)
 
 
 @wide
 def test_full_disk_is_noticed_and_mended(tmp_path: Path, faults: Report) -> None:
-    """Full, the broker's queues go down and stay down: it is said, and a restart mends it."""
+    """Full, the broker's queues go down and stay down: it is said, and the runbook mends it.
+
+    Mostly all go down and a restart is enough; now and then one alone, with a damaged log.
+    """
     with on_a_small_disk(tmp_path / "broker") as node:
         work = Work(f"sqlite:///{tmp_path / 'databases'}", bus_at(node.url))
         with work.going_on():
@@ -199,18 +202,29 @@ def test_full_disk_is_noticed_and_mended(tmp_path: Path, faults: Report) -> None
             assert until(lambda: said(work.bus) == "queue-down", 300), said(work.bus)
             noticed = round(time.monotonic() - began, 1)
             filler.unlink()
-            assert not until(lambda: said(work.bus) == "", 5), "it came back by itself after all"
+            if until(lambda: said(work.bus) == "", 5):
+                assert not parts_down(node), "a queue is down and nothing is said"
             node.kill()
             node.start()
             began = time.monotonic()
+            if emptied := not until(lambda: said(work.bus) == "", 60):
+                node.wipe()
+                node.start()
             assert until(lambda: said(work.bus) == "", 300)
             mended = round(time.monotonic() - began, 1)
         outcome = work.settled()
-    faults.row("broker: disk full", outcome, noticed_after=noticed, mended_after=mended)
+    how = "an empty disk" if emptied else "a restart"
+    faults.row("broker: disk full", outcome, noticed_after=noticed, mended_after=mended, by=how)
+
+
+def parts_down(node: Node) -> list[str]:
+    """The parts of the queue that do not run, as the broker itself tells."""
+    listed = node.control("list_queues", "name", "state").splitlines()
+    return [part for part in topology.part_queues(QUEUE, PARTS) if f"{part}\trunning" not in listed]
 
 
 def said(bus: RabbitBus) -> str:
-    """What readiness says about the broker."""
+    """What `lockgate doctor` says about the broker."""
     try:
         return bus.check([QUEUE])
     except Unavailable as error:

@@ -494,6 +494,22 @@ def test_forgotten_queue_removes_the_marks(bus, kit, operator):
     assert bus.check([kit.work, kit.facts]) == ""
 
 
+def test_one_part_that_is_down_is_noticed(bus, kit, rabbitmq):
+    """It is there and counts no messages, and the queues beside it answer; looking takes nothing."""
+    server, heard = f"quorum_queues, {{'%2F_{part_of_case_1(kit)}', node()}}", Heard()
+    bus.publish([msg()])
+    assert bus.check([kit.work]) == ""
+
+    rabbitmq.control("eval", f"ra:stop_server({server}).")
+    try:
+        assert bus.check([kit.work]) == "queue-down"
+    finally:
+        rabbitmq.control("eval", f"ra:restart_server({server}).")
+
+    with consuming(bus, kit.work, heard):
+        assert [received.attempt for received in heard.wait(1)] == [1]
+
+
 @pytest.fixture
 def confined(kit, rabbitmq):
     """A bus whose user has the least rights, with everything made beforehand."""

@@ -134,8 +134,8 @@ class Node:
     def wipe(self) -> None:
         """Kill it and take its data away, as a lost disk would. It is not started."""
         self.kill()
-        shutil.rmtree(self.data)
-        self.data.mkdir()
+        for kept in self.data.iterdir():  # the folder itself may be where a disk is mounted
+            shutil.rmtree(kept) if kept.is_dir() else kept.unlink()
 
     @contextmanager
     def frozen(self) -> Iterator[None]:
