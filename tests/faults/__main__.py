@@ -26,6 +26,8 @@ ROWS = PROJECT / "build" / "faults"
 PAGE = PROJECT / "docs" / "faults.md"
 FIGURES = PROJECT / "docs" / "faults.json"
 TESTS = ["tests/faults", "tests/security/test_least_privilege.py", "tests/upgrade"]
+SIDE_BY_SIDE = ["-n", "3", "--dist", "loadgroup"]
+"""As in `make test`: what strikes the servers stays in one process, and much of it is waiting."""
 
 HEAD = """# Faults
 
@@ -77,9 +79,9 @@ def main() -> int:
     if not asked.write_only:
         if asked.fresh:
             shutil.rmtree(ROWS, ignore_errors=True)
-        words = asked.words or TESTS
+        words = asked.words or [*SIDE_BY_SIDE, *TESTS]
         status = subprocess.run(
-            [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *words],
+            [sys.executable, "-m", "pytest", "-v", "-p", "no:cacheprovider", *words],
             cwd=PROJECT, check=False,
             env={**os.environ, "FAULTS": "wide", "FAULTS_ROWS": str(ROWS)},
         ).returncode  # fmt: skip
