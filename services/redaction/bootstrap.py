@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.redaction import api, pages, pipeline
 from services.redaction.desk import Desk
-from services.redaction.detectors import detect
+from services.redaction.disputed import DETECT
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers import (
@@ -52,7 +52,7 @@ def build(
     web: WebSettings,
     verify: Verify,
     prove: editions.Prove = pipeline.prove,
-    detect: Detect = detect,
+    detect: Detect = DETECT,
     page_dpi: int = pipeline.DPI,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions."""

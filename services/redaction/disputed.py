@@ -12,6 +12,7 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
+from services.redaction.detectors import detect
 from services.redaction.detectors.naming import NAME
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import EntryKind, Register
@@ -30,14 +31,18 @@ _AFTER = re.compile(r"[\W_]*[^\W_]+")
 _REACH = 60  # characters within which a word has its neighbours
 
 
-def with_disputed(detect: Detect) -> Detect:
+def with_disputed(find: Detect) -> Detect:
     """Detection that also proposes each part of a registered name which the verifier would stop."""
 
     def both(text: str, register: Register) -> list[Span]:
-        spans = detect(text, register)
+        spans = find(text, register)
         return sorted([*spans, *_disputed(_left(text, spans), register)])
 
     return both
+
+
+DETECT = with_disputed(detect)
+"""Detection as Lockgate runs it where an operator has brought no recognisers."""
 
 
 def _left(text: str, spans: Sequence[Span]) -> str:

@@ -20,8 +20,7 @@ from typing import Any, cast
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.redaction import pipeline
-from services.redaction.detectors import detect
-from services.redaction.disputed import with_disputed
+from services.redaction.disputed import DETECT
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import EditionKind, Reading
@@ -53,7 +52,7 @@ class Run:
     out: Path
     ocr: bool
     now: datetime
-    find: Detect = with_disputed(detect)  # noqa: RUF009 - a function
+    find: Detect = DETECT
     dpi: int = pipeline.DPI
     labeller: Labeller = field(default_factory=Labeller)
     key: Ed25519PrivateKey = field(default_factory=new_signing_key, repr=False)
