@@ -26,6 +26,9 @@ _REMARKS = GENERIC | frozenset(
 _NAMES_TOO = frozenset(
     {"Charity", "Church", "Driver", "Friend", "Head", "House", "Judge", "Key", "Main", "Young"}
 )
+_AT_HOME = frozenset(
+    "baby mummy daddy nan nana nanny granny grandma grandad grandpa auntie aunty uncle".split()
+)
 _ABOUT_OTHERS = frozenset({"at", "by", "for", "from", "in", "of", "see", "to", "with"})
 _ASIDE = re.compile(r"(?<!\S)[(\[]([^()\[\]]*)[)\]](?!\w)")
 _QUOTED = re.compile(r"(?<!\S)(?:[\"“]([^\"“”]+)[\"”]|['‘]([^'‘’ ]+)['’])(?![^\s,;])")  # noqa: RUF001
@@ -87,7 +90,7 @@ def person_names(line: str) -> Iterator[str]:
     for aside in (*others, *asides):
         plain, *marked = _OTHER_NAME.split(aside)
         for piece in _APART.split(plain):
-            yield _names_in(piece) if _is_remark(piece) else piece
+            yield _names_in(piece) if _is_remark(piece) and not _is_pet_name(piece) else piece
         yield from _introduced(first, marked)
 
 
@@ -98,6 +101,13 @@ def _introduced(name: str, marked: list[str | None]) -> Iterator[str]:
             alone = former and len(other.split()) == 1 and len(name.split()) > 1
             given = name.partition(",")[2].split() or name.split()[:-1]
             yield " ".join([*given, other]) if alone else other
+
+
+def _is_pet_name(text: str) -> bool:
+    """Whether "Baby Bear" or "Nanny Pat" stands there: capitals throughout, and a name last."""
+    words = text.split()
+    called = all(word.istitle() and word.isalpha() for word in words)
+    return called and words[0].lower() in _AT_HOME and not _remarks(words[-1])
 
 
 def _names_in(remark: str) -> str:

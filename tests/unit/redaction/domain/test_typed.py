@@ -31,6 +31,7 @@ TYPED = [
     ("names", "Sarah Jones (Amelia's mum)", ["Sarah Jones"]),
     ("names", "Sarah Jones - mother of Amelia", ["Sarah Jones"]),
     ("names", "Amelia Okafor (Millie at school)", ["Amelia Okafor", "Millie"]),
+    ("names", "Amelia Okafor (Baby Bear)", ["Amelia Okafor", "Baby Bear"]),
     ("addresses", "14 Larch Grove (until June 2023), Elland", ["14 Larch Grove, Elland"]),
     ("addresses", "Dad's: 2 Mill Lane, Elland", ["2 Mill Lane, Elland"]),
     ("addresses", "14 Larch Grove Elland HX5 0AA", ["14 Larch Grove, Elland HX5 0AA"]),
