@@ -16,6 +16,7 @@ from services.redaction.detectors.forms import FormKind
 from services.redaction.detectors.mentions import Hit
 from services.redaction.detectors.misspelt import Neighbours
 from services.redaction.detectors.names import PARTICLES
+from services.redaction.detectors.never_names import is_when
 from services.redaction.detectors.vocabulary import ordinary
 
 _NOBODY: frozenset[int] = frozenset()
@@ -129,7 +130,7 @@ class Beside:
 
     def _before(self, text: str, hit: Hit) -> Hit:
         rest = _PREVIOUS.search(text, max(0, hit.start - _LONGEST), hit.start)
-        if rest and self._belongs(rest.group(1), hit):
+        if rest and self._belongs(rest.group(1), hit) and not is_when(text, *rest.span(1)):
             return hit._replace(start=rest.start(), kind=FormKind.FULL)
         return hit
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from services.redaction.detectors.context import VERBS
+from services.redaction.detectors.context import VERBS, before, opens_sentence
 from services.redaction.detectors.linked import CAPITAL, PEOPLE
 from services.redaction.detectors.names import PARTICLES, TITLES
 from services.redaction.detectors.never_names import WEEKDAYS
@@ -147,14 +147,14 @@ _STYLES = words(
 
 def _styled(text: str, span: Span) -> Span:
     """The span with the style, title or first name that leads the name."""
-    before = text[max(0, span.start - 30) : span.start]
-    lead = before[:-1].rpartition("\n")[2].rpartition(" ")[2]
+    ahead = text[max(0, span.start - 30) : span.start]
+    lead = ahead[:-1].rpartition("\n")[2].rpartition(" ")[2]
     if lead.lower() not in _STYLES:
-        led = _FIRST.search(before)
+        led = _FIRST.search(ahead)
         named = led and _is_forename(text, span, led.group(1).lower())
         return moved(span, span.start - len(led.group()), span.end) if led and named else span
-    style = (_STYLE if text[span.start].isupper() else _SMALL_STYLE).search(before)
-    if style is None and (order := _ORDER.search(before)) and order.group("led") not in _WHOSE:
+    style = (_STYLE if text[span.start].isupper() else _SMALL_STYLE).search(ahead)
+    if style is None and (order := _ORDER.search(ahead)) and order.group("led") not in _WHOSE:
         return moved(span, span.start - len(order.group("v")), span.end)
     return moved(span, span.start - len(style.group()), span.end) if style else span
 
@@ -170,7 +170,16 @@ _MAY_LEAD = (
     - heads.RELATIONS
     - VERBS
     - words("dear call chase page mark will grant sue ring bill")
+    - (MONTH_NAMES - FORENAMES)
+    - words("christmas easter")
 )
+# With these a sentence begins, and their capital says nothing: "As Amelia was asleep".
+_OPENERS = words(
+    """also as bath be case close cope dark days down ever fall fell flag hand hands it kitchen lock maybe me men money morning night no
+    noon or post press prior proud quick read ready rise see self set sit small so still sum ten tidy travel trip us we weeks well word
+    younger"""
+)
+_OPENERS_AND_NAMES = words("best bless brave fine given good kind love lovely sweet true welcome")
 
 
 def _is_forename(text: str, span: Span, low: str) -> bool:
@@ -178,6 +187,9 @@ def _is_forename(text: str, span: Span, low: str) -> bool:
     if span.detector != NAME or low not in _MAY_LEAD or not text[span.start].isupper():
         return False
     first = text[span.start : span.end].split(maxsplit=1)[0].lower()
+    opener = low in _OPENERS or (low in _OPENERS_AND_NAMES and first in GIVEN_NAMES)
+    if opener and opens_sentence(*before(text, span.start - len(low) - 1)):
+        return False
     return first.rstrip(".") not in TITLES and not ordinary(first)
 
 

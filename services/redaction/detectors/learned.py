@@ -33,6 +33,7 @@ from services.redaction.detectors.learned_words import AGENCY_WORDS, TELLING
 from services.redaction.detectors.public import public_ranges
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.vocabulary import ordinary
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Register
@@ -247,7 +248,12 @@ class Block:
 
     def _opens(self, at: int) -> bool:
         """Whether a piece begins a sentence, a line or a cell."""
-        return at == 0 or bare(self.pieces[at - 1]) in _OPENING
+        return at == 0 or bare(self.pieces[at - 1]) in _OPENING or self._heads_cell(at)
+
+    def _heads_cell(self, at: int) -> bool:
+        """Whether a word that is nobody's surname follows a tab, which is part of its piece."""
+        piece = self.pieces[at]
+        return "\t" in piece and bare(piece).lower() not in WORD_NAMES
 
     def _dull(self, row: list[int]) -> bool:
         """Whether a finding is made of agency words, or of everyday words that tell nothing.

@@ -2,7 +2,7 @@
 
 Rules read "Jones, Peter" as one name, surname first, and "Amelia & Tom" as one run of capitals.
 Beside somebody whom the register knows that makes a third person of two, and says of a stranger
-what the mother did.
+what the mother did. So does "in June Sarah rang", read as somebody called June Sarah.
 """
 
 from __future__ import annotations
@@ -11,12 +11,17 @@ import re
 from collections.abc import Iterator, Sequence
 
 from services.redaction.detectors.naming import NAME
+from services.redaction.detectors.never_names import is_when
 from services.redaction.domain.overlap import PEOPLE, moved, registered_people
 from services.redaction.domain.spans import Span
 
-_APART = re.compile(r", ?| & ")
+_APART = re.compile(r", ?| & | ")
 _TITLE = re.compile(r"(?i:mr|mrs|ms|miss|mx|dr)\b")
-_WHOLE = 0.99  # how sure the register is of a given name with its surname
+_TWO_OBJECTS = re.compile(
+    r"(?i)\b(?:gave|gives?|given|told|tells?|showed|shows?|shown|handed|sent|brought|asked)\s+\Z"
+)
+_REACH = 12  # characters before a name in which such a verb stands
+_GIVEN, _WHOLE = 0.94, 0.99  # how sure the register is of a given name, and with its surname
 
 
 def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
@@ -26,7 +31,10 @@ def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
         start = span.start
         if starts and span.category in PEOPLE and span.detector != NAME:
             for gap in _APART.finditer(text, span.start + 1, span.end - 1):
-                if _divides(text, gap[0], ends.get(gap.start()), starts.get(gap.end())):
+                after = starts.get(gap.end())
+                if after and after.confidence >= _GIVEN and is_when(text, start, gap.start()):
+                    start = gap.end()
+                elif _divides(text, gap[0], ends.get(gap.start()), after):
                     yield moved(span, start, gap.start())
                     start = gap.end()
         yield span if start == span.start else moved(span, start, span.end)
@@ -34,8 +42,16 @@ def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
 
 def _divides(text: str, gap: str, before: Span | None, after: Span | None) -> bool:
     """A comma does so only beside a whole or titled name: "Quill, Sarah" may be a stranger."""
+    if gap == " ":
+        return before is not None and after is not None and _are_objects(text, before, after)
     beside = [span for span in (before, after) if span is not None]
     if "&" in gap:
         return bool(beside)
     titled = before is not None and _TITLE.match(text, before.start) is not None
     return titled or any(span.confidence >= _WHOLE for span in beside)
+
+
+def _are_objects(text: str, first: Span, second: Span) -> bool:
+    """Whether two registered people follow a verb that takes two: "gave Tom Amelia's bottle"."""
+    two = first.entry and second.entry and first.entry != second.entry
+    return bool(two and _TWO_OBJECTS.search(text, max(0, first.start - _REACH), first.start))

@@ -12,8 +12,10 @@ from typing import NamedTuple
 
 from services.redaction.detectors.context import VERBS
 from services.redaction.detectors.forms import FormKind
-from services.redaction.detectors.names import PARTICLES
+from services.redaction.detectors.names import PARTICLES, TITLES
+from services.redaction.detectors.never_names import is_when
 from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.vocabulary import ordinary
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.dates import month_number
@@ -99,7 +101,8 @@ def merge(text: str, low: str, hits: list[Hit]) -> list[Hit]:
             merged[-1] = joined
         else:
             merged.append(hit)
-    return [_with_lead(text, low, hit) for hit in merged]
+    ends = (0, *(hit.end for hit in merged))
+    return [_with_lead(text, low, hit, free) for hit, free in zip(merged, ends, strict=False)]
 
 
 def _join(low: str, last: Hit, hit: Hit) -> Hit | None:
@@ -151,8 +154,8 @@ def titled(low: str, start: int) -> bool:
     return _TITLED.search(low, max(0, start - 7), start) is not None
 
 
-def _with_lead(text: str, low: str, hit: Hit) -> Hit:  # noqa: PLR0911 - one line a reading
-    """Takes in a title and initials that stand before a personal name."""
+def _with_lead(text: str, low: str, hit: Hit, free: int) -> Hit:  # noqa: PLR0911 - one line a reading
+    """Takes in a title and initials before a personal name; the mention before ends at ``free``."""
     if hit.kind not in PERSONAL or not hit.start:
         return hit
     near = low[hit.start - 1]
@@ -171,6 +174,7 @@ def _with_lead(text: str, low: str, hit: Hit) -> Hit:  # noqa: PLR0911 - one lin
     led = text[start : hit.start].strip(" .-")
     graded = _GRADE.fullmatch(led) and text[start - 2 : start - 1].isdigit()
     other = graded or _is_said(led) or _is_month(text, start, led, hit)
+    other = other or _is_word(led, hit, named=start < free)
     if not led or other or (small and not text[start].isupper()):
         return hit  # "wrote the PSR. Hodan came"
     if text[start : hit.start].strip() in {"A", "I"} and not _stands_for_name(text, start, hit):
@@ -189,12 +193,24 @@ def _is_said(led: str) -> bool:
     return led in ACRONYMS or spelled
 
 
+def _is_word(led: str, hit: Hit, *, named: bool) -> bool:
+    """Whether "Hit" or "Tom" before a first name is a word or somebody else, and no three initials.
+
+    Before a surname any word may be what somebody is called.
+    """
+    if hit.kind is FormKind.SURNAME or not (led.isalpha() and led[1:].islower()):
+        return False
+    low = led.lower()
+    return named or (ordinary(low) and low not in TITLES and low not in GIVEN_NAMES)
+
+
 def _is_month(text: str, start: int, led: str, hit: Hit) -> bool:
     """Whether a month stands before a name ("on 3 May L was taken"), and nobody called May."""
     if not month_number(led):
         return False
     lettered = hit.end - hit.start <= _LETTERED
-    return lettered or _DAY.search(text, max(0, start - 8), start) is not None
+    timed = hit.kind is not FormKind.SURNAME and is_when(text, start, start + len(led))
+    return lettered or timed or _DAY.search(text, max(0, start - 8), start) is not None
 
 
 def _may_lead(low: str, start: int) -> bool:

@@ -4,7 +4,8 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
 
 from services.redaction.detectors.folding import fold
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
@@ -65,9 +66,19 @@ def plain(value: str) -> str:
 
 
 def readings(value: str) -> set[PersonName]:
-    """The parts of a name, and those it has if what may be a title in it is a name."""
+    """The parts of a name, also if a title in it is a name, or the surname begins sooner."""
     ranks = set() if value.isupper() else {word.lower() for word in value.split() if word.isupper()}
-    return {parse_name(value), parse_name(value, _NAMES_TOO - ranks)}
+    read = {parse_name(value), parse_name(value, _NAMES_TOO - ranks)}
+    return read | {longer for name in read for longer in _from_a_particle(name)}
+
+
+def _from_a_particle(name: PersonName) -> Iterator[PersonName]:
+    """A particle among the middle names begins a surname: "de la Cruz y Gomez", "Mac Giolla Rua"."""
+    for at, word in enumerate(name.middle):
+        if word in PARTICLES and len(word) > 1:
+            surname = " ".join((*name.middle[at:], name.surname))
+            yield replace(name, middle=name.middle[:at], surname=surname)
+            return
 
 
 def parse_name(value: str, names: frozenset[str] = frozenset()) -> PersonName:

@@ -3,7 +3,10 @@
 
 from __future__ import annotations
 
+import re
+
 from services.redaction.detectors.wordlist import words
+from services.redaction.domain.dates import month_number
 
 WEEKDAYS = words("monday tuesday wednesday thursday friday saturday sunday")
 _BEFORE_DAY = words(
@@ -30,3 +33,16 @@ def never_name(form: str, prior: str, then: str) -> bool:
         return form in _HUES and prior in _LOOKS
     beside = prior in WEEKDAYS or then in WEEKDAYS or then[:1].isdigit() or prior[-1:].isdigit()
     return beside or prior in _BEFORE_DAY or then in _AFTER_DAY
+
+
+_IN_MONTH = re.compile(
+    r"(?i)(?:\d(?:st|nd|rd|th)?(?: of)?|\b(?:in|by|since|until|till|during|early|late|mid|last|next|end of))[ -]\Z"
+)
+_ON_DAY = re.compile(r"(?i)\b(?:on|by|since|until|till|last|next|that|one|every) \Z")
+
+
+def is_when(text: str, start: int, end: int) -> bool:
+    """Whether a month or a day stands here as a time: "in June", "4 May", "on Sunday"."""
+    word = text[start:end]
+    lead = _ON_DAY if word.lower() in WEEKDAYS else _IN_MONTH if month_number(word) else None
+    return lead is not None and lead.search(text, max(0, start - 9), start) is not None

@@ -411,7 +411,7 @@ def _sureness(  # noqa: C901, PLR0911 - one line a kind
     if kind is FormKind.PARTED:
         return base if _may_be_parted(text, start, form.text) else 0.0
     if kind is FormKind.MISREAD:
-        return base if len(form.text) > SHORT_NAME else _IF_BESIDE
+        return base if len(form.text) > SHORT_NAME else _short_misread(text[start:end])
     if kind in _WHOLE_NAMES:
         return _whole(text, start, end, form, kind)
     if kind is FormKind.TITLE:
@@ -429,6 +429,12 @@ _OWN_WORDS = words(
     get got let may now our own see she too use well will with from that this then than them they
     have were been said says over into"""
 )
+
+
+def _short_misread(word: str) -> float:
+    """By itself "5am" is a time; "lan" and "llse" are nothing but an I that a scan took for l."""
+    alone = word[0] == "l" and word[2:].isalpha() and not ordinary(word)
+    return _DOUBTFUL if alone else _IF_BESIDE
 
 
 def _may_be_parted(text: str, start: int, form: str) -> bool:

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from services.redaction.detectors import detect
 from services.redaction.detectors.roster import REGISTERED
 from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.spans import Category
 
 FIRST = ["Di", "Col", "Hon", "Bo", "Om", "Al", "Sam", "Ian", "Iolo", "Bo-Hai", "Sa'id", "Zoë"]
 LAST = [
@@ -23,6 +24,16 @@ FORMS = [
 ]  # fmt: skip
 AROUND = ["Seen with {} at home.", "09:15\t{}\tCustody\n", "Patient: {}, 4 years", "({})"]
 CONFUSED = {"O": "0", "o": "0", "l": "1", "S": "5", "I": "l", "B": "8"}
+FAMILY = Register(
+    "K",
+    tuple(
+        Entry(label, EntryKind.PERSON, role, (name,))
+        for label, role, name in (
+            ("Child A", "child", "Amelia Okafor"), ("Sibling 1", "sibling", "Tom Okafor"),
+            ("Father", "parent", "Daniel Okafor"), ("Mother", "parent", "Sarah Jones"),
+        )
+    ),
+)  # fmt: skip
 
 
 def readable(name: str, around: str, form: str, *, address: str = "") -> str:
@@ -74,6 +85,10 @@ def test_every_form_is_covered_with_any_one_letter_misread(
         ("Ava García López", "10:06\t{}\tPhone", "A García López"),
         ("Egle Lloyd Owen", "From {} today", "eglelloydowen"),
         ("Holly Ibe", "03:45 {}: u there", "Holly I"),
+        ("Ian Thackray", "When the nurse came, {} hid.", "lan"),
+        ("Ana de la Cruz y Gomez", "Pupil: {}", "DE LA CRUZ Y GOMEZ, Ana"),
+        ("Omar bin Khalid al Saud", "Pupil: {}", "BIN KHALID AL SAUD, Omar"),
+        ("Aoife Nic Giolla Phadraig", "09:46\t{}\tClinic", "NIC GIOLLA PHADRAIG"),
     ],
 )
 def test_a_name_that_reads_as_something_else_is_covered(name: str, around: str, form: str) -> None:
@@ -108,6 +123,7 @@ def test_a_birthday_is_covered_misread_and_over_the_end_of_a_line(form: str) -> 
         ("Al Noor", "They took the {} north.", "A1"),
         ("Kim Do", "What did they {} next?", "do"),
         ("DI Noor", "A {} was told.", "DI"),
+        ("Li Noor", "I know we'{} come.", "ll"),
     ],
 )
 def test_what_only_looks_like_a_short_name_stays(name: str, around: str, form: str) -> None:
@@ -142,13 +158,42 @@ def test_each_of_a_list_of_people_keeps_their_own_label(names: tuple[str, ...]) 
         ("Amelia\tOkafor\nTom\tOkafor\nSarah\tJones", ["Child A", "Sibling 1", "Mother"]),
         ("Okafor\tTom\tM\nJones\tSarah\tF", ["Sibling 1", "Mother"]),
         ("Okafor, Amelia; Okafor, Tom", ["Child A", "Sibling 1"]),
+        ("She gave Tom Amelia's bottle.", ["Sibling 1", "Child A"]),
+        ("She told Amelia Tom was ill.", ["Child A", "Sibling 1"]),
     ],
 )
 def test_what_one_did_is_not_said_of_the_one_beside_them(text: str, meant: list[str]) -> None:
     """Two people side by side stay two."""
-    family = (
-        ("Child A", "child", "Amelia Okafor"), ("Sibling 1", "sibling", "Tom Okafor"),
-        ("Father", "parent", "Daniel Okafor"), ("Mother", "parent", "Sarah Jones"),
-    )  # fmt: skip
-    entries = (Entry(label, EntryKind.PERSON, role, (name,)) for label, role, name in family)
-    assert [span.label for span in detect(text, Register("K", tuple(entries)))] == meant
+    assert [span.label for span in detect(text, FAMILY)] == meant
+
+
+@pytest.mark.parametrize(
+    "around",
+    [
+        "Hit {} at six.", "Fed {} at six.", "Mum {} rang.", "As {} was asleep we left.",
+        "So {} went home.", "Also {} has a bruise.", "Given {} was ill, we left.", "See {} alone.",
+        "In May {} left.", "In June {} rang.", "On Sunday {} was ill.", "At Christmas {} was cold.",
+        "{}\tLate\tSchool", "{}\tPolice\tCustody",
+    ],
+)  # fmt: skip
+@pytest.mark.parametrize(("name", "label"), [("Amelia", "Child A"), ("Sarah Jones", "Mother")])
+def test_the_word_beside_a_name_stays_and_the_name_keeps_its_label(
+    around: str, name: str, label: str
+) -> None:
+    """Neither "[Child A] at six" nor "[Person] was asleep" says what the record said."""
+    text = around.format(name)
+    found = [span for span in detect(text, FAMILY) if span.category is Category.PERSON]
+    assert [(text[span.start : span.end], span.label) for span in found] == [(name, label)]
+
+
+@pytest.mark.parametrize(
+    ("around", "name"),
+    [
+        ("She confided in {} too.", "April Jones"), ("{} rang.", "Given Okafor"),
+        ("Then {} rang.", "Ace Okafor"), ("We met {} there.", "So Tadhg"),
+    ],
+)  # fmt: skip
+def test_a_first_name_that_is_a_word_goes_with_its_surname(around: str, name: str) -> None:
+    """A relative whom nobody registered is not left half named."""
+    text = around.format(name)
+    assert [text[span.start : span.end] for span in detect(text, FAMILY)] == [name]
