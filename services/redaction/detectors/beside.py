@@ -15,7 +15,7 @@ from services.redaction.detectors.alike import LOOKS_LIKE
 from services.redaction.detectors.forms import FormKind
 from services.redaction.detectors.mentions import Hit
 from services.redaction.detectors.misspelt import Neighbours
-from services.redaction.detectors.names import PARTICLES
+from services.redaction.detectors.names import PARTICLES, TITLE
 from services.redaction.detectors.never_names import is_when
 from services.redaction.detectors.vocabulary import ordinary
 
@@ -111,7 +111,7 @@ class Beside:
 
     def _misread(self, text: str, hit: Hit) -> Hit | None:
         near = text[max(0, hit.start - 3) : hit.start].rstrip(". ")[-1:]
-        if near not in _LIKE_INITIAL:
+        if near not in _LIKE_INITIAL or TITLE.match(text, hit.start):  # "scores 5. Mr Dhaliwal"
             return None
         if lead := _MISREAD_INITIAL.search(text, max(0, hit.start - 9), hit.start):
             letters = LOOKS_LIKE.get(lead.group(1), "i").upper()

@@ -10,16 +10,18 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from services.redaction.detectors.names import TITLE
 from services.redaction.detectors.naming import NAME
 from services.redaction.detectors.never_names import is_when
+from services.redaction.detectors.wordlist import words
 from services.redaction.domain.overlap import PEOPLE, moved, registered_people
 from services.redaction.domain.spans import Span
 
 _APART = re.compile(r", ?| & | ")
-_TITLE = re.compile(r"(?i:mr|mrs|ms|miss|mx|dr)\b")
 _TWO_OBJECTS = re.compile(
     r"(?i)\b(?:gave|gives?|given|told|tells?|showed|shows?|shown|handed|sent|brought|asked)\s+\Z"
 )
+_LEADS = words("father mother sister brother caller said told can see is nb p.s.")
 _REACH = 12  # characters before a name in which such a verb stands
 _GIVEN, _WHOLE = 0.94, 0.99  # how sure the register is of a given name, and with its surname
 
@@ -32,12 +34,22 @@ def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
         if starts and span.category in PEOPLE and span.detector != NAME:
             for gap in _APART.finditer(text, span.start + 1, span.end - 1):
                 after = starts.get(gap.end())
-                if after and after.confidence >= _GIVEN and is_when(text, start, gap.start()):
+                if after and _only_leads(text, start, gap.start(), after):
                     start = gap.end()
                 elif _divides(text, gap[0], ends.get(gap.start()), after):
                     yield moved(span, start, gap.start())
                     start = gap.end()
         yield span if start == span.start else moved(span, start, span.end)
+
+
+def _only_leads(text: str, start: int, end: int, after: Span) -> bool:
+    """Whether a word says when, or who it is, and is no part of the registered name after it.
+
+    Before a surname alone it may be either: "Sister Okafor" is a nurse.
+    """
+    if after.confidence < _GIVEN and not TITLE.match(text, after.start):
+        return False
+    return text[start:end].lower() in _LEADS or is_when(text, start, end)
 
 
 def _divides(text: str, gap: str, before: Span | None, after: Span | None) -> bool:
@@ -47,7 +59,7 @@ def _divides(text: str, gap: str, before: Span | None, after: Span | None) -> bo
     beside = [span for span in (before, after) if span is not None]
     if "&" in gap:
         return bool(beside)
-    titled = before is not None and _TITLE.match(text, before.start) is not None
+    titled = before is not None and TITLE.match(text, before.start) is not None
     return titled or any(span.confidence >= _WHOLE for span in beside)
 
 

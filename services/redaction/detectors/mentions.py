@@ -167,8 +167,7 @@ def _with_lead(text: str, low: str, hit: Hit, free: int) -> Hit:  # noqa: PLR091
     start = lead.start()
     if _SMALL_TITLE.fullmatch(text, start, hit.start):
         return hit._replace(start=start)  # "tnt: mrs h farah"
-    while said := _SAID_BEFORE.match(text, start, hit.start):
-        start = said.end()  # "ISSUED TO G PEACOCK"
+    start = _past_words(text, start, hit)
     capital = _CAPITAL.search(text, start, hit.start)
     small = lead.group().strip().rstrip(".") in _SMALL_LEADS or not capital
     led = text[start : hit.start].strip(" .-")
@@ -182,6 +181,25 @@ def _with_lead(text: str, low: str, hit: Hit, free: int) -> Hit:  # noqa: PLR091
     return hit._replace(start=start, confidence=max(hit.confidence, 0.9))
 
 
+def _past_words(text: str, start: int, hit: Hit) -> int:
+    """Where the lead begins without words whose letters would pass for initials.
+
+    "ISSUED TO G PEACOCK", "at 11 a.m. Mr Hughes", "came with us. J Winter", "I am Will".
+    """
+    if title := _TITLE_WITHIN.search(text, start, hit.start):
+        return title.start()
+    for word in _SMALL_WORD.finditer(text, start, hit.start):
+        if word[1] not in PARTICLES and (len(word[1]) > 1 or word.start() == start):
+            start = word.end()
+    while said := _SAID_BEFORE.match(text, start, hit.start):
+        start = said.end()
+    noted = hit.kind is not FormKind.SURNAME and _NOTE.match(text, start, hit.start)
+    return noted.end() if noted else start
+
+
+_TITLE_WITHIN = re.compile(r"(?<![A-Za-z])(?:Mr|Ms|Mx|Dr)\.?\s")
+_SMALL_WORD = re.compile(r"(?<![A-Za-z])(?!m[rsx]|miss|dr)([a-z]{1,3})\.? ")
+_NOTE = re.compile(r"(?:P\.? ?S|N\.? ?B|(?<=T/)C)\.? ")  # postscript, note, telephone call
 _LETTERED = 2  # letters that somebody goes by
 _DAY = re.compile(r"\d(?:st|nd|rd|th)?(?: of)? $")
 _GRADE = re.compile(r"[A-E] [CP]")  # "Grade 2 B P. Reece wants out"

@@ -17,6 +17,8 @@ TITLES = words(
     sergeant insp inspector supt pc dc ds di dci dsu wpc wdc pcso cllr councillor imam rabbi
     canon captain capt major col colonel lieutenant lt"""
 )
+TITLE = re.compile(r"(?i:mrs?|ms|mx|miss|dr)\b")
+"""The titles that are nothing else."""
 PARTICLES = words(
     """de del della der den di da dos das do du la le les van von zu af av al el ul ur bin ibn
     ben bint binti binte abu abd umm st saint ter ten te y e i ap ab ferch verch o d l mac mc mag ni

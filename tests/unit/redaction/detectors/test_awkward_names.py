@@ -173,7 +173,8 @@ def test_what_one_did_is_not_said_of_the_one_beside_them(text: str, meant: list[
         "Hit {} at six.", "Fed {} at six.", "Mum {} rang.", "As {} was asleep we left.",
         "So {} went home.", "Also {} has a bruise.", "Given {} was ill, we left.", "See {} alone.",
         "In May {} left.", "In June {} rang.", "On Sunday {} was ill.", "At Christmas {} was cold.",
-        "{}\tLate\tSchool", "{}\tPolice\tCustody",
+        "I am {}.", "P.S. {} drew it.", "NB {} came late.", "T/C {} at six.", "Sister {} (3) hid.",
+        "Told {} to wait.", "Q re {}.", "{}\tLate\tSchool", "{}\tPolice\tCustody",
     ],
 )  # fmt: skip
 @pytest.mark.parametrize(("name", "label"), [("Amelia", "Child A"), ("Sarah Jones", "Mother")])
@@ -184,6 +185,21 @@ def test_the_word_beside_a_name_stays_and_the_name_keeps_its_label(
     text = around.format(name)
     found = [span for span in detect(text, FAMILY) if span.category is Category.PERSON]
     assert [(text[span.start : span.end], span.label) for span in found] == [(name, label)]
+
+
+@pytest.mark.parametrize(
+    ("around", "name"),
+    [
+        ("The teacher scores 5. {} declined.", "Ms Jones"), ("At 11.15 a.m. {} rang.", "Ms Jones"),
+        ("She doesn't. {} does.", "Ms Jones"), ("He came with us. {} waited.", "S Jones"),
+        ("Not to be left w {} again.", "Ms Jones"), ("Mother {} rang.", "Ms S Jones"),
+    ],
+)  # fmt: skip
+def test_what_ends_before_a_title_or_an_initial_is_no_initial(around: str, name: str) -> None:
+    """A score, an hour or a "not" is what the record is read for."""
+    text = around.format(name)
+    found = [span for span in detect(text, FAMILY) if span.category is Category.PERSON]
+    assert [(text[span.start : span.end], span.label) for span in found] == [(name, "Mother")]
 
 
 @pytest.mark.parametrize(
