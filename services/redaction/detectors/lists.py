@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 
 from services.redaction.detectors.names import TITLE
 from services.redaction.detectors.naming import NAME
-from services.redaction.detectors.never_names import is_when
+from services.redaction.detectors.never_names import WEEKDAYS, is_when
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.overlap import PEOPLE, moved, registered_people
 from services.redaction.domain.spans import Span
@@ -22,6 +22,7 @@ _TWO_OBJECTS = re.compile(
     r"(?i)\b(?:gave|gives?|given|told|tells?|showed|shows?|shown|handed|sent|brought|asked)\s+\Z"
 )
 _LEADS = words("father mother sister brother caller said told can see is nb p.s.")
+_GOES_ON = WEEKDAYS | words("fell down still given also ever maybe well fine ready mum dad")
 _REACH = 12  # characters before a name in which such a verb stands
 _GIVEN, _WHOLE = 0.94, 0.99  # how sure the register is of a given name, and with its surname
 
@@ -30,16 +31,19 @@ def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
     """The spans; a rule's person is cut in two where a registered one ends or begins in it."""
     starts, ends = registered_people(spans)
     for span in spans:
-        start = span.start
+        start, end = span.start, span.end
         if starts and span.category in PEOPLE and span.detector != NAME:
             for gap in _APART.finditer(text, span.start + 1, span.end - 1):
-                after = starts.get(gap.end())
+                before, after = ends.get(gap.start()), starts.get(gap.end())
+                if before and before.start == start and _goes_on(text, before, end):
+                    end = gap.start()
+                    break
                 if after and _only_leads(text, start, gap.start(), after):
                     start = gap.end()
-                elif _divides(text, gap[0], ends.get(gap.start()), after):
+                elif _divides(text, gap[0], before, after):
                     yield moved(span, start, gap.start())
                     start = gap.end()
-        yield span if start == span.start else moved(span, start, span.end)
+        yield span if (start, end) == (span.start, span.end) else moved(span, start, end)
 
 
 def _only_leads(text: str, start: int, end: int, after: Span) -> bool:
@@ -47,9 +51,20 @@ def _only_leads(text: str, start: int, end: int, after: Span) -> bool:
 
     Before a surname alone it may be either: "Sister Okafor" is a nurse.
     """
-    if after.confidence < _GIVEN and not TITLE.match(text, after.start):
-        return False
-    return text[start:end].lower() in _LEADS or is_when(text, start, end)
+    leads = text[start:end].lower() in _LEADS or is_when(text, start, end)
+    return leads and _is_enough(text, after)
+
+
+def _goes_on(text: str, name: Span, end: int) -> bool:
+    """Whether a line of capitals tells what a registered person did: "AMELIA FELL DOWN"."""
+    told = text[name.end : end].split()
+    shouted = text[name.start : end].isupper() and _is_enough(text, name)
+    return shouted and _GOES_ON.issuperset(map(str.lower, told))
+
+
+def _is_enough(text: str, name: Span) -> bool:
+    """Whether a mention is more than a surname, which others may have as well."""
+    return name.confidence >= _GIVEN or TITLE.match(text, name.start) is not None
 
 
 def _divides(text: str, gap: str, before: Span | None, after: Span | None) -> bool:

@@ -64,7 +64,7 @@ _LEAD = re.compile(
 _TITLED = re.compile(r"(?<![a-z])(?:mr|mrs|ms|miss|mx|dr|prof)\.?[ \n\t]{1,2}\Z")
 _WHOLE = frozenset((FormKind.FULL, FormKind.JOINED))
 _CAPITAL = re.compile(r"[A-Z]")
-_SMALL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|dr)\.? [a-z]\.? ")
+_SMALL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|dr)\.? ([a-z]\.? )?")
 _VERB_AFTER = re.compile(r" ([a-z]+)")
 _SMALL_LEADS = frozenset(("a", "i", "s", "m", "d"))
 _NO_INITIALS = 4  # letters in a row: more than initials are
@@ -165,8 +165,9 @@ def _with_lead(text: str, low: str, hit: Hit, free: int) -> Hit:  # noqa: PLR091
     if lead is None or not lead.group().strip(" -."):
         return hit
     start = lead.start()
-    if _SMALL_TITLE.fullmatch(text, start, hit.start):
-        return hit._replace(start=start)  # "tnt: mrs h farah"
+    typed = _SMALL_TITLE.fullmatch(text, start, hit.start)
+    if typed and (typed[1] or hit.kind is FormKind.SURNAME):
+        return hit._replace(start=start)  # "tnt: mrs h farah", but "i miss tom"
     start = _past_words(text, start, hit)
     capital = _CAPITAL.search(text, start, hit.start)
     small = lead.group().strip().rstrip(".") in _SMALL_LEADS or not capital

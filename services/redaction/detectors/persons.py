@@ -142,8 +142,15 @@ class PersonRules(BodyRules):
         given = self._given(self.tokens[first]) or len(low) == 1 or not ordinary(low)
         lettered = "." in self.tokens[first].text  # "MR O. PARISH"
         follows = first + 1 < stop and (lettered or self._ends_whole(self.tokens[first + 1]))
+        follows = follows and not self._shouts_on(first)
         syllables = first + 1 < stop and self.tokens[first + 1].low in _SYLLABLES
         return 2 if (given and follows) or syllables else 1
+
+    def _shouts_on(self, first: int) -> bool:
+        """Whether a line of capitals goes on after a surname: "MRS PATEL NEVER CAME"."""
+        name, word = self.tokens[first], self.tokens[first + 1]
+        surname = name.text.isupper() and not (self._given(name) or self._initial(name))
+        return surname and self._plain(word) and not is_word_name(word.low)
 
     def _ends_whole(self, token: Token) -> bool:
         """Whether a word can be the surname; "Sen" is one, though "SEN" is not."""

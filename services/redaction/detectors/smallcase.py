@@ -7,7 +7,7 @@ import string
 from collections.abc import Container, Iterable, Iterator
 
 from services.redaction.detectors.context import OWNS, VERBS
-from services.redaction.detectors.runs import NAME
+from services.redaction.detectors.runs import LINKING, NAME
 from services.redaction.detectors.sought import occurrences
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -36,6 +36,7 @@ _NO_SURNAMES = VERBS | words(
     with of by not no will may can next door also now then today here there about because when
     if so as is it he she they we you same new old other back down out up off over again"""
 )
+_GOES_ON = (_NO_SURNAMES - {"may", "new"}) | LINKING | DEEDS | DONE | words("still given fine well")
 _WORD_EDGE = re.compile(r"(?![\w@-]|\.\w)")
 _ENDS = re.compile(r"[.,;:)\n]|$| and ")
 _ONE_OF_MANY = (" a ", " an ", " some ", " any ")
@@ -145,7 +146,7 @@ def _owner(word: str) -> bool:
 
 def _surname(word: str) -> bool:
     """Whether a word typed without a capital ends a name ("eunice bright")."""
-    return not ordinary(word) or (word in WORD_NAMES and word not in DEEDS | DONE)
+    return not ordinary(word) or (word in WORD_NAMES and word not in _GOES_ON)
 
 
 _BEFORE_HYPHEN = re.compile(r"(?<![\w@./-])[a-z]{3,}$")

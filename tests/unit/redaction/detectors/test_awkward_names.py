@@ -193,9 +193,13 @@ def test_the_word_beside_a_name_stays_and_the_name_keeps_its_label(
         ("The teacher scores 5. {} declined.", "Ms Jones"), ("At 11.15 a.m. {} rang.", "Ms Jones"),
         ("She doesn't. {} does.", "Ms Jones"), ("He came with us. {} waited.", "S Jones"),
         ("Not to be left w {} again.", "Ms Jones"), ("Mother {} rang.", "Ms S Jones"),
+        ("rang {} again", "ms jones"), ("mum {} not in", "sarah"), ("mum {} was out", "sarah"),
+        ("AT SIX {} FELL DOWN THE STAIRS", "SARAH"), ("{} NEVER CAME BACK", "MRS JONES"),
     ],
 )  # fmt: skip
-def test_what_ends_before_a_title_or_an_initial_is_no_initial(around: str, name: str) -> None:
+def test_no_part_of_the_sentence_is_taken_for_an_initial_or_a_surname(
+    around: str, name: str
+) -> None:
     """A score, an hour or a "not" is what the record is read for."""
     text = around.format(name)
     found = [span for span in detect(text, FAMILY) if span.category is Category.PERSON]
