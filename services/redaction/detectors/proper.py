@@ -45,6 +45,7 @@ from services.redaction.detectors.tables.nations import COUNTRIES, PEOPLES
 from services.redaction.detectors.traits import traits
 from services.redaction.detectors.uneventful import idle, makes_kind, uneventful
 from services.redaction.detectors.vocabulary import MONTH_NAMES, ordinary
+from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Span
 
@@ -71,6 +72,9 @@ _SURE = 0.9  # below this a registered name may be a word, and is read like any 
 _SHOWN = 0.45  # from here on a name is known again elsewhere in the text
 _REGISTERED = frozenset((Category.PERSON, Category.STAFF))
 _OPERATIONS = frozenset(("op", "operation", "op."))
+_DEEDS = words(
+    "told rang phoned emailed texted asked informed contacted visited attended admitted discharged"
+)
 _LONGEST = 14  # words read as one run; a longer row of capitals is read in pieces
 
 
@@ -195,7 +199,7 @@ class Reader(PersonRules, PlaceRules):
         """The spans this run gives rise to."""
         if self._also_known():
             return self.spans
-        at, size = self._operation(), len(self.tokens)
+        at, size = self._operation() or self._deed(), len(self.tokens)
         while at < size:
             at = self._take(at) if at == 0 or not self._dull(at) else at + 1
         return self.spans
@@ -205,6 +209,10 @@ class Reader(PersonRules, PlaceRules):
         if self.tokens[0].low in _OPERATIONS and len(self.tokens) > 1 and not self._gap(1):
             return 2
         return int(self.prior in _OPERATIONS and self.marks == " ")
+
+    def _deed(self) -> int:
+        """One where a note begins with what was done: "Told Karen", "Attended Basildon Hospital"."""
+        return int(self.opening and self.tokens[0].low in _DEEDS)
 
     def _public(self, at: int) -> int:
         """Where a name that everybody knows ends, if it begins here or after everyday words."""

@@ -217,3 +217,13 @@ def test_a_first_name_that_is_a_word_goes_with_its_surname(around: str, name: st
     """A relative whom nobody registered is not left half named."""
     text = around.format(name)
     assert [text[span.start : span.end] for span in detect(text, FAMILY)] == [name]
+
+
+@pytest.mark.parametrize(
+    ("around", "name"),
+    [("Told {} (SENCO) at once.", "Karen"), ("Attended {} with burns.", "Basildon Hospital")],
+)
+def test_a_note_keeps_the_verb_it_begins_with(around: str, name: str) -> None:
+    """Who was told, and who went where, is what a review asks."""
+    text = around.format(name)
+    assert [text[span.start : span.end] for span in detect(text, FAMILY)][:1] == [name]
