@@ -169,9 +169,7 @@ _MAY_LEAD = (
     - heads.PLAIN
     - heads.RELATIONS
     - VERBS
-    - words("dear call chase page mark will grant sue ring bill")
-    - (MONTH_NAMES - FORENAMES)
-    - words("christmas easter")
+    - words("dear call chase page mark will grant sue ring bill christmas easter")
 )
 # With these a sentence begins, and their capital says nothing: "As Amelia was asleep".
 _OPENERS = words(

@@ -33,6 +33,8 @@ from services.redaction.detectors.learned_words import AGENCY_WORDS, TELLING
 from services.redaction.detectors.public import public_ranges
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.care_words import CARE_WORDS
+from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.vocabulary import ordinary
 from services.redaction.detectors.wordlist import words
@@ -92,6 +94,7 @@ class LearnedDetector:
 
     def follow(self, text: str, register: Register, found: Iterable[Span]) -> list[Span]:  # noqa: ARG002 - by context
         """Spans for what ``found`` leaves open, and doubtful ones of ``found`` made surer."""
+        found = list(found)
         taken, doubtful = _taken(len(text), found)
         for start, end in public_ranges(text).items():
             taken[start:end] = b"\x02" * (end - start)
@@ -99,7 +102,15 @@ class LearnedDetector:
         for start, stop in blocks(text):
             model = self._model or shipped(JUDGMENTS if of_a_court(text[start:stop]) else NOTES)
             spans.extend(Block(model, text, start, stop).read(taken, doubtful))
-        return spans
+        cells = {span.end + 1 for span in found if span.entry and text.startswith("\t", span.end)}
+        return [span for span in spans if span.start not in cells or not _is_entered(text, span)]
+
+
+def _is_entered(text: str, span: Span) -> bool:
+    """Whether the cell after somebody registered says what happened ("Late"), and is no surname."""
+    low = text[span.start : span.end].lower()
+    common = low in COMMON_WORDS or low in CARE_WORDS
+    return span.category is Category.PERSON and common and low not in WORD_NAMES
 
 
 def of_a_court(text: str) -> bool:
@@ -248,12 +259,7 @@ class Block:
 
     def _opens(self, at: int) -> bool:
         """Whether a piece begins a sentence, a line or a cell."""
-        return at == 0 or bare(self.pieces[at - 1]) in _OPENING or self._heads_cell(at)
-
-    def _heads_cell(self, at: int) -> bool:
-        """Whether a word that is nobody's surname follows a tab, which is part of its piece."""
-        piece = self.pieces[at]
-        return "\t" in piece and bare(piece).lower() not in WORD_NAMES
+        return at == 0 or bare(self.pieces[at - 1]) in _OPENING
 
     def _dull(self, row: list[int]) -> bool:
         """Whether a finding is made of agency words, or of everyday words that tell nothing.

@@ -38,7 +38,7 @@ def parted(text: str, spans: Sequence[Span]) -> Iterator[Span]:
                 if before and before.start == start and _goes_on(text, before, end):
                     end = gap.start()
                     break
-                if after and _only_leads(text, start, gap.start(), after):
+                if after and after.end >= end and _only_leads(text, start, gap.start(), after):
                     start = gap.end()
                 elif _divides(text, gap[0], before, after):
                     yield moved(span, start, gap.start())

@@ -211,6 +211,7 @@ def test_no_part_of_the_sentence_is_taken_for_an_initial_or_a_surname(
     [
         ("She confided in {} too.", "April Jones"), ("{} rang.", "Given Okafor"),
         ("Then {} rang.", "Ace Okafor"), ("We met {} there.", "So Tadhg"),
+        ("{} rang.", "January Okafor"), ("Seen by {} today.", "April Amelia Stone"),
     ],
 )  # fmt: skip
 def test_a_first_name_that_is_a_word_goes_with_its_surname(around: str, name: str) -> None:
@@ -227,3 +228,9 @@ def test_a_note_keeps_the_verb_it_begins_with(around: str, name: str) -> None:
     """Who was told, and who went where, is what a review asks."""
     text = around.format(name)
     assert [text[span.start : span.end] for span in detect(text, FAMILY)][:1] == [name]
+
+
+def test_a_rare_word_in_the_cell_after_a_first_name_is_a_surname() -> None:
+    """A common word is left there only after somebody whom the register knows."""
+    text = "3\tKaren\tBarefoot\tNurse"
+    assert "Barefoot" in [text[span.start : span.end] for span in detect(text, FAMILY)]
