@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import secrets
 import time
 
@@ -23,6 +24,11 @@ def scattered_id(prefix: str) -> str:
     and change one page for rivals: it would undo one of them.
     """
     return _written(prefix, secrets.randbits(128))
+
+
+def is_id(text: str) -> bool:
+    """Whether a text has the form of these ids."""
+    return re.fullmatch(rf"[a-z]+-[{_ALPHABET}]{{26}}", text) is not None
 
 
 def _written(prefix: str, number: int) -> str:

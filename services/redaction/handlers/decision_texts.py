@@ -22,11 +22,13 @@ from services.redaction.handlers.registers import open_register
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Corrupt, Unavailable
+from shared.domain.ids import is_id
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 _CHECKER = Actor("redaction", "check-decision")
 _LIKELY = 0.6
+_IDS = frozenset(("case", "annexes"))
 
 
 def on_decision_prepared(
@@ -164,14 +166,17 @@ def _json(content: bytes) -> Any:
 
 
 def _texts(value: Any) -> Iterator[str]:
-    """Every string and number in a JSON value, in order."""
+    """Every string and number in a JSON value, in order, but for the ids of case and annexes.
+
+    An id may spell a name by chance ("case-01marge7…"), and no author could put it in other words.
+    """
     if isinstance(value, str):
         yield value
     elif isinstance(value, int | float) and not isinstance(value, bool):
         yield str(value)
     elif isinstance(value, dict):
         for key in sorted(value):
-            yield from _texts(value[key])
+            yield from (one for one in _texts(value[key]) if not (key in _IDS and is_id(one)))
     elif isinstance(value, list):
         for item in value:
             yield from _texts(item)

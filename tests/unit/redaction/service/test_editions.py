@@ -471,6 +471,15 @@ def test_a_text_with_labels_only_is_cleared(room: Room):
     ).hexdigest()  # fmt: skip
 
 
+def test_an_id_that_spells_a_name_blocks_nothing(room: Room):
+    """Nobody can reword the id of a case; whatever else stands in its place is checked."""
+    spelled = "01becky7km7tbba242hd79qv99"
+    prepare(room, {"case": f"case-{spelled}", "annexes": [f"doc-{spelled}"], "rationale": "Known."})
+    assert room.prove.seen[-1] == b"Known."
+    prepare(room, {"case": "Amelia", "rationale": f"doc-{spelled}"}, key="dec-2")
+    assert room.prove.seen[-1] == f"Amelia\ndoc-{spelled}".encode()
+
+
 def test_a_text_with_a_name_or_a_number_is_blocked(room: Room):
     """Names anywhere in it count, and what only the verifier sees counts as well."""
     prepare(room, {"a": ["Amelia"], "b": {"c": "Becky and Amelia"}})
