@@ -60,7 +60,7 @@ bench: $(VENV)/.bench ## Measure speed and quality beside peers (QUICK=1: shorte
 load: dev assets ## Load and growth on PostgreSQL and RabbitMQ (QUICK=1: shorter; an hour)
 	@$(BIN)/python -m benchmarks.load $(if $(QUICK),--quick)
 
-faults: dev assets ## Put in every fault, hundreds of times, and write docs/faults.md (hours)
+faults: dev assets ## Put in every fault, hundreds of times, and write docs/faults.md (an hour)
 	@$(BIN)/python -m tests.faults --fresh
 
 runbooks: dev assets ## Follow every runbook literally, on installations made for it
