@@ -7,6 +7,7 @@ import secrets
 import time
 
 _ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz"  # Crockford base 32: no i, l, o, u
+_ID = re.compile(rf"[a-z]{{2,5}}-[{_ALPHABET}]{{26}}")
 
 
 def new_id(prefix: str) -> str:
@@ -27,8 +28,8 @@ def scattered_id(prefix: str) -> str:
 
 
 def is_id(text: str) -> bool:
-    """Whether a text has the form of these ids."""
-    return re.fullmatch(rf"[a-z]+-[{_ALPHABET}]{{26}}", text) is not None
+    """Whether a text has the form of these ids, with a prefix of two to five letters."""
+    return _ID.fullmatch(text) is not None
 
 
 def _written(prefix: str, number: int) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import secrets
 import time
 from collections.abc import Callable, Iterable
@@ -12,13 +11,13 @@ import structlog
 from flask import Flask, Response, g, request
 from werkzeug.wsgi import ClosingIterator
 
+from shared.domain.ids import is_id
 from shared.observe import trace
 from shared.observe.metrics import METRICS
 from shared.observe.trace import Kind, Step
 from shared.web.guard import identity
 
 log = structlog.get_logger()
-_ID = re.compile(r"[a-z]{2,5}-[0-9a-hjkmnp-tv-z]{26}")
 _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
 _STEP = "lockgate.step"
 _FAILED = 500
@@ -112,4 +111,4 @@ def _route() -> str:
 
 def _ids() -> list[str]:
     values = (request.view_args or {}).values()
-    return [value for value in values if isinstance(value, str) and _ID.fullmatch(value)]
+    return [value for value in values if isinstance(value, str) and is_id(value)]
