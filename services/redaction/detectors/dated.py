@@ -39,7 +39,7 @@ _TH = r"(?:[ ]?(?i:st|nd|rd|th)(?![A-Za-z]))?"
 _END = r"(?!(?!T[0-9]{2}:?[0-9]{2})\w)"
 # One number and what makes a date of it.
 _IN_PARTS = (
-    r"(?P<one>[0-9](?<![\w/][0-9])[0-9]?)"
+    r"(?P<one>[0-9](?<![A-Za-z0-9][0-9])(?<![^a-z]/[0-9])(?<![^a-z][a-z]/[0-9])[0-9]?)"
     r"(?:(?![0-9])(?:"
     rf"{_TH}(?:[ ]?(?:-|/|,|&|and|to|or|until)[ ]?(?:the )?[0-9]{{1,2}}{_TH}){{0,4}}[ \t\n]{{0,3}}[-./]?(?:day[ \n])?(?:of[ \n])?(?P<month>{_MONTH})\.?"
     rf"(?:(?:,?[ \t\n.\-/]{{1,3}}(?:of )?)(?P<year>{_YEAR}(?![0-9])|'?[0-9]{{2}}(?![0-9:/]|-(?:[0-9]|(?i:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec))|[ ]?(?i:st|nd|rd|th|am|pm|hrs)(?![a-z])|[ ](?:[JFMASOND][a-z]{{2}})))|(?P<short>'[0-9]{{2}}|{_YEAR}(?![0-9])|[0-9]{{2}}(?![0-9A-Za-z:/])))?{_END}"
@@ -334,7 +334,7 @@ def _month_before(text: str, match: re.Match[str]) -> Found | None:
     parts = lead.rstrip("'-").rsplit(None, 1)
     if not parts or not (lead.endswith("-") or lead.rstrip("'")[-1:].isspace()):
         return None
-    word = parts[-1].rstrip(".,").lstrip("([\"'")
+    word = _last_word(parts[-1].rstrip(".,"))
     month = month_number(word) if word[:1] in _MONTH_CAPITALS else 0
     if month and lead.endswith(("'", "-")):
         read = PartialDate(full_year(match.group("one")), month)
@@ -350,6 +350,12 @@ def _month_before(text: str, match: re.Match[str]) -> Found | None:
     return Found(_led(text, text.rindex(word, 0, start)), tail.end(), read, 0.9 if year else 0.75)
 
 
+def _last_word(written: str) -> str:
+    """What follows the last mark: a row of a spreadsheet has no gaps ("Ward,June 29th")."""
+    return _MARK.split(written)[-1]
+
+
+_MARK = re.compile(r"[^A-Za-z0-9-]")
 _AFTER_DAY = re.compile(
     rf"[0-9]{{1,2}}{_TH}(?: ?(?:-|to|and|&) ?[0-9]{{1,2}}{_TH})?(?![0-9]|[/.:][0-9])(?:,?[ \t\n]{{1,3}}(?P<year>{_YEAR}|'[0-9]{{2}})(?![0-9]))?"
 )
@@ -366,7 +372,7 @@ def _year(text: str, match: re.Match[str]) -> Found | None:
     last = before[-1:]
     if last.isspace() or last in {"-", "'", "/"}:
         parts = before.rsplit(None, 3)
-        word = parts[-1].rstrip(".,-/'").lstrip("([\"'") if parts else ""
+        word = _last_word(parts[-1].rstrip(".,-/'")) if parts else ""
         month = month_number(word) if word else 0
         if word.lower() == "of" and len(parts) > 1:
             month = month_number(parts[-2])

@@ -13,21 +13,21 @@ from datetime import date
 from functools import lru_cache
 from itertools import chain
 
-import ahocorasick
 from rapidfuzz import process
 from rapidfuzz.distance import OSA
 
 from services.redaction.detectors import windows
 from services.redaction.detectors.ages import ages
 from services.redaction.detectors.arithmetic import revealed
+from services.redaction.detectors.births import Mention, births_of, said_births, written_births
 from services.redaction.detectors.dated import SPELLED, Births, Found, numbered, worded
 from services.redaction.detectors.folding import lowered
 from services.redaction.detectors.misread import mended
 from services.redaction.detectors.misread_dates import unread_births
-from services.redaction.detectors.spoken import SAID_YEARS, as_said, spoken_days
+from services.redaction.detectors.spoken import spoken_days
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.vocabulary import ordinary
-from services.redaction.domain.dates import MONTHS, PartialDate, excel_serial, full_year
+from services.redaction.domain.dates import MONTHS, PartialDate, full_year
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 
@@ -56,10 +56,6 @@ _ILL_READ = re.compile(
     r"|[0-9](?<![\w/.-].)[0-9]? ?- ?[0-9]{1,2} ?- ?2[1-9][0-9]{2}(?![\w/-]|[.][0-9])"
     r"|[3-9](?<![\w/.-].)[0-9](?:st|nd|rd|th)(?: of)? (?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}(?: (?:19|2[0-9])[0-9]{2}| '[0-9]{2})?(?![\w/-])"
 )
-_MISMATCHED = re.compile(
-    r"[0-9](?<![\w.,/-].)[0-9]? ?[.,/|lI!-] ?[0-9]{1,2} ?[.,/|lI!-] ?(?:[0-9]{4}|[0-9]{2})(?![\w/])"
-    r"|[0-9](?<![\w.,:/-].)[0-9]?:[0-9]{1,2}:[0-9]{4}(?![\w:])"
-)
 _FIGURES = re.compile("[0-9]+")
 _AGED = re.compile(r"(?i)(?<![a-z])aged? [0-9]{1,2}[ ,(]{1,3}$")
 _HOURS = ("night", "evening", "morning", "afternoon", "weekend", "hours")
@@ -84,11 +80,11 @@ class DateDetector:
         found = [_span(text, low, one, births) for one in dates]
         days = [span for span, one in zip(found, dates, strict=True) if one.read.day]
         spoken = list(ages(text, low))
+        held = [*written_births(text, births), *said_births(low, births)]
         if written is not text:  # "6l5/03": mending takes the stroke for a figure
-            found += _loosely(written, births)
-        found += _loosely(text, births)
+            held += written_births(written, births)
+        found += [_held(mention, births) for mention in held]
         found += [_span(text, low, Found(*one, 0.85), births) for one in spoken_days(low)]
-        found += _said(low, births)
         months = chain(_roman_months(text), _slipped_months(text))
         found += [_span(text, low, one, births) for one in months]
         return [*found, *spoken, *revealed(text, days, spoken), *_beside_words(text, low)]
@@ -97,7 +93,7 @@ class DateDetector:
         """The birthdays of a register; the last ones are kept, since one case is read on end."""
         held, births = self.ready
         if held is not register:
-            births = _births(register)
+            births = births_of(register)
             self.ready = register, births
         return births
 
@@ -142,35 +138,11 @@ def _meant_month(word: str) -> int:
     return near[2] + 1 if near else 0
 
 
-def _said(low: str, births: Births) -> Iterator[Span]:
-    """Registered births that a voice read out ("nineteen twelve ninety two")."""
-    if not births.days or not any(word in low for word in SAID_YEARS):
-        return
-    for last, (size, born) in births.said.iter(low):
-        owners = births.days[born]
-        entry = owners[0] if len(owners) == 1 else ""
-        of_birth = Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID
-        yield Span(last + 1 - size, last + 1, *of_birth, NAME, 0.9, entry)
-
-
-def _loosely(text: str, births: Births) -> Iterator[Span]:
-    """Registered births whose parts are set apart by marks that do not match ("3,8.79")."""
-    if not births.days:
-        return
-    for found in windows.from_first(_MISMATCHED, text):
-        day, month, year = _FIGURES.findall(found.group())
-        exact = PartialDate(full_year(year), int(month), int(day)).exact()
-        if exact and (owners := births.days.get(exact)):
-            entry = owners[0] if len(owners) == 1 else ""
-            yield Span(
-                *found.span(),
-                Category.DATE_OF_BIRTH,
-                "date of birth",
-                Reason.DIRECT_ID,
-                NAME,
-                0.9,
-                entry,
-            )
+def _held(mention: Mention, births: Births) -> Span:
+    start, end, born = mention
+    owners = births.days[born]
+    of_birth = Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID
+    return Span(start, end, *of_birth, NAME, 0.9, owners[0] if len(owners) == 1 else "")
 
 
 def _beside_words(text: str, low: str) -> Iterator[Span]:
@@ -198,26 +170,6 @@ def _birthdays(text: str, low: str) -> Iterator[tuple[int, int]]:
     for at in windows.places(low, "birthday"):
         if day := _BIRTHDAY_ON.match(text, at):
             yield day.span("day" if day["day"] else "feast")
-
-
-def _births(register: Register) -> Births:
-    days: dict[date, list[str]] = {}
-    for entry in register.entries:
-        if entry.dob:
-            days.setdefault(entry.dob, []).append(entry.label)
-    plain = {
-        form: born
-        for born in days
-        for form in (
-            born.strftime("%d%m%Y"), born.strftime("%Y%m%d"), born.strftime("%d%m%y"), str(excel_serial(born)),
-        )
-    }  # fmt: skip
-    said = ahocorasick.Automaton()
-    for born in days:
-        for words in as_said(born):
-            said.add_word(words, (len(words), born))
-    said.make_automaton()
-    return Births(days, plain, said)
 
 
 def _span(text: str, low: str, one: Found, births: Births) -> Span:

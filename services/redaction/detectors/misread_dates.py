@@ -19,7 +19,7 @@ _FIGURES = str.maketrans("OoDQIl|!SsZzBGg", "000011115522866")
 _F = r"[0-9OoDQIl|!SZBG]"
 # a figure first, or a letter that begins a word: the search need stop nowhere else
 _NOISY = re.compile(
-    r"[0-9](?:[OoDQIlZSBG|!](?:(?![A-Za-z]{2})|(?=(?:st|nd|rd|th)[ \n]))|(?<=[OoDQIlZSBG|!].)|[./-][OolIZSBG|](?=[0-9OolIZSBG|./-])"
+    r"[0-9](?:[OoDQIlZSBG|!](?:(?![A-Za-z]{2})|(?=(?:st|nd|rd|th)[ \n]|[ADFJMNOS][a-z]{2}[12l]))|(?<=[OoDQIlZSBG|!].)|[./-][OolIZSBG|](?=[0-9OolIZSBG|./-])"
     r"|(?<=[ \n]0)f(?= )|(?<=0)ct|(?<=N0)v|(?<=5)ep|(?<=Ju1)| ?-[|lOSZB][|lOSZB0-9](?![A-Za-z0-9]))"
 )
 _LONE = re.compile(
@@ -39,6 +39,9 @@ _JOINED = re.compile(
 )
 _MONTH_SECOND = re.compile(
     rf"(?<![A-Za-z0-9])(?P<d>{_F}{{1,2}})(?:[ ]?(?:st|nd|rd|th|[a-z0-9]{{2}}))?(?:[ \n./-]{{1,3}}(?:[0oO]f[ \n])?)(?P<w>[A-Z05][A-Za-z0-9|]{{2,8}})(?:[ \n.,/-]{{1,3}}'?(?P<y>{_F}{{4}}|{_F}{{2}}))?(?![A-Za-z0-9])"
+)
+_RUN_TOGETHER = re.compile(  # "O3Aug2015"
+    rf"(?<![A-Za-z0-9])(?P<d>{_F}{{1,2}})(?P<w>[A-Z05][A-Za-z0-9|]{{2}})(?P<y>{_F}{{4}})(?![A-Za-z0-9])"
 )
 _MONTH_FIRST = re.compile(
     rf"(?<![A-Za-z0-9])(?P<w>[A-Z05][A-Za-z0-9|]{{2,8}})[ \n]{{1,2}}(?:the[ \n])?(?P<d>{_F}{{1,2}})(?:st|nd|rd|th)?(?:,?[ \n]{{1,2}}'?(?P<y>{_F}{{4}}))?(?![A-Za-z0-9])"
@@ -87,7 +90,7 @@ def redated(text: str) -> str:
 
 
 def _cleared(piece: str) -> str:
-    for pattern in (_PARTS, _YEAR_FIRST, _MONTH_SECOND, _MONTH_FIRST, _JOINED):
+    for pattern in (_PARTS, _YEAR_FIRST, _MONTH_SECOND, _MONTH_FIRST, _RUN_TOGETHER, _JOINED):
         piece = pattern.sub(_as_date, piece)
     return piece
 
@@ -101,7 +104,7 @@ def _as_date(found: re.Match[str]) -> str:
     """The same date in figures, or what was found when it can be none."""
     written = found.group()
     parts = found.groupdict()
-    if not any(map(str.isdigit, written)) and not parts.get("w"):
+    if parts["d"] == "|" or (not any(map(str.isdigit, written)) and not parts.get("w")):
         return written
     day, year = (parts["d"].translate(_FIGURES), (parts["y"] or "").translate(_FIGURES))
     month = (parts.get("m") or "").translate(_FIGURES)
