@@ -91,7 +91,7 @@ class Label(NamedTuple):
 
 _CODE = r"(?:[A-Z]{1,8}[/\- ]?)?[A-Z0-9]*\d[A-Z0-9]*(?:[/\-][A-Z0-9]+){0,4}(?<=[A-Z0-9]{2})"
 # "log 212 of 8 Jan": calls are numbered anew each day
-_OF_DAY = r"\d{1,5} of (?:\d{1,2}(?:st|nd|rd|th)(?! [A-Za-z]{3})|\d{1,2}[/.]\d{1,2}(?:[/.]\d{2,4})?|\d{1,2}(?:st|nd|rd|th)? [A-Za-z][a-z]{2,8}(?: \d{4})?)"
+_OF_DAY = r"\d{1,5} of (?:\d{2}[A-Z]{3}\d{2,4}|\d{1,2}(?:st|nd|rd|th)(?! [A-Za-z]{3})|\d{1,2}[/.]\d{1,2}(?:[/.]\d{2,4})?|\d{1,2}(?:st|nd|rd|th)? [A-Za-z][a-z]{2,8}(?: \d{4})?)"
 _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
     ("nhs|chi|h&c|hsc|nhs patient|health and care", "NHS number", C.HEALTH_NUMBER, r"\d{6}\n\d{4}(?!\d)|(?=(?:[0-9OolISB][ .\-/]{0,2}){6})[0-9OolISB]{1,4}(?:[ .\-/]{0,2}[0-9OolISB]{1,4}){1,9}", 0.95),
     ("hospital|hosp|mrn|unit|patient|medical record|emis|systmone|system one|rio|k|district|casenote|case note",
@@ -100,7 +100,7 @@ _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
      "laboratory number", C.HEALTH_NUMBER, r"[A-Z]{0,3}[ \-]?\d{2,4}[./\-]\d{3,8}|[A-Z]{0,3}[ \-]?\d{4,10}", 0.9),
     ("crn|delius|nomis|probation|prison", "offender number", C.STATE_NUMBER, r"[A-Z]{0,3}\d{4,7}[A-Z]{0,2}|\d{2,6}/\d{2,6}", 0.9),
     ("upn|unique pupil|former upn", "UPN", C.EDUCATION_NUMBER, r"[A-Za-z]?[ ]?\d[\d \-]{8,15}[A-Za-z]?", 0.95),
-    ("uln|unique learner|learner|candidate|pupil", "ULN", C.EDUCATION_NUMBER, r"\d[\d ]{4,12}\d", 0.98),
+    ("uln|unique learner|learner|candidate|pupil", "ULN", C.EDUCATION_NUMBER, r"\d{5}\n\d{5}|\d[\d ]{4,12}\d", 0.98),
     ("ni|nino|national insurance|nat ins|n.i", "National Insurance number", C.STATE_NUMBER, r"[A-Za-z]{2}[ \-.\n]?\d[\d \-.\n]{4,9}[A-Da-d]?|TN\d{6}[A-Z]?", 0.95),
     ("passport|brp|arc|biometric residence permit|residence permit|travel document|visa", "passport number", C.STATE_NUMBER,
      r"[A-Z]{0,3}[ \-/]?\d[\d \-/]{5,10}[A-Z]?", 0.94),
@@ -111,7 +111,7 @@ _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
     ("cro", "CRO number", C.POLICE_NUMBER, r"(?:SF)?\d{1,6}/?\d{1,6}[A-Z]?", 0.95),
     ("asn|arrest summons|arrest/summons", "arrest summons number", C.POLICE_NUMBER, r"\d{2}[0-9A-Z/ ]{6,22}[A-Z]?", 0.95),
     (
-        ("crime|crime report|incident|inc|misper|mfh|niche|occurrence|occ|niche occurrence|athena|police|urn|custody|custody record|op|connect|holmes|intel"
+        ("crime|crimed|crime report|incident|inc|misper|mfh|niche|occurrence|occ|niche occurrence|athena|police|urn|custody|custody record|op|connect|holmes|intel"
          "|intelligence|vpa|ppn|dash|merlin|cris|report|exhibit|bail|warrant"),
      "crime reference", C.POLICE_NUMBER, _OF_DAY + r"|[A-Z]{0,5}[ \-/]{0,2}\d[\dA-Z]*(?:[/\-][A-Z0-9]+){0,4}(?<=[0-9A-Z]{2})", 0.88),
     ("court|claim|case no|application|applications|appl|docket|proceedings|petition|indictment|family court", "court number", C.COURT_NUMBER,
@@ -128,7 +128,7 @@ _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
     ("uprn|usrn|property ref|property reference|property", "property reference", C.ADDRESS, r"\d{5,12}", 0.95),
     ("grid ref|grid reference|os grid|grid", "grid reference", C.PLACE, r"[A-Z]{2} ?\d{2,5} ?\d{2,5}", 0.9),
     ("post code|postcode|postal code", "postcode", C.POSTCODE, r"[A-Za-z]{1,2}\d[A-Za-z\d]?(?: ?[0-9OI][A-Za-z]{2})?", 0.95),
-    ("sort code|sortcode|s/c|sort", "sort code", C.FINANCIAL, r"\d{2}[ \-]?\d{2}[ \-]?\d{2}", 0.96),
+    ("sort code|sortcode|s/c|sort", "sort code", C.FINANCIAL, r"\d{2}[ \-\n]?\d{2}[ \-\n]?\d{2}", 0.96),
     ("account|acc|acct|a/c|bank|iban|roll|building society", "account number", C.FINANCIAL, r"\d[\d ]{5,10}\d(?:-\d{1,3})?", 0.92),
     ("card|debit card|credit card|amex|visa card", "card number", C.FINANCIAL, r"\d[\d \-\n]{11,20}\d", 0.97),
     ("vrm|vrn|reg|registration|index|plate|number plate|vehicle|vehicle reg|car reg|car registration", "vehicle registration", C.VEHICLE,
@@ -185,8 +185,8 @@ _STAFF: tuple[tuple[str, str, str, float], ...] = (
         0.9,
     ),
 )
-_COLLAR = "pc|csi|wpc|pcso|dc|wdc|ps|ds|sgt|sergeant|insp|inspector|di|dci|constable|sc|tdc|collar|shoulder|epaulette|warrant card"
-_UPPER = words("pc ps ds dc di sc pm")  # ranks that are words or grades in small letters
+_COLLAR = "pc|csi|wpc|pcso|dc|wdc|ps|ds|sgt|sergeant|insp|inspector|di|dci|constable|sc|tdc|collar|shoulder|epaulette|warrant card|fin"
+_UPPER = words("pc ps ds dc di sc pm fin")  # ranks that are words or grades in small letters
 
 
 def _rules() -> dict[str, tuple[Rule, ...]]:
@@ -253,6 +253,9 @@ _FORMS = words(
 )
 # What an ambulance call is sorted by: "Code: AMPDS 09E01".
 _TRIAGE = re.compile(r"A?MPDS \d{1,2}[A-EO]\d{1,2}[A-Z]?|Dx ?\d{2,4}")
+_CELL_ENDS = re.compile(
+    r"[,|](?=[A-Za-z])"
+)  # a row of a spreadsheet has no gaps: "Stone,LCS: 69597"
 _EMERGENCY = re.compile(r"(?:999|101|111|112)(?![0-9A-Za-z/-])")
 _CLOCK = re.compile(r":[0-5]\d(?!\d)")  # "SENT 21:20"
 _OUTCOME = re.compile(r"[0-9]{1,2}(?![0-9A-Za-z])")  # "result code 14" opens no door
@@ -262,7 +265,7 @@ _HOUR = re.compile(r"(?:[01]\d|2[0-3])[0-5]\d")
 
 def before(text: str, at: int) -> Label | None:
     """The label that stands before ``at``, read back over joining words, or None."""
-    back = text[max(0, at - REACH) : at]
+    back = _CELL_ENDS.sub(r"\g<0> ", text[max(0, at - REACH) : at])
     parts = back.rsplit(None, 1)
     if not parts or _core(parts[-1]) not in _WATCHED:
         return None

@@ -21,6 +21,7 @@ _CLUSTER = re.compile(
 _LETTERS_BEFORE = re.compile(r"[A-Za-z]{1,6}[ \-./|]{0,2}[(+]{0,2}$")
 _LONGEST_LEAD = 10
 _WITH_AREA = 10  # digits of a telephone number without its 0
+_TELLING = 5  # digits that are somebody's number without the noughts before them
 _NOT_ALNUM = re.compile(r"[^A-Za-z0-9]+")
 _APART = bytes(code for code in range(128) if not chr(code).isalnum())
 _NO_FIGURES = bytes(code for code in range(128) if not chr(code).isdigit())
@@ -67,7 +68,7 @@ class HeldNumbers:
                     values.setdefault(dialled[_area(dialled) :], values[dialled])
             for held in entry.identifiers:
                 category, label = kind_of(held.type)
-                values[squash(held.value)] = (category, label, entry.label)
+                values |= dict.fromkeys(_kept_as(held.value), (category, label, entry.label))
             for day in _days(entry.dob):
                 values.setdefault(day, (Category.DATE_OF_BIRTH, "date of birth", entry.label))
         for value, found in values.items():
@@ -126,6 +127,13 @@ class HeldNumbers:
                 yield Span(
                     begin, at[last] + 1, category, label, Reason.DIRECT_ID, "register", 0.98, entry
                 )
+
+
+def _kept_as(identifier: str) -> list[str]:
+    """Its letters and digits; a spreadsheet keeps a number without the noughts before it."""
+    whole = squash(identifier)
+    bare = whole.lstrip("0")
+    return [whole, bare] if bare.isdigit() and len(bare) >= _TELLING else [whole]
 
 
 def _days(born: date | None) -> Iterator[str]:

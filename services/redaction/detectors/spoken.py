@@ -14,8 +14,8 @@ from datetime import date
 from services.redaction.detectors.windows import places
 from services.redaction.domain.dates import ORDINAL_WORDS, PartialDate, number_words
 
-_FIGURE = r"(?:(?:double|triple|treble) )?(?:oh|o|zero|nought|one|two|three|four|five|six|seven|eight|nine)(?: (?:hundred|thousand)(?! and))?"
-_NUMBER = re.compile(rf"(?:oh|o|zero|nought)(?:,? {_FIGURE}){{5,}}(?![a-z])")
+_FIGURE = r"(?:(?:double|triple|treble) )?(?:oh|o|zero|nought|one|two|three|four|five|six|seven|eight|nine|(?<=ble )\d|(?<=ple )\d)(?: (?:hundred|thousand)(?! and))?"
+_NUMBER = re.compile(rf"(?:oh|o|zero|nought|0)(?:,? (?:{_FIGURE}|\d)){{5,}}(?![a-z\d])")
 _SAID_CODE = re.compile(rf"{_FIGURE}(?:,? {_FIGURE}){{4,}}(?![a-z])")
 _COUNTING = "one two three four five six seven eight nine"
 _MORE = {"triple": 1, "treble": 1, "hundred": 1, "thousand": 2}  # figures than words
@@ -35,9 +35,9 @@ _ORDINAL_ENDS = ("th", "st", "nd", "rd")
 def spoken_numbers(low: str) -> Iterator[tuple[int, int]]:
     """Telephone numbers in a text in small letters, digit by digit."""
     done = 0
-    for led in ("oh ", "zero ", "nought "):
+    for led in ("oh ", "zero ", "nought ", "0 double ", "0 seven "):
         for at in places(low, led):
-            if at < done or low[at - 1 : at].isalpha():
+            if at < done or low[at - 1 : at].isalnum():
                 continue
             found = _NUMBER.match(low, at)
             if found:
