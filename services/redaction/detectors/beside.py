@@ -25,7 +25,7 @@ _HOMES = frozenset((FormKind.STREET, FormKind.ADDRESS, FormKind.DOOR))
 _PLACES = _HOMES | {FormKind.TOWN}
 _LINK = "|".join(sorted((p for p in PARTICLES if len(p) > 1), key=len, reverse=True))
 _INITIAL_LAST = re.compile(
-    r"(?:, ?|[ \t\n.])(?:([A-Z])(?:-[A-Z]\.?(?![\w-])| [A-Z]\.?(?![\w'.-])|\.(?!\w)|(?![\w.'-]))(?<![ ,]I)(?:(?<!, A)|(?=  |[\t\n|)]|$)))| \(([A-Z])\.?\)"
+    r"(?:, ?|[ \t\n.])(?:([A-Z])(?:-[A-Z]\.?(?![\w-])| [A-Z]\.?(?![\w'.-])|\.(?!\w)|(?![\w.'-]))(?<![a-z,] I)(?<!,I)(?:(?<!, A)|(?! (?!and )[A-Za-z0-9])))| \(([A-Z])\.?\)"
 )
 _SENDER_LAST = re.compile(r" ([a-z0-9|I])\.?(?= ?:[ \t])")
 _SMALL_LAST = re.compile(r" ([b-hj-z])(?![\w'])")
@@ -75,6 +75,9 @@ class Beside:
             hit = self._initial(text, hit) or hit
         elif hit.kind is not FormKind.FULL:
             return hit
+        elif text.startswith(",", hit.end):  # "Lloyd Pryce, F": a surname of two words
+            lettered = self._initial(text, hit._replace(kind=FormKind.SURNAME))
+            hit = hit._replace(end=lettered.end) if lettered else hit
         if _may_go_on(text, hit.end):
             hit = self._after(text, hit)
         if text[hit.start - 1 : hit.start] in _JOINS and _may_lead(text, hit.start - 1):

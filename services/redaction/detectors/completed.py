@@ -12,8 +12,11 @@ from collections.abc import Iterable, Iterator
 
 from services.redaction.detectors.context import VERBS, before, opens_sentence
 from services.redaction.detectors.linked import CAPITAL, PEOPLE
+from services.redaction.detectors.misread import mended
+from services.redaction.detectors.name_shape import OPENERS, whole
 from services.redaction.detectors.names import PARTICLES, TITLES
 from services.redaction.detectors.never_names import WEEKDAYS
+from services.redaction.detectors.public import public_ranges
 from services.redaction.detectors.runs import LINKING, NAME
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -36,28 +39,46 @@ _SPOKEN_DOOR = re.compile(
     r"(?i)(?<![a-z])(?:(?:twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety)(?:[- ](?:one|two|three|four|five|six|seven|eight|nine))?"
     r"|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|(?:thir|four|fif|six|seven|eigh|nine)teen) $"
 )
+_UNIT = re.compile(
+    r" (?:Pupil Referral Unit|PRU|Short Stay School|Learning Campus|(?P<home>Children's Home))(?![A-Za-z])"
+)
+_INSIDE = re.compile(r"(?<=[a-z] )[A-Z][a-z]+ \Z")
+_NAMED = PEOPLE | {Category.PLACE}
 
 
 def completed(text: str, spans: Iterable[Span]) -> Iterator[Span]:
     """Each span with what belongs to it."""
-    for span in spans:
+    meant = mended(text)
+    public = public_ranges(meant)
+    for found in spans:
+        stranger = found.category in PEOPLE and found.detector != "register"
+        span = whole(meant, found, public) if stranger else found
         start, end, category = span[:3]
         led = text[start - 1 : start] == " "
         if category in PEOPLE:
-            span = _whole_name(text, span)  # noqa: PLW2901
+            span = _whole_name(text, span)
         elif category is Category.ADDRESS and led:
             door = _SPOKEN_DOOR.search(text, max(0, start - 24), start)
-            span = moved(span, door.start(), end) if door else span  # noqa: PLW2901
+            span = moved(span, door.start(), end) if door else span
         elif category in _NUMBERS:
-            span = _whole_code(text, span)  # noqa: PLW2901
+            span = _whole_code(text, span)
         if span.entry:
             yield span
+        elif category in _NAMED and (unit := _UNIT.match(text, end)):
+            yield _unit(text, start, unit)
         elif led and (home := _home_named(text, span)):
-            yield home
+            yield _whole_place(text, home)
         elif category in PEOPLE:
             yield _styled(text, span) if led else span
         else:
             yield _whole_place(text, span) if category in _PLACES else span
+
+
+def _unit(text: str, start: int, kind: re.Match[str]) -> Span:
+    """The school or the home that a name turns out to be, with the first word of that name."""
+    first = _INSIDE.search(text, max(0, start - 24), start)
+    shown = (Category.PLACEMENT, "Placement") if kind["home"] else (Category.SCHOOL, "School")
+    return Span(first.start() if first else start, kind.end(), *shown, Reason.DIRECT_ID, NAME, 0.6)
 
 
 def _whole_name(text: str, span: Span) -> Span:
@@ -72,7 +93,9 @@ def _whole_name(text: str, span: Span) -> Span:
     return moved(span, start, end) if (start, end) != (span.start, span.end) else span
 
 
-_NUMBERS = frozenset((Category.CASE_NUMBER, Category.POLICE_NUMBER, Category.HEALTH_NUMBER))
+_NUMBERS = frozenset(
+    (Category.CASE_NUMBER, Category.POLICE_NUMBER, Category.HEALTH_NUMBER, Category.FINANCIAL)
+)
 _CODE_BEFORE = re.compile(r"(?<![\w/-])(?:[A-Z]{1,6}\d{0,4}[/-]){1,3}$")
 _CODE_AFTER = re.compile(r"(?:[/-][A-Z0-9]{1,8}){1,3}(?![\w/-])")
 
@@ -91,7 +114,7 @@ def _whole_code(text: str, span: Span) -> Span:
 
 # "at 19 Larkhill": what a number leads is a home, unless somebody did something at that hour.
 _AT_DOOR = re.compile(
-    r"(?:(?<![A-Za-z])(?:at|to|from|of|in|outside|into) |(?:^|[\n|,(]) ?)(\d{1,3}[A-Za-z]?,? )$"
+    r"(?:(?<![A-Za-z])(?:at|to|from|of|in|outside|into|by|behind|opposite|covers|is|was|proposed:|address:?) |(?:^|[\n|,(]) ?)(\d{1,3}[A-Za-z]?,? )$"
 )
 _HOME_ENDS = re.compile(
     r"[.,;:)\n]|$| (?:with|and|on|since|until|where|when|because|for|but)(?![a-z])"
@@ -109,7 +132,7 @@ def _home_named(text: str, span: Span) -> Span | None:
     if not (near == "," or near.isdigit() or text[start - 3 : start - 2].isdigit()):
         return None
     parts = text[start:end].lower().split(" ")
-    if len(parts) > 2 or not all(map(str.isalpha, parts)):  # noqa: PLR2004 - "2 Beck Stones"
+    if len(parts) > 2 or not "".join(parts).replace("-", "").isalpha():  # noqa: PLR2004 - "2 Beck Stones"
         return None
     door = _AT_DOOR.search(text, max(0, start - 16), start)
     if door is None or parts[0] in GIVEN_NAMES or parts[0] in MONTH_NAMES:
@@ -171,12 +194,6 @@ _MAY_LEAD = (
     - VERBS
     - words("dear call chase page mark will grant sue ring bill christmas easter")
 )
-# With these a sentence begins, and their capital says nothing: "As Amelia was asleep".
-_OPENERS = words(
-    """also as bath be case close cope dark days down ever fall fell flag hand hands it kitchen lock maybe me men money morning night no
-    noon or post press prior proud quick read ready rise see self set sit small so still sum ten tidy travel trip us we weeks well word
-    younger"""
-)
 _OPENERS_AND_NAMES = words("best bless brave fine given good kind love lovely sweet true welcome")
 
 
@@ -185,7 +202,7 @@ def _is_forename(text: str, span: Span, low: str) -> bool:
     if span.detector != NAME or low not in _MAY_LEAD or not text[span.start].isupper():
         return False
     first = text[span.start : span.end].split(maxsplit=1)[0].lower()
-    opener = low in _OPENERS or (low in _OPENERS_AND_NAMES and first in GIVEN_NAMES)
+    opener = low in OPENERS or (low in _OPENERS_AND_NAMES and first in GIVEN_NAMES)
     if opener and opens_sentence(*before(text, span.start - len(low) - 1)):
         return False
     return first.rstrip(".") not in TITLES and not ordinary(first)
@@ -202,10 +219,14 @@ _PLACES = frozenset(
 )
 # What a name goes on with that says its kind: "Durham Road General", "Bevis's farm".
 _KIND = re.compile(
-    r"(?<=Care) Home|(?<=Nursing) Home|(?<=Children's) Home| (?:(?:District |Royal |City )?(?:General|Infirmary)|Primary|Juniors?|Infants)(?![A-Za-z])"
+    r"(?<=Medical) Group|(?<=Care) Home|(?<=Nursing) Home|(?<=Children's) Home| (?:(?:District |Royal |City )?(?:General|Infirmary)|Primary|Juniors?|Infants)(?![A-Za-z])"
     r"| (?:Care|Nursing|Residential|Children's) Home(?![A-Za-z])"
     r"|(?:'s)?(?: sheltered| retail| industrial| trading)? (?:farm|farmhouse|shop|garage|yard|cafe|chippy|barbers|stables|bakery|pub|flats|library|parish|church|temple|gurdwara|mandir|synagogue|hospice|food bank|suite|station"
     r"|mosque|estate|park|caravan site|campsite|takeaway|surgery|pharmacy|chemist|nursery|centre|club|hall|arcade|lodge|baths)(?![A-Za-z])"
+)
+# the same after the end of a line: "Hawthorn\nWay", "Park High\nSchool"
+_KIND_BELOW = re.compile(
+    rf"\n(?:{'|'.join(sorted(map(str.title, heads.SURE_STREETS | {'way', 'school', 'academy', 'surgery'})))})(?=[.,;)\n]|$)"
 )
 # one body for two places: "Redcar and Cleveland safeguarding partnership"
 _TWO_AREAS = re.compile(
@@ -227,7 +248,11 @@ def _whole_place(text: str, span: Span) -> Span:
     """The place with the word for its kind, and with the street that stands before its town."""
     if not (text[span.start].isupper() or text[span.start].isdigit()):
         return span
-    kind = _KIND.match(text, span.end) or _TWO_AREAS.match(text, span.end)
+    kind = (
+        _KIND.match(text, span.end)
+        or _KIND_BELOW.match(text, span.end)
+        or _TWO_AREAS.match(text, span.end)
+    )
     if kind is None and text.endswith(_OF_AN_AREA, 0, span.start):
         kind = _SECOND_AREA.match(text, span.end)
     street = None

@@ -8,12 +8,12 @@ from collections.abc import Container, Iterator
 
 from services.redaction.detectors.lowercase import SPOKE_TO, small_name
 from services.redaction.detectors.names import TITLES
-from services.redaction.detectors.never_names import never_name
+from services.redaction.detectors.never_names import WEEKDAYS, never_name
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.word_uses import AFTER
 from services.redaction.detectors.unkempt import addressed
-from services.redaction.detectors.vocabulary import MONTH_NAMES, ordinary
+from services.redaction.detectors.vocabulary import MONTH_NAMES, listed, ordinary
 from services.redaction.detectors.windows import places
 from services.redaction.detectors.wordlist import words
 
@@ -140,6 +140,17 @@ _MARKS = " \t\n,.;:!?()[]{}\"'-*|/>"
 _NEXT_WORD = re.compile(r"[^\w\n]*([A-Za-z0-9]+)")
 
 
+_TIMES = WEEKDAYS | MONTH_NAMES
+# What is done by or to somebody, and at no day: "brought in by Tuesday", "missed call from April".
+_BY_SOMEBODY = re.compile(
+    r"(?i)(?:(?:brought|dropped|picked|collected|accompanied|hit|told|opened|looked after)(?: in| off| up)? by"
+    r"|(?:seized|call|text|voicemail|statement|heard) from|where is|saw|told|asked|met|auntie|aunty|uncle) \Z"
+)
+# The second halves of words: "Long-term", "Child-led", "Self-harm".
+_JOINED = words(
+    """term based led up in out on off down over time standing being like aged old free related haired skinned eyed handed centred focused
+    facing risk harm care help day week year long wide scale style shaped coloured friendly proof school law hand"""
+)
 _OF_MANY = words("were are have")  # "Flowers were sent": nobody is more than one
 _NUMBER_NEXT = re.compile(r"[ \-](?!(?:19|20)\d\d(?!\d))\d{1,4}(?![\d/:]|[.\-]\d)")
 _NUMBERED = words("day page ward case room level stage part field line note step bond mark band")
@@ -204,6 +215,11 @@ def busy(text: str, end: int) -> bool:
     return _BUSY.match(text, end) is not None
 
 
+def is_ethnic(form: str, text: str, end: int) -> bool:
+    """Whether a colour that ends here begins the name of an ethnic group ("White Irish")."""
+    return form in _COLOURS and _ETHNIC.match(text, end) is not None
+
+
 def used_as_word(form: str, then: str) -> bool:
     """Whether the word that follows makes a name an ordinary word ("summer" before "term")."""
     return then in _WORD_USE.get(form, ())
@@ -266,16 +282,28 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
         return max(base, 0.85)
     if form in TOWNS and prior in _TOWARDS:
         return 0.4
+    if (
+        form in _TIMES
+        and _BY_SOMEBODY.search(text, max(0, start - 24), start)
+        and not then[:1].isdigit()
+    ):
+        return 0.45
     compound = marks_after == "-" and following.islower() and ordinary(following)
+    if compound and _is_dash(form, following, previous, marks_before):
+        return 0.35
     # "Non-attendance", "Page 4", but not "with Mark. 12/03/2026"
     numbered = compound or (form in _NUMBERED and _NUMBER_NEXT.match(text, end))
     opened = opens_sentence(previous, marks_before)
+    acts = marks_after[:1] == ":" or (marks_after == " " and (_is_deed(then)))
     many = opened and written[-1] == "s" and then in _OF_MANY and marks_after == " "
     if (
         many
         or numbered
-        or never_name(form, "" if opened and previous.endswith(".") else prior, then)
-        or (form in _COLOURS and _ETHNIC.match(text, end))
+        or (
+            never_name(form, "" if opened and previous.endswith(".") else prior, then, acts=acts)
+            and not _with_another(text, end)
+        )
+        or is_ethnic(form, text, end)
     ):
         return 0.0
     month = form in MONTH_NAMES and (not opened or (then[:1].isdigit() and "(" not in marks_after))
@@ -291,6 +319,25 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
     if then in _WORD_USE.get(form, ()) and marks_after.isspace() and not did:
         return _before_own_word(text, start, end, form, base)
     return _capital(text, start, end, form, base)
+
+
+def _is_deed(word: str) -> bool:
+    return (word in VERBS and word not in _STATES) or (len(word) > 4 and word.endswith("ed"))  # noqa: PLR2004
+
+
+def _is_dash(form: str, following: str, previous: str, marks: str) -> bool:
+    """Whether a hyphen only sets a remark apart: "t/c to Opal-no reply", "allergies: Rusty-nuts"."""
+    headed = opens_sentence(previous, marks) and ":" not in marks
+    joined = following in _JOINED or used_as_word(form, following) or listed(f"{form}-{following}")
+    return not (headed or joined or previous.lower() in _DETERMINERS)
+
+
+def _with_another(text: str, end: int) -> bool:
+    """Whether "and" joins a word to somebody who does something: "Sunday and Bishal came"."""
+    other = _AND_NAME.match(text, end)
+    if other is None or ordinary(other[1].lower()) or other[1].lower() in MONTH_NAMES:
+        return False
+    return after(text, other.end())[1] in VERBS
 
 
 _LISTED = re.compile(r"(?:^|\n)[ \t]*[-*\u2022] $")  # "- Hope to see the children each week"
@@ -337,7 +384,7 @@ _DAY_BEFORE = re.compile(r"(?<![\d/.:-])\d{1,2}(?:st|nd|rd|th)?(?: of)?[ \n/-]$"
 
 
 _FIGURE_NEXT = re.compile(
-    r" (?:\d{1,2}(?:st|nd|rd|th)?|(?:19|20)\d\d)(?![.:]?\d| ?(?:kg|cm|mls?|st|lbs?|%|mg|/)(?![a-z]))"
+    r" (?:\d{1,2}(?:st|nd|rd|th)?|(?:19|20)\d\d)(?![.:]?\d|-\d\d-| ?(?:kg|cm|mls?|st|lbs?|%|mg|/)(?![a-z]))"
 )
 _WEAK = words("for on to from and of around about between with")
 _OF_TIME = words(
@@ -353,7 +400,7 @@ def _is_month(led: str, tail: str, prior: str, following: str) -> bool:
     if any(name and name.group(1).lower() not in MONTH_NAMES for name in (beside, beyond)):
         return False
     then = following.lower()
-    acts = (then in VERBS and then not in _STATES) or (len(then) > 4 and then.endswith("ed"))  # noqa: PLR2004
+    acts = _is_deed(then)
     if _FIGURE_NEXT.match(tail) or _DAY_BEFORE.search(led):
         return True
     if len(following) == 1 and following.isupper():

@@ -558,6 +558,7 @@ def _fits_rank(text: str, start: int, found: re.Match[str]) -> bool:
         return False  # "the Sergeant Major"
     numbered = text[found.start("v") - 2].isdigit()
     bare = found.group("v").islower() or text[start : start + 2] in {"PS", "DS", "ps", "ds"}
+    bare = bare and not text.endswith(("T/", "A/"), 0, start)  # temporary, acting
     return not (bare and ordinary(first)) or numbered
 
 

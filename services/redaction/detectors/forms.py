@@ -181,7 +181,9 @@ def _two_part(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:
     yield first, FormKind.FULL
     yield last, FormKind.FULL
     yield name.middle[-1] + name.surname, FormKind.JOINED
-    yield name.given + name.middle[-1] + name.surname, FormKind.JOINED
+    for middle in {name.middle[0], name.middle[-1]}:
+        yield name.given + middle + name.surname, FormKind.JOINED
+    yield name.surname + name.given + name.middle[0], FormKind.JOINED
     yield f"{name.middle[-1]}-{name.surname}", FormKind.JOINED
     yield f"{first} {name.surname}", FormKind.FULL
     yield f"{name.given} {last}", FormKind.FULL
@@ -277,6 +279,8 @@ def _stands_alone(words: list[str]) -> bool:
 def _saints(text: str) -> set[str]:
     forms = {text, text.replace("'", ""), text.replace("'s", "s"), text.replace(".", "")}
     forms |= {text.replace(f" {long} ", f" {short} ") for long, short in _INNER}
+    if text.startswith(("al-", "el-")):
+        forms.add(f"{text[0]}1{text[2:]}")  # as a scan shows it
     for form in list(forms):
         if re.search(r"\bst\b\.?", form):
             forms |= {
@@ -381,7 +385,7 @@ def _piece_forms(piece: str, *, first: bool) -> Iterator[tuple[str, FormKind]]:
     street = numbered.group(2) if numbered else piece
     words = street.split()
     is_street = words[-1] in STREET_WORDS or bool(numbered)
-    for form in _abbreviated(words):
+    for form in _abbreviated(words) | {street.replace("-", " ")}:
         if is_street:
             yield form, FormKind.STREET
         elif len(form) > 2:  # noqa: PLR2004 - not a county code

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from itertools import accumulate, compress, dropwhile
 from operator import itemgetter
 
+from services.redaction.detectors.context import before, judge, opens_sentence
 from services.redaction.detectors.learned_features import PIECE, bare, groups
 from services.redaction.detectors.learned_model import (
     APART,
@@ -36,6 +37,7 @@ from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.unkempt import unkempt
 from services.redaction.detectors.vocabulary import ordinary
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Register
@@ -68,6 +70,21 @@ _CALENDAR = re.compile(
     r"|mon|tue|wed|thu|fri|sat|sun|christmas|easter|eid|ramadan|diwali)|(?:1[6-9]|20)\d\d|\d[/.]\d"
 )
 _NUMBERED = re.compile(r"(?<![£$€\d.])\d{4,}(?!\.)|[A-Za-z]\d{2}|\d[A-Za-z]|\d/\d")
+# "SIVAPALAN", and "Bear Dhaliwa1" as a scan shows him
+_NAME = re.compile(r"[A-Z]{6,}|[A-Z][a-z01]*[a-z][a-z01]*(?: [A-Z][a-z01]*[a-z][a-z01]*){1,2}")
+_HOME = re.compile(r"\d{1,3}[A-Za-z]?(?: [A-Z][a-z]{2,}){2,3}")  # "55 Upper Butts"
+_ORDINAL = re.compile(r"\d{1,2}(?:st|nd|rd|th)")
+# Most recipients may read a quantity, so nothing else must be taken for one.
+_BY_SHAPE = (
+    ({"QUANTITY", "PERSON"}, _NAME, _SHOWN["PERSON"]),
+    ({"QUANTITY", "MISC"}, _HOME, (Category.ADDRESS, "address")),
+    ({"CODE"}, _ORDINAL, _SHOWN["DATETIME"]),  # "out by 31st"
+)
+_ARTICLES = words("a an the")
+_STOPPED = re.compile(r"(?:[ ,]{1,2}[\w'-]+){0,24}[.!?](?!\S)")
+_COUNTED = re.compile(
+    r" (?:attendance|admission|presentation|referral|episode|occasion|attempt|dose)\b"
+)
 _UNITS = words("day days week weeks hour hours month months working")
 _LIMITED = words("within every per")
 _LIMITS = words("timetable limit deadline notice review rule period timescale target check window")
@@ -103,7 +120,31 @@ class LearnedDetector:
             model = self._model or shipped(JUDGMENTS if of_a_court(text[start:stop]) else NOTES)
             spans.extend(Block(model, text, start, stop).read(taken, doubtful))
         cells = {span.end + 1 for span in found if span.entry and text.startswith("\t", span.end)}
-        return [span for span in spans if span.start not in cells or not _is_entered(text, span)]
+        return [
+            span
+            for span in spans
+            if not (span.start in cells and _is_entered(text, span)) and not _is_word(text, span)
+        ]
+
+
+def _is_word(text: str, span: Span) -> bool:
+    """Whether a name or a day is the word that it spells: "a wren nesting", "4th attendance"."""
+    word = text[span.start : span.end]
+    if word == "NB":
+        return opens_sentence(*before(text, span.start))
+    if _ORDINAL.fullmatch(word):
+        return _COUNTED.match(text, span.end) is not None
+    if span.category is not Category.PERSON or word not in WORD_NAMES:
+        return False
+    previous, marks = before(text, span.start)
+    if marks != " " or (previous.lower() not in _ARTICLES and not _is_prose(text, span)):
+        return False
+    return judge(text, span.start, span.end, word, FIRM, wordy=True) == 0
+
+
+def _is_prose(text: str, span: Span) -> bool:
+    """Whether a word stands in a sentence that begins with a capital and ends with a stop."""
+    return not unkempt(text, span.start) and _STOPPED.match(text, span.end) is not None
 
 
 def _is_entered(text: str, span: Span) -> bool:
@@ -332,6 +373,9 @@ def _sense(kind: str, value: str) -> tuple[Category, str]:
     figures = any(map(str.isdigit, value))
     if kind == "DATETIME" and not _CALENDAR.search(value):
         return Category.TRAIT, "length of time"
+    for kinds, shape, shown in _BY_SHAPE:
+        if kind in kinds and shape.fullmatch(value.strip()):
+            return shown
     if (kind == "CODE" and not _NUMBERED.search(value)) or (kind == "PERSON" and figures):
         return _SHOWN["QUANTITY"]
     if kind in {"ORG", "LOC"} and value.islower():

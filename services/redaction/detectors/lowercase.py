@@ -24,13 +24,13 @@ _KIN = words(
 )
 _DOES_TO = words(
     """told asked met saw called named texted phoned rang messaged visited hit slapped kicked
-    contacted emailed hugged collected dropped nicknamed"""
+    contacted emailed hugged collected dropped nicknamed ask tell kiss"""
 )
 _DOES = words(
     """said says told tells disclosed stated reported was is has had did came went rang hit cried
     lives lived asked texted called phoned refused arrived attended wants wanted got woke ran
     shouted punched kicked slapped threatened stayed slept hates likes loves feels felt thinks
-    doesn didn isn wasn hasn doesnt didnt isnt wasnt hasnt keeps kept needs seems seemed looked"""
+    rings phones texts calls goes comes picked picks takes gets doesn didn isn wasn hasn doesnt didnt isnt wasnt hasnt keeps kept needs seems seemed looked"""
 )
 _OPENERS = words(
     """and but so when then if because as while noted said says where today yesterday after
@@ -178,7 +178,9 @@ def small_name(
     alone = form not in _MODALS and _SELF.match(text, end)
     if alone or addressed(text, start, end) or _WHO.match(text, end):
         return DOUBTFUL
-    if never_name(form, around[0], around[3]) or _of_a_thing(text, end, form, around):
+    if never_name(form, around[0], around[3], acts=around[3] in _DOES - _COPULAS) or _of_a_thing(
+        text, end, form, around
+    ):
         return 0.0
     sure = _in_kempt(text, start, end, form, around)
     if sure and around[2] == " " and around[3] == "of":
@@ -208,6 +210,8 @@ def _in_kempt(  # noqa: C901, PLR0911, PLR0912 - one line a reading
         return 0.85 if marks_before in {" ", ". "} else DOUBTFUL
     if form in _DOES:
         return DOUBTFUL if _verb_is_name(text, start, end, form, around) else 0.0
+    if prior == "so" and then in _DOES - _COPULAS and marks_after == " ":
+        return DOUBTFUL
     if prior in _NEVER_BEFORE and marks_before == " ":
         return 0.0
     if then == "and" and _KIN_WITH.match(text, end) and prior not in _NOT_BEFORE:
@@ -232,15 +236,17 @@ def _in_kempt(  # noqa: C901, PLR0911, PLR0912 - one line a reading
         return DOUBTFUL
     if prior == "that" and then in _DOES - _COPULAS and marks_after == " ":
         return DOUBTFUL
-    if prior in _NOT_BEFORE and not (
-        prior == "to" and not then and _GIVEN_TO.search(text, max(0, start - 20), start)
+    if (
+        prior in _NOT_BEFORE
+        and "," not in marks_before
+        and not (prior == "to" and not then and _GIVEN_TO.search(text, max(0, start - 20), start))
     ):
         return 0.0
     if _texted(text, start, marks_before, prior, then):
         return DOUBTFUL
     begins = not prior or prior in _OPENERS or prior in MONTH_NAMES or _is_time(prior)
     stopped = text[max(0, start - 2) : start - 1] in {".", "!", "?"}
-    subject = begins or stopped or marks_before.strip(" ")
+    subject = begins or stopped or marks_before != " "
     if subject and then == "to" and form not in DEEDS and _TASK.match(text, end):
         return DOUBTFUL
     acts = then in _DOES or (len(then) > 4 and then.endswith("ed") and then not in _STATES)  # noqa: PLR2004

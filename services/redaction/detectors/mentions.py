@@ -66,6 +66,7 @@ _WHOLE = frozenset((FormKind.FULL, FormKind.JOINED))
 _CAPITAL = re.compile(r"[A-Z]")
 _SMALL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|dr)\.? ([a-z]\.? )?")
 _VERB_AFTER = re.compile(r" ([a-z]+)")
+_SHOUTS_ON = re.compile(r" [A-Z]{2}")
 _SMALL_LEADS = frozenset(("a", "i", "s", "m", "d"))
 _NO_INITIALS = 4  # letters in a row: more than initials are
 _TITLE_ENDS = frozenset(
@@ -256,6 +257,8 @@ def _stands_for_name(text: str, start: int, hit: Hit) -> bool:
         return True  # a cell of a table and nothing else in it
     if text[hit.start + 1 : hit.start + 2].islower():
         return True  # "A Rush with her": no article stands before a capital
+    if not _SHOUTS_ON.match(text, hit.end) and not text[max(0, start - 3) : start - 1].isupper():
+        return True  # "signed by A READING": nothing else is in capitals
     after = _VERB_AFTER.match(text, hit.end)
     acts = after is not None and after.group(1) in VERBS
     return acts or not ordinary(text[hit.start : hit.end].lower())

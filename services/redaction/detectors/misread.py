@@ -54,7 +54,7 @@ _MONTH_AFTER = re.compile(r" (?:of )?(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|
 _FIGURE_LIKE = re.compile(r"[0-9OolISB]+")
 _BETWEEN_DIGITS = re.compile(r"(?<=[0-9])[OolIS](?=[0-9]{2})|(?<=[0-9]{2})[OolIS](?=[0-9])")
 _ORDINAL = re.compile(r"([0-9OolISB]{1,2})(?:st|nd|rd|th)")
-_NAME_BEFORE = re.compile(r"(?<![A-Za-z'-])([A-Z][a-z]+)\.?[ \n]$")
+_NAME_BEFORE = re.compile(r"(?<![A-Za-z'-])([A-Z][a-z]+|[A-Z](?=\.))\.?[ \n]$")
 _HEADS_NAME = re.compile(r"[05][a-z]{2} [A-Z][a-z]")  # "0ld Trafford", "0ur Lady"
 _MONTH_LETTERS = str.maketrans("015", "OlS")
 _SHORT_MONTHS = frozenset(("Oct", "Sep", "Sept", "Jul"))
@@ -206,9 +206,16 @@ def _spelled(text: str, found: re.Match[str], word: str) -> str:  # noqa: PLR091
     made = word.translate(_LARGE if large else _SMALL)
     if not large and word[0] in _IN_WORDS and not _joined(text, found):
         made = word[0].translate(_LARGE).replace("I", "l") + made[1:]
-    if named and digits[0] and len(digits) == 1:
+    if named and len(digits) == 1 and (digits[0] or _heads_surname(word, made)):
         return made
     return made if _is_meant(word, made, digits, large=large) else word
+
+
+def _heads_surname(word: str, made: str) -> bool:
+    """Whether a first digit is a capital misread ("8evan", "5harp"), and no count ("5days")."""
+    rest = word[1:]
+    counted = rest in _UNITS or (ordinary(rest) and not listed(made.lower()))
+    return len(rest) > 3 and word[0] != "1" and not counted  # noqa: PLR2004 - "5wks"
 
 
 def _is_meant(word: str, made: str, digits: list[int], *, large: bool) -> bool:
@@ -233,10 +240,10 @@ def _is_meant(word: str, made: str, digits: list[int], *, large: bool) -> bool:
 def _after_name(text: str, found: re.Match[str]) -> bool:
     """Whether a given name or a title stands right before, so that a surname follows."""
     before = _NAME_BEFORE.search(text, max(0, found.start() - 26), found.start())
-    if before is None or not found.group()[0].isupper():
+    if before is None or found.group()[0].islower():
         return False
     low = before.group(1).lower()
-    return low in TITLES or (low in GIVEN_NAMES and not ordinary(low))
+    return len(low) == 1 or low in TITLES or (low in GIVEN_NAMES and not ordinary(low))
 
 
 def _by_number(text: str, found: re.Match[str]) -> bool:

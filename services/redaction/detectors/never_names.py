@@ -27,11 +27,15 @@ _HUES = words(
 )
 
 
-def never_name(form: str, prior: str, then: str) -> bool:
-    """Whether it is the day ("every Sunday") or a look ("Eyes: hazel")."""
+def never_name(form: str, prior: str, then: str, *, acts: bool = False) -> bool:
+    """Whether it is the day ("every Sunday") or a look ("Eyes: hazel").
+
+    ``acts``: a verb follows, so that a time before it heads an entry ("23:25 - tuesday asked").
+    """
     if form not in WEEKDAYS:
         return form in _HUES and prior in _LOOKS
-    beside = prior in WEEKDAYS or then in WEEKDAYS or then[:1].isdigit() or prior[-1:].isdigit()
+    beside = prior in WEEKDAYS or then in WEEKDAYS or then[:1].isdigit()
+    beside = beside or (prior[-1:].isdigit() and not acts)
     return beside or prior in _BEFORE_DAY or then in _AFTER_DAY
 
 

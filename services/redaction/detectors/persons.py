@@ -92,7 +92,7 @@ _FIELD_ENDS = frozenset(("\n", "", ",", ";", "\t", "|", "("))
 _SAYABLE = re.compile(r"(?=.*[AEIOU].*[AEIOUY])(?!.*[^AEIOU]{3})[A-Z]{5}$")
 _NUMERALS = frozenset(("II", "III", "IV", "VI", "IX"))
 _POLITE = words("mr mrs ms miss mx")
-_PATRONS = words("lady lord sir father canon captain bishop archbishop duke earl")
+_PATRONS = words("lady lord sir dame father canon captain bishop archbishop duke earl")
 _SYLLABLES = words(
     "wing sing song sang fan fang feng pan hang kit win lung fat kin bun sun sum tin ping ho wan ling ming hung"
 )
@@ -219,6 +219,8 @@ class PersonRules(BodyRules):
         token = self.tokens[at]
         stop = at + 1
         if token.low in TITLES or (token.low in MONTH_NAMES and not self._month_as_name(at)):
+            return 0
+        if context.is_ethnic(token.low, self.text, token.end):
             return 0
         while stop < len(self.tokens) and stop - at < 5 and self._continues(stop):  # noqa: PLR2004
             stop += 1
@@ -518,7 +520,7 @@ class PersonRules(BodyRules):
             or (len(token.text) < 3 and (self.opening or not self._given(token)))  # noqa: PLR2004
         ):
             return 0
-        acts = self._given(token) and self._acts(token.end)
+        acts = self._given(token) and self._acts(token.end) and self.prior != "or"
         if (token.low in _UNNAMED and not acts) or token.low in self.memory.states:
             return 0
         start = token.start
@@ -559,7 +561,10 @@ class PersonRules(BodyRules):
             self._emit(token.start, self.tokens[stop].end, Category.PLACE, "Place", 0.6)
             return stop + 1
         word = Token(self.text[token.start : end], token.start, end, token.low)
-        self.memory.loose.append((word, *self._guess(at, prior, acts=acts)))
+        sure, category, label = self._guess(at, prior, acts=acts)
+        if stop - at > 1 and not any(map(self._plain, self.tokens[at:stop])):
+            sure = max(sure, 0.42)  # the head of a line explains one capital, not two
+        self.memory.loose.append((word, sure, category, label))
         return stop
 
     def _word_name_before(self, at: int) -> bool:

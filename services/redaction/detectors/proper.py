@@ -18,6 +18,7 @@ from services.redaction.detectors.lettered import letters_for_people
 from services.redaction.detectors.linked import linked
 from services.redaction.detectors.messages import named_in_messages
 from services.redaction.detectors.misread import mended
+from services.redaction.detectors.name_places import placed_names
 from services.redaction.detectors.persons import PersonRules
 from services.redaction.detectors.placed import PlaceRules, area_bodies, hospitals
 from services.redaction.detectors.public import public_ranges
@@ -110,7 +111,7 @@ class ProperNameDetector:
             *listed_people(text, memory.public),
             *introduced(text),
         ]
-        shown = list(cued(text, memory.public))
+        shown = [*cued(text, memory.public), *placed_names(text, memory.public)]
         whole = [s for s in linked(text) if not memory.public.holds(s.start)]
         named = [*said, *(s for s in (*spans, *whole, *shown) if _names_person(s))]
         heard(text, memory, named)

@@ -23,7 +23,7 @@ from services.redaction.detectors.tables.helplines import PRINTED
 from services.redaction.detectors.tables.household_names import HOUSEHOLD
 from services.redaction.detectors.tables.public_names import PUBLIC, THINKERS
 from services.redaction.detectors.tables.trade_names import TRADE
-from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.vocabulary import listed, ordinary
 from services.redaction.detectors.watched import standing, watch
 from services.redaction.detectors.windows import once
@@ -149,10 +149,24 @@ _REPORTED = re.compile(r"r(?<=[^'s] r)eport(?:ed)? (?:on|into|that)")
 _REVIEWED = re.compile(r"(?:'s)?[a-z ,]{0,20} reviews?(?![a-z])")  # "the Munro and Casey reviews"
 _CITED = re.compile(r"'?s?,? \(?(?:1[89]|20)\d\d[a-c]?\)?|,? et al\b| and colleagues\b")
 _BEFORE = re.compile(r"([A-Za-z'-]+)\.? $")
+_POLITE = words("mr mrs ms miss dr")  # before a registered surname they mean that person
 _LED = TITLES | GIVEN_NAMES | heads.RELATIONS | frozenset(heads.ROLES)
 _GIVEN_OR_WORDS = GIVEN_NAMES | WORD_NAMES
 _ALSO_GIVEN = frozenset(
     name for name in PUBLIC | TRADE if name.removesuffix("'s") in _GIVEN_OR_WORDS
+)
+# In a book, on a screen or on a shelf, and somebody's father or doctor as well.
+_TITLED = frozenset(
+    """mr bean|mr benn|mr darcy|mr kipling|mr sheen|mr tickle|mr right|mr big|mr freeze|dr pepper|dr beckmann|dr martens|miss marple
+    |ms rachel|father brown|father ted|di george|lady black|lady grey|inspector morse|sergeant pepper|captain morgan|captain hook""".replace(
+        "\n    ", ""
+    ).split("|")
+)
+_NAMES_A_PLACE = re.compile(
+    r"(?: (?:High|Primary|Junior|Infant|Community|Park))* (?:School|Academy|Road|Street|Avenue|Close|Lane|Drive|Crescent|Terrace)(?![a-z])"
+)
+_CONSUMED = re.compile(
+    r"\b(?:watch|read|book|stor(?:y|ies)|drink|drank|cans? |bottles? |ate |eat|like |wear|wore|pair of |dressed|episode|spray)[^.\n]*\Z"
 )
 
 
@@ -193,6 +207,8 @@ def public_ranges(text: str) -> Ranges:
         elif kind == "household" or text[start:end] != low[start:end]:
             found[start] = max(end, found.get(start, 0))
     _drop_people(text, low, found)
+    _drop_titled(low, found)
+    _drop_places(text, found)
     _add_thinkers(text, low, thinkers, found)
     _add_years(text, found)
     found |= dict(authorities(text))
@@ -209,12 +225,33 @@ def _drop_people(text: str, low: str, found: dict[int, int]) -> None:
             del found[start]
 
 
+def _drop_titled(low: str, found: dict[int, int]) -> None:
+    """Takes out a title with a surname that people have, unless it is watched, read or drunk."""
+    for start, end in list(found.items()):
+        if low[start:end] in _TITLED and not _CONSUMED.search(low, max(0, start - _BESIDE), start):
+            del found[start]
+
+
+def _drop_places(text: str, found: dict[int, int]) -> None:
+    """Takes out a make that a street or a school here is called after: "Lonsdale High School"."""
+    for start, end in list(found.items()):
+        if (
+            _NAMES_A_PLACE.match(text, end)
+            and text[start:end].istitle()
+            and " " not in text[start:end]
+        ):
+            del found[start]
+
+
 def _surname(text: str, start: int, end: int) -> bool:
     """Whether a trade name of one word stands right after somebody's given name ("Hamish Rennie")."""
     alone = text[start:end].removesuffix("'s").isalpha()
     before = _BEFORE.search(text, max(0, start - 24), start) if alone else None
     low = before.group(1).lower() if before else ""
-    return low in TITLES or (low in GIVEN_NAMES and not ordinary(low))
+    first = low.partition("-")[0]
+    capital = before is not None and before.group(1)[0].isupper() and "." not in before.group()
+    worded = capital and (first in FORENAMES or first in GIVEN_NAMES)
+    return low in TITLES or worded or (low in GIVEN_NAMES and not ordinary(low))
 
 
 def phrases(text: str) -> list[tuple[int, int]]:
@@ -225,7 +262,7 @@ def phrases(text: str) -> list[tuple[int, int]]:
         if kind != "household" and (kind != "public" or not text[start].isupper()):
             continue
         apart = not (low[start - 1 : start].isalnum() or low[end : end + 1].isalnum())
-        if apart and " " in low[start:end]:
+        if apart and " " in low[start:end] and low[start:end].partition(" ")[0] not in _POLITE:
             found.append((start, end))
     return found
 
@@ -341,7 +378,7 @@ def _asked(text: str, start: int, end: int) -> tuple[int, int]:
 
 # What is said of a risk tool, a police system, a device or a charity, and of nobody.
 _OF_A_TOOL = re.compile(
-    r"(?i)assessment|scored?(?![a-z])|(?<![a-z])tool|version|(?<![a-z])v\.?[1-9]|rosh|oasys|ogrs|ovp|leaflet"
+    r"(?i)assessment|graded|completed(?=[.,:;]| with| by)|scored?(?![a-z])|(?<![a-z])tool|version|(?<![a-z])v\.?[1-9]|rosh|oasys|ogrs|ovp|leaflet"
     r"|website|charity|spousal|questions?|(?<![a-z])(?:pnc|pnd|crimint|cris)(?![a-z])"
 )
 
@@ -407,6 +444,8 @@ def _called_after(text: str, start: int, end: int) -> tuple[int, int]:
     """The name before "sign" or "score", if it belongs to the trade."""
     if text[max(0, start - 40) : start].rpartition(" ")[2].islower():
         return _NOWHERE
+    if text[start + 1 : end] == "Kit":
+        return _NOWHERE  # "Dmytro Kit Tibbetts"
     letters = _UNKNOWN.search(text, max(0, start - 9), start)
     if letters and text[start + 1 : end].lower() in _PAPERS:
         return _NOWHERE if letters.group().lower() in _GIVEN_OR_WORDS else (letters.start(), end)

@@ -18,7 +18,7 @@ from services.redaction.detectors.vocabulary import ordinary, wordy
 from services.redaction.domain.spans import Category, Reason, Span
 
 _DOUBT = 0.35  # where it may be the word as well
-_LETTERED = re.compile(r"(?<![A-Za-z])(?:[A-Z]\.? ?){1,2}$")  # "S. Kettle"
+_LETTERED = re.compile(r"(?<![A-Za-z/])(?:[A-Z](?:\. ?| )){1,2}$")  # "S. Kettle"
 _FAMILY = re.compile(r"s(?![\w-]| [A-Z])")  # "the Blacks"
 _HYPHENED = re.compile(r"-[a-z]")
 _NAMES = WORD_NAMES | GIVEN_NAMES

@@ -72,8 +72,10 @@ def speakers(text: str) -> Iterator[Span]:
 def _senders(lines: str) -> Iterator[Span]:
     """Whoever wrote the lines of an exported chat, without "Auntie" or "School" before the name."""
     found = list(_EXPORTED.finditer(lines))
-    chat = any(map(_somebody, {sender.group("v") for sender in found}))
-    for sender in found if chat else ():
+    said = Counter(sender.group("v") for sender in found)
+    for sender in found if any(map(_somebody, said)) else ():
+        if said[sender.group("v")] == 1 and _is_remark(sender):
+            continue
         own = [
             word
             for word in _NAMED.finditer(lines, *sender.span("v"))
@@ -82,6 +84,16 @@ def _senders(lines: str) -> Iterator[Span]:
         ]
         if own:
             yield _person(own[0].start(), own[-1].end(), 0.75)
+
+
+def _is_remark(sender: re.Match[str]) -> bool:
+    """Whether a line of a log only happens to have a colon: "09:12 - Belt and braces: ring"."""
+    head = sender.group()[: sender.start("v") - sender.start()]
+    if "," in head or "[" in head:
+        return False  # as a telephone writes it
+    parts = sender.group("v").split()
+    worded = any(part.islower() and ordinary(part) for part in parts[1:])
+    return len(parts) > 1 and (worded or not _somebody(sender.group("v")))
 
 
 def _somebody(label: str) -> bool:

@@ -19,9 +19,10 @@ _STREET_WORDS = heads.SURE_STREETS | words(
     " vale dale wharf quay parkway ridge cl dr tce yard brow chase copse meadow meadows hollow spinney"
     " paddock orchard leas mead nook causeway wynd brae hey garth esplanade promenade embankment"
     " approach house steps glade glen dell grange acre acres woods fields"
+    " broadway drove reach chare butts leasow ginnel loke lea mere moor circus heath"
 )
 _WORDY = words(
-    "end side way view place bank green row gate yard ridge dr st walk rise fold hill court mount"
+    "reach drove lea mere moor circus heath end side way view place bank green row gate yard ridge dr st walk rise fold hill court mount"
 )
 _HOUSE_NUMBER = r"\d{1,4}[A-Za-z]?(?:[-/]\d{1,4}[A-Za-z]?)?"
 _LEAD = re.compile(
@@ -150,6 +151,8 @@ def _street(text: str, low: str, at: int, end: int) -> Iterator[Span]:
     named = not all(ordinary(w) for w in middle) or (
         len(middle) == 1 and bool(placed) and placed[0].lower() in _AT
     )
+    if text[at + 1 : end] == "Dr" and not capital and len(middle) > 1:
+        return  # "Part 25 application to instruct Dr Rao"
     if middle and middle[0] in _COUNTED and not shown[-len(middle) - 1][:1].isupper():
         return
     if capital or (middle and (named or low[at + 1 : end] in _SHORTENED)):

@@ -20,8 +20,8 @@ _FULL_LINE = 55  # characters; a line as long may go on in the next one
 _MOST_LINES = 6
 _FEW_WORDS = 4
 _HEAD = re.compile(
-    r"(?:[\W_]+|[\dOolISZB]{1,2}[:.][\dOolISZB]{2}(?![A-Za-z0-9])|\d+(?:st|nd|rd|th|hrs|am|pm)?(?![A-Za-z0-9])|(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]{0,6}(?![A-Za-z])"
-    r"|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}(?=[ ,.]*\d)|(?:hrs|am|pm|at|on|of|the|st|nd|rd|th)(?![A-Za-z]))*"
+    r"(?:[\W_]+|\d{1,2}[A-Za-z]{3}\d{2,4}(?!\w)|[\dOolISZB]{1,2}[:.][\dOolISZB]{2}(?![A-Za-z0-9])|\d+(?:st|nd|rd|th|hrs|am|pm)?(?![A-Za-z0-9])|(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]{0,6}(?![A-Za-z])"
+    r"|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}(?=[ ,.]*\d| {2}|\t)|(?:hrs|am|pm|at|on|of|the|st|nd|rd|th)(?![A-Za-z]))*"
 )
 _SENDER = re.compile(r"((?:From |To )?[A-Za-z0-9@+][\w.'@+() -]{0,34}?) ?(?:[:|>]|[ ]-)[ \t]+")
 # "IN Dinks 22:18 last chance": a list of messages as taken from a telephone
@@ -33,6 +33,7 @@ _CHATTED = re.compile(
     r"(?<![A-Za-z])(?:i|u|ur|r|im|ive|ill|dont|didnt|doesnt|isnt|wasnt|cant|wont|aint|whats|wots|wot|wheres|hows|whos|shes|hes|thats|theyre|youre|yeh|yeah|ye"
     r"|nah|lol|omg|lmao|bro|bruv|fam|m8|mate|innit|cos|coz|cuz|cus|tho|plz|pls|ffs|wtf|gonna|wanna|gotta|soz|luv|xx+|txt|msg|tmrw|2moro|2nite|tonite|ok|btw|idk)(?![A-Za-z'])"
 )
+_CELL = re.compile(r"(?:[|\t]|;(?! ))[^|\t;]*\Z|[|\t][^|\t]*\Z")
 _STOP = re.compile(r"[.!?]+[\"')]*\s+([A-Za-z])")
 _LETTER = re.compile(r"[A-Za-z]")
 _ARTICLES = words(
@@ -104,7 +105,8 @@ _CALLED = words(
 def unkempt(text: str, start: int) -> bool:
     """Whether the message round this place is typed without capitals."""
     first, last = _line(text, start)
-    first = max(first, text.rfind("|", first, start) + 1)  # a cell of a row is a message
+    if cell := _CELL.search(text, first, start):
+        first = cell.start() + 1  # a cell of a row is a message
     line = text[first:last]
     at = _body(line)
     if at < 0 or first + at > start:

@@ -272,4 +272,11 @@ vivi wayno wes xan xav yaz zaz zowie zuz
 
 _WORDS = "autumn comfort heath norm olive".split()
 
-GIVEN_NAMES = frozenset(_NAMES) | frozenset(_SHORT) | frozenset(_WORDS) | MORE_GIVEN_NAMES
+# Korean names are two syllables, many of which read as English words or abbreviations.
+_KOREAN = [
+    f"{first}-{second}"
+    for first in "min ji seo ha jae hyun soo su eun sung seung ye yu jun tae sang jin mi".split()
+    for second in "jun joon min woo ho hee jin yeon eun young soo su ji ah na won hyun bin".split()
+]
+
+GIVEN_NAMES = frozenset(_NAMES + _SHORT + _WORDS + _KOREAN) | MORE_GIVEN_NAMES

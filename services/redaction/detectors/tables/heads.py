@@ -14,7 +14,7 @@ HEALTH = words(
 HOMES = words("refuge hostel lodge")
 TRADES = words(
     """bakers cars laundry locksmiths sons lettings heating chemist chemists grill kebab kebabs nails barbershop hairdressers fostering guarding removals demolition
-    surveyors opticians vets laundrette launderette newsagents valeting landscapes recruitment childminding tuition minibuses
+    surveyors opticians vets laundrette launderette newsagents valeting landscapes recruitment childminding childcare daycare tuition minibuses
     diner bistro bazaar superstore wholesalers fabricators caravans campsite marina tabernacle fellowship ministries
     scaffolding haulage autos taxis minicabs barbers plumbing roofing joinery catering fisheries tyres carpets flooring kennels
     fabrications couriers solicitors undertakers chippy brewery motors"""
@@ -46,7 +46,7 @@ STREETS = words(
 )
 SURE_STREETS = words(
     """road street avenue close grove crescent drive lane terrace gardens square mews parade
-    croft villas parkway cottage cottages mansions bungalow rd ave cres gdns terr cotts cott"""
+    croft villas parkway cottage cottages mansions bungalow heights rd ave cres gdns terr cotts cott"""
 )
 # Words that say what kind of place or body it is but not which one.
 PLAIN = words(

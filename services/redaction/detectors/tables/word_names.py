@@ -75,7 +75,9 @@ WORD_NAMES = words(
     woody word work workman worth worthing wren wright yard year yes york you young younger your
     happiness loveness talent obedience wonder privilege prosperity testimony success glorious
     delight styles petty pickup dyson haddock kettle ledger peel bland heap tidy topping trotter
-    fellows youngs stocks banner gallant getty almond parsley leaver rouse"""
+    fellows youngs stocks banner gallant getty almond parsley leaver rouse
+    cedar diamond emerald fable hyacinth laurel lotus mace maple marigold myrtle
+    amity bluebell cadence sapphire sonnet topaz tout"""
 )
 
 FORENAMES = words(
@@ -89,7 +91,14 @@ FORENAMES = words(
     ray rebel reed reign river robin rocky rod rose rusty sage sandy scarlet scout serenity sky
     skye sonny spence star storm summer sunday sunny sydney tam temperance treasure trinity unity
     verity vesper vi violet viv wade will willow win winter wisdom
-    happiness loveness memory talent obedience privilege prosperity testimony"""
+    happiness loveness memory talent obedience privilege prosperity testimony
+    bear blessing briar dove flint forest glory goodluck goodness halo indigo juniper lark legend
+    marvel meadow ocean phoenix pixie ranger raven reef ridge royal saint sunshine victory wolf wren
+    beauty brook candy cedar cherry courage diamond dream emerald fable fortune gem honey hyacinth
+    bud buster colt dash deacon dusty marshall norm rocket spike tex trey
+    amity bluebell cadence cinnamon lavender lilac rain sailor sonnet tiger
+    jade laurel liberty lotus loyal maple marigold myrtle peaches petal posy primrose rainbow
+    rowan sapphire sorrel success sterling tanner topaz tulip valiant velvet wonder"""
 )
 """Those of them that are given to children: before a surname they are the first name."""
 

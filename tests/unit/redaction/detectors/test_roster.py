@@ -8,7 +8,7 @@ import re
 import pytest
 
 from services.redaction.detectors import detect
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Reason
 from tests.unit.redaction.detectors.case_register import CASE, at, covered, found
 
@@ -392,3 +392,37 @@ def test_words_beside_such_mentions_stay(text: str) -> None:
 def test_a_date_after_the_number_of_a_list_is_whole() -> None:
     """The number with its full stop is no day of its own."""
     assert covered("3. 12 March 2019: seen at home", "12 March 2019", RECORDS)
+
+
+def _one(name: str, **more: object) -> Register:
+    return load_register(
+        json.dumps({"entries": [{"label": "A", "kind": "person", "names": [name], **more}]})
+    )
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "taken"),
+    [
+        ("Tom Tickle", "Mr Tickle reported as instructed.", "Tickle"),
+        ("Ann Darcy", "She watched him leave with Mr Darcy.", "Darcy"),
+        ("Tuesday Amari", "He was brought in by Tuesday, with no adult.", "Tuesday"),
+        ("Tuesday Amari", "23:25 - tuesday asked if we had seen it", "tuesday"),
+        ("Sunday Amari", "It ended after Sunday and Bishal came to blows.", "Sunday"),
+        ("Adwoa Reading", "It was signed ___A READING___ in pencil.", "A READING"),
+        ("Anne Sophie Marie Salt", "Enc. annesophiesalt_consent.jpg", "annesophiesalt"),
+    ],
+)
+def test_a_name_that_is_a_day_or_in_a_book_is_found(name: str, text: str, taken: str) -> None:
+    """That everybody knows the word does not excuse it where the register holds it."""
+    assert covered(text, taken, _one(name))
+
+
+def test_a_day_stays_for_somebody_called_after_it() -> None:
+    """Where it says when, it is nobody."""
+    assert not found("It is due by Tuesday and we meet every Tuesday.", _one("Tuesday Amari"))
+
+
+def test_a_number_is_found_as_a_spreadsheet_keeps_it() -> None:
+    """A cell of numbers drops the noughts at the head."""
+    register = _one("Ada Amari", identifiers=[{"type": "hospital", "value": "0482913"}])
+    assert found("x\t482913\ty", register) == [("482913", "hospital number")]
