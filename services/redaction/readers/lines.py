@@ -244,8 +244,9 @@ def _as_one(first: RawWord, word: RawWord) -> RawWord:
     return replace(
         first,
         text=first.text + word.text,
+        x0=min(first.x0, word.x0),
         y0=min(first.y0, word.y0),
-        x1=word.x1,
+        x1=max(first.x1, word.x1),
         y1=max(first.y1, word.y1),
     )
 

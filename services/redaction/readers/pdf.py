@@ -126,7 +126,8 @@ class _PageReader:
         self._shared = shared
         self._assembly = shared.assembly
         self._view = ViewMatrix(page)
-        self._fields = [self._view.box(*field) for field in fields]
+        self._fields = fields
+        self._quarters = 0
         self._drawn = Drawn()
         self._source = PageSource.TEXT
         self._turn = Turn()
@@ -134,8 +135,8 @@ class _PageReader:
 
     def read(self) -> set[str]:
         """Place the page's words and send the page; answers its warnings."""
-        text = read_words(self._page, self._view)
-        self._drawn = drawn_on(self._page, self._view)
+        text = self._upright()
+        self._fields = [self._view.box(*field) for field in self._fields]
         if not self._is_plain(text):
             self._set_unseen_apart(text)
         self._warnings |= text.warnings
@@ -156,10 +157,23 @@ class _PageReader:
             self._source,
             placed,
             has_images=bool(self._drawn.images),
-            turn=self._turn,
+            turn=self._turn._replace(quarters=(self._quarters + self._turn.quarters) % 4),
         )
         self._assembly.spots(self._index + 1, size, found)
         return self._warnings
+
+    def _upright(self) -> PageText:
+        """The page's words; one whose text lies on its side or its head is turned first."""
+        text = read_words(self._page, self._view)
+        self._drawn = drawn_on(self._page, self._view)
+        share = share_of_page(self._drawn.images, self._view.width, self._view.height)
+        if not text.askew or share > _SCAN_SHARE:  # a stamp says nothing of how a scan lies
+            return text
+        self._quarters = text.askew
+        self._page.set_rotation((self._page.get_rotation() + 90 * text.askew) % 360)
+        self._view = ViewMatrix(self._page)
+        self._drawn = drawn_on(self._page, self._view)
+        return read_words(self._page, self._view)
 
     def _spots(self, words: list[RawWord]) -> list[Found]:
         """Regions for a person's eye; a page of nothing else counts as read by nobody."""

@@ -20,6 +20,7 @@ import pypdfium2.raw as pdfium
 from services.redaction.readers.assemble import clean
 from services.redaction.readers.lines import RawWord
 from services.redaction.readers.signs import signs_of
+from services.redaction.readers.slanted import Crumb, quarters_askew, way_of, with_slanted
 
 _INVISIBLE_MODES = frozenset((3, 7))
 _FILLED = frozenset((0, 2))
@@ -54,6 +55,7 @@ class PageText:
 
     A font is known by its address, which is its own as long as a page that uses it is open.
     ``plain``: all text is solid, dark and whole, so that only something above it can hide it.
+    ``askew``: the quarter turns that would set most of it upright.
     """
 
     words: list[RawWord] = field(default_factory=list)
@@ -61,13 +63,15 @@ class PageText:
     warnings: set[str] = field(default_factory=set)
     fonts: set[int] = field(default_factory=set)
     plain: bool = True
+    askew: int = 0
 
 
 class _Style(NamedTuple):
     """What holds for every letter of one text object, which is known by its address, in ``items``.
 
     ``low`` and ``high`` say how far its line reaches where it runs level; else they are equal.
-    ``signs`` are letters that show something else than they say.
+    ``signs`` are letters that show something else than they say. ``way`` is its direction where
+    that is not level. ``moved`` is its box where pdfium tells wrong ones for its letters.
     """
 
     items: frozenset[int]
@@ -78,6 +82,8 @@ class _Style(NamedTuple):
     low: float = 0.0
     high: float = 0.0
     signs: Mapping[int, str] = MappingProxyType({})
+    way: int = 0
+    moved: Box | None = None
 
 
 _Stretch = tuple[str, int, int, float, float, float, float]
@@ -123,6 +129,11 @@ class ViewMatrix:
         )
         return across.value / _SCALE, down.value / _SCALE
 
+    def way(self, along: float, up: float) -> int:
+        """The seen direction of a step in page coordinates."""
+        (a, b, _), (c, d, _) = self.across, self.down
+        return way_of(a * along + b * up, c * along + d * up)
+
     def box(self, left: float, bottom: float, right: float, top: float) -> Box:
         """The seen box (x0, y0, x1, y1) of a box in page coordinates."""
         along, up, start = self.across
@@ -152,6 +163,7 @@ _font_size = _bare(pdfium.FPDFText_GetFontSize, ctypes.c_double)
 _font_weight = _bare(pdfium.FPDFText_GetFontWeight)
 _char_angle = _bare(pdfium.FPDFText_GetCharAngle, ctypes.c_float)
 _char_matrix = _bare(pdfium.FPDFText_GetMatrix)
+_object_matrix = _bare(pdfium.FPDFPageObj_GetMatrix)
 _loose_box = _bare(pdfium.FPDFText_GetLooseCharBox)
 _font_of = _bare(pdfium.FPDFTextObj_GetFont, ctypes.c_void_p)
 _render_mode = _bare(pdfium.FPDFTextObj_GetTextRenderMode)
@@ -207,6 +219,8 @@ class _Reader:
         self._handle = ctypes.c_void_p(ctypes.addressof(text_page.contents))
         self._view = view
         self._found = PageText()
+        self._crumbs: list[Crumb] = []
+        self._hidden_crumbs: list[Crumb] = []
         self._styles: dict[int, _Style] = {}
         self._known: dict[int, set[str]] = {}
         self._unknown: set[tuple[int, str]] = set()
@@ -217,6 +231,8 @@ class _Reader:
         self._loose_place = ctypes.byref(self._loose)
         self._matrix = pdfium.FS_MATRIX()
         self._matrix_place = ctypes.byref(self._matrix)
+        self._own = pdfium.FS_MATRIX()
+        self._own_place = ctypes.byref(self._own)
         self._shades = (ctypes.c_uint * 4)()
         self._shade_places = [ctypes.byref(self._shades, 4 * at) for at in range(4)]
 
@@ -234,7 +250,11 @@ class _Reader:
                 for word in zip(*inside, strict=True):
                     self._take(word, unclean=unclean)
             first = last
-        return self._found
+        found = self._found
+        found.askew = quarters_askew(found.words, self._crumbs)
+        found.words = with_slanted(found.words, self._crumbs)
+        found.hidden = with_slanted(found.hidden, self._hidden_crumbs)
+        return found
 
     def _stretches(self, pattern: re.Pattern[str], letters: str) -> _Stretches:
         """Every stretch that matches, with its box; no line of Python runs for each.
@@ -318,7 +338,7 @@ class _Reader:
             text = letters if letters[-1] != _HYPHEN else letters[:-1] + "-"
             self._found.words.append(RawWord(text, *box, height, style.bold, style.items))
         else:
-            self._add(self._shown(letters, first), style, box, unclean=unclean)
+            self._add(self._shown(letters, first), style, box, first, unclean=unclean)
 
     def _by_letter(self, letters: str, first: int) -> None:
         """A stretch of several text objects, cut where the style or the place changes."""
@@ -327,7 +347,12 @@ class _Reader:
             style = self._style(index)
             _char_box(self._handle, index, *self._edge_places)
             left, right, bottom, top = _four_edges(self._edges)
-            apart = style.hidden != before.hidden or _is_apart(ink, left, bottom)
+            if style.moved:
+                left, bottom, right, top = style.moved
+            if style.way or before.way:
+                apart = style is not before
+            else:
+                apart = style.hidden != before.hidden or _is_apart(ink, left, bottom)
             raised = style is not before and _is_note_mark(letters[index - first], style, before)
             if index > begin and (apart or raised):
                 self._end(letters[begin - first : index - first], before, ink, begin)
@@ -340,9 +365,10 @@ class _Reader:
         places = range(first, first + len(letters))
         box = self._word_box(ink, style.size, places)
         items = frozenset[int]().union(*(self._style(index).items for index in places))
-        self._add(self._shown(letters, first), style._replace(items=items), box, unclean=True)
+        style = style._replace(items=items)
+        self._add(self._shown(letters, first), style, box, first, unclean=True)
 
-    def _add(self, letters: str, style: _Style, box: Box, *, unclean: bool) -> None:
+    def _add(self, letters: str, style: _Style, box: Box, first: int, *, unclean: bool) -> None:
         text = letters.replace(_HYPHEN, "-")
         if unclean:
             paired = text.encode("utf-16", "surrogatepass").decode("utf-16", "ignore")
@@ -351,7 +377,24 @@ class _Reader:
             hidden = style.hidden or self._is_out_of_sight(box)
             height = (box[3] - box[1]) or style.size
             word = RawWord(text, *box, height, style.bold, style.items)
-            (self._found.hidden if hidden else self._found.words).append(word)
+            words = self._found.hidden if hidden else self._found.words
+            if style.way:
+                crumb = self._crumb(word, style, first, len(words))
+                (self._hidden_crumbs if hidden else self._crumbs).append(crumb)
+            else:
+                words.append(word)
+
+    def _crumb(self, word: RawWord, style: _Style, first: int, at: int) -> Crumb:
+        _char_matrix(self._handle, first, self._matrix_place)
+        m = self._matrix
+        x, y = (m.e, m.f) if style.moved else self._origin(first)
+        word.size = abs(style.size) * math.hypot(m.c, m.d) or word.size
+        return Crumb(word, style.way, self._view.box(x, y, x, y)[:2], at)
+
+    def _origin(self, index: int) -> tuple[float, float]:
+        x, y = ctypes.c_double(), ctypes.c_double()
+        pdfium.FPDFText_GetCharOrigin(self._page, index, ctypes.byref(x), ctypes.byref(y))
+        return x.value, y.value
 
     def _shown(self, letters: str, first: int) -> str:
         """What the letters show; a person is told of those that nobody can make sense of."""
@@ -364,6 +407,7 @@ class _Reader:
             if sign is None and not self._has_meaning(letter, style, first + at):
                 unknown += 1
                 within |= letter not in _PRIVATE_USE and letters[at - 1 : at].isalpha()
+                within |= bool(style.way)  # such letters may come one by one
             shown.append(letter if sign is None else sign)
         if unknown > 1 or within:  # a single one is a bullet from a symbol font
             self._found.warnings.add("letters-without-meaning")
@@ -386,7 +430,7 @@ class _Reader:
         """The word's ink and its place in the line, whichever reaches further."""
         line, loose, place, page = _Extent(), self._loose, self._loose_place, self._handle
         for index in places:
-            if _loose_box(page, index, place):
+            if not self._style(index).moved and _loose_box(page, index, place):
                 left, top, right, bottom = _four_sides(loose)
                 line.add(left, bottom, right, top)
         has_ink = ink.right >= ink.left
@@ -415,9 +459,36 @@ class _Reader:
         self._found.fonts.add(font)
         if _has_transparency(item) or _count_clips(ctypes.c_void_p(_clip_path(item))) > 0:
             self._found.plain = False
-        low, high = self._reach(index, size)
+        _char_matrix(page, index, self._matrix_place)
+        way = self._view.way(size * self._matrix.a, size * self._matrix.b)
+        moved = self._moved(index, item)
+        low, high = (0.0, 0.0) if way or moved else self._reach(index, size)
         hidden, signs = self._hides(item), self._signs_of(font)
-        return _Style(frozenset((address,)), font, hidden, size, bold, low, high, signs)
+        return _Style(frozenset((address,)), font, hidden, size, bold, low, high, signs, way, moved)
+
+    def _moved(self, index: int, item: ctypes.c_void_p) -> Box | None:
+        """The box on the page of an object whose letters are told in the coordinates of its form.
+
+        pdfium does so where a file says what glyphs stand for, as browsers do of every "fi". The
+        letter's matrix, which was just asked for, is the page's all the same.
+        """
+        there, own = self._matrix, self._own
+        if not _object_matrix(item, self._own_place) or bytes(there) == bytes(own):
+            return None
+        scale = own.a * own.d - own.b * own.c
+        if not scale or math.dist(self._origin(index), (own.e, own.f)) > _LEVEL:
+            return None
+        edges = [ctypes.c_float() for _ in range(4)]
+        known = ctypes.cast(item, pdfium.FPDF_PAGEOBJECT)
+        if not pdfium.FPDFPageObj_GetBounds(known, *map(ctypes.byref, edges)):
+            return None
+        corners = [(x.value - own.e, y.value - own.f) for x in edges[::2] for y in edges[1::2]]
+        inner = [
+            ((own.d * x - own.c * y) / scale, (own.a * y - own.b * x) / scale) for x, y in corners
+        ]
+        across = [there.a * x + there.c * y + there.e for x, y in inner]
+        up = [there.b * x + there.d * y + there.f for x, y in inner]
+        return min(across), min(up), max(across), max(up)
 
     def _signs_of(self, font: int) -> Mapping[int, str]:
         if font not in self._signs:

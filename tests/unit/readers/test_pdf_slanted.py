@@ -1,0 +1,76 @@
+"""Text that is not level, and text in forms, as browsers print them: whole and in its place."""
+
+from __future__ import annotations
+
+import io
+
+import pikepdf
+import pytest
+from PIL import Image
+from reportlab.pdfgen import canvas
+
+from services.redaction.readers.client import render_pages
+from shared.ports.source import BytesSource
+from tests.builders import files
+
+LEVEL = "The assessment was not completed within the timescale."
+SAID = "Amy Okafor rang 07700 900417"
+
+
+def slanted(degrees: int) -> bytes:
+    """A level line, and one at an angle of which every letter is drawn by itself."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, invariant=1)
+    page.drawString(50, 780, LEVEL)
+    page.translate(300, 400)
+    page.rotate(degrees)
+    for at, letter in enumerate(SAID):
+        page.drawString(page.stringWidth(SAID[:at]), 0, letter.strip())
+    page.save()
+    return out.getvalue()
+
+
+@pytest.mark.parametrize("degrees", [45, 90, 180, 270])
+def test_letters_at_an_angle_are_words_in_their_order(read, degrees):
+    """A name in a column heading on its side is a name, not a heap of letters."""
+    assert read(slanted(degrees)).reading.text.split("\n") == [LEVEL, SAID]
+
+
+@pytest.mark.parametrize("degrees", [90, 180, 270])
+def test_a_page_of_text_on_its_side_or_head_is_set_upright(read, sandbox, degrees):
+    """It reads as the upright page does, and its words lie where its turned picture has them."""
+    upright = files.pdf_text([[LEVEL, LEVEL, SAID]])
+    out = io.BytesIO()
+    with pikepdf.open(io.BytesIO(upright)) as document:
+        document.pages[0].Rotate = degrees
+        document.save(out)
+    expected, reading = read(upright).reading, read(out.getvalue()).reading
+    assert reading.text == expected.text
+    (page,) = reading.pages
+    assert page.words == expected.pages[0].words
+    (drawn,) = render_pages(sandbox, BytesSource(out.getvalue()), 72)
+    shown, word = drawn.upright(page), page.words[1]
+    picture = Image.frombytes(shown.mode, (shown.width_px, shown.height_px), shown.pixels)
+    assert picture.convert("L").crop((word.x0, word.y0, word.x1, word.y1)).getextrema()[0] < 100
+
+
+def test_joined_letters_in_a_form_stay_in_their_word(read):
+    """A browser prints pale text into a form of its own scale, and says what each "ffi" is."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, invariant=1)
+    page.beginForm("pale")
+    page.drawString(10, 10, "Mrs Gri")
+    page.addLiteral("/Span <</ActualText (ffi)>> BDC")
+    page.drawString(10 + page.stringWidth("Mrs Gri"), 10, "ffi")
+    page.addLiteral("EMC")
+    page.drawString(10 + page.stringWidth("Mrs Griffi"), 10, "ths rang")
+    page.endForm()
+    page.translate(200, 600)
+    page.scale(1.5, 1.5)
+    page.doForm("pale")
+    page.save()
+    reading = read(out.getvalue()).reading
+    assert reading.text == "Mrs Griffiths rang"
+    name = reading.pages[0].words[1]
+    assert 245 < name.x0 < name.x1 < 320
+    assert name.y1 - name.y0 < 25
