@@ -25,6 +25,7 @@ from services.redaction.editions.segments import Item, Segment, Stops
 _RIGHT_MARGIN = 12.0
 _ABOVE, _BELOW = 0.05, 0.2  # of the line height: accents, underlines
 _ROTATED, _SHORT = 2.5, 3
+_ON_END = 1.5  # of the thickness of a line on its side: what is higher may run down as well
 _SAME_END = 1.0  # points by which lines set to the right may differ
 _WALL, _OFF_WALL = 1.3, 3.0  # points off a drawn line where masks end and words begin
 _BEFORE, _LONG = 4.0, 12  # points and font sizes: what tells a rule from an underline
@@ -182,6 +183,7 @@ class Surroundings:
         self.stops = stops
         self._ends = Stops([s.x1 for _, _, s in self._placed if s.items is None], _SAME_END)
         self._least = _LEAST_REACH[source]
+        self._exact = source is PageSource.TEXT
 
     def _between(self, top: float, bottom: float) -> Sequence[tuple[float, float, Segment]]:
         """Whatever may reach into a height, with its top and bottom."""
@@ -212,14 +214,24 @@ class Surroundings:
         return flush_right or self.stops.several(segment.x0)
 
     def down(self, segment: Segment, height: float) -> tuple[float, float]:
-        """From where to where a segment on its side is masked: between lines that run across."""
+        """From where to where a segment on its side is masked: between lines that run across.
+
+        Where boxes are exact, all words of a line on its side have the same edges; so a short
+        answer with other edges, under a column heading, runs across too.
+        """
         top, bottom = min(w.y0 for w in segment.words), max(w.y1 for w in segment.words)
         middle, wide = (segment.x0 + segment.x1) / 2, segment.x1 - segment.x0
+
+        def runs_across(other: Segment, high: float) -> bool:
+            long = other.x1 - other.x0
+            if self._exact and long < wide - _SAME_END and high < _ON_END * wide:
+                return other.x0 < segment.x1 and segment.x0 < other.x1
+            return other.x0 < middle < other.x1 and long > max(high, wide + _SAME_END)
+
         across = [
             (y0, y1)
             for y0, y1, other in self._placed
-            if other.items is None and other.x0 < middle < other.x1
-            if other.x1 - other.x0 > max(y1 - y0, wide + _SAME_END)
+            if other.items is None and runs_across(other, y1 - y0)
         ]
         above = max((y1 + 1.0 for _, y1 in across if y1 + 1.0 < top), default=0.0)
         return above, min((y0 - 1.0 for y0, _ in across if y0 - 1.0 > bottom), default=height)

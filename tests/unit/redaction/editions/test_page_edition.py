@@ -293,6 +293,20 @@ def test_a_line_on_its_side_goes_whole_and_spares_the_lines_across_it():
     assert ImageChops.difference(before, after).getextrema()[1] < 60
 
 
+def test_short_answers_under_a_heading_on_its_side_stay():
+    """Who attended is told by a letter in a narrow column, below the name."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, pagesize=A4, invariant=1)
+    page.drawString(193, 480, "Y")
+    page.drawString(50, 760, "An upright line that crosses the column of the name")
+    page.rotate(90)
+    page.drawString(500, -200, "Wilhelmina")
+    page.save()
+    made = pixels(edition(out.getvalue(), {"Wilhelmina": "Child A"}), 72)
+    assert made.crop((188, 270, 205, 344)).getextrema()[0] > 200
+    assert made.crop((190, 350, 205, 364)).getextrema()[0] < 100
+
+
 def test_three_hundred_pages_take_the_memory_of_one():
     """Pages are streamed: three hundred need no more than a few."""
     page = next(render(line_pdf([(50, 100, "x")]), 40))
