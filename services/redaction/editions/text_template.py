@@ -22,7 +22,8 @@ TEXT_TEMPLATE = rb"""
 #set table(stroke: 0.5pt + luma(120), inset: 5pt)
 #show heading: set block(above: 1.3em, below: 0.7em, sticky: true)
 #show quote.where(block: true): it => block(
-  inset: (left: 9pt), stroke: (left: 1.5pt + luma(150)), above: 0.8em, below: 0.8em, it.body,
+  inset: (left: 9pt, y: 1.5pt), stroke: (left: 1.5pt + luma(150)),
+  above: 0.8em, below: 0.8em, it.body,
 )
 
 #let label(words) = box(
@@ -63,7 +64,8 @@ TEXT_TEMPLATE = rb"""
   else if item.k == "quote" { quoted(item.depth, par(shown(item.c))) }
   else if item.k == "note" {
     set text(size: 9.5pt)
-    block(inset: (left: 8pt), stroke: (left: 1.5pt + luma(150)), par(shown(item.c)))
+    // A bar as short as one line could be a letter: the verifier would read every page by eye.
+    block(inset: (left: 8pt, y: 1.5pt), stroke: (left: 1.5pt + luma(150)), par(shown(item.c)))
   }
   else if item.k == "list" { entries(item.items) }
   else if item.k == "table" { tabled(item) }

@@ -16,6 +16,8 @@ from services.redaction.editions import content, text_edition, typesetter
 from services.redaction.editions.columns import PORTRAIT, sheet_of
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.editions.text_template import TEXT_TEMPLATE
+from services.redaction.proof import ocr
+from services.redaction.proof.looking import look
 from services.redaction.proof.verify import verify_files
 from shared.domain.errors import Invalid
 from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
@@ -388,3 +390,12 @@ def test_the_typesetter_keeps_no_text(monkeypatch):
     monkeypatch.setattr(typesetter.typst, "Compiler", Counted)
     built(ReadingBuilder().add(K.PARAGRAPH, "secret"))
     assert runs == [TEXT_TEMPLATE, *[b""] * 11]
+
+
+def test_a_note_of_one_line_does_not_have_every_page_read_by_eye():
+    """A bookmark or an attachment's name is such a note, and reading takes a second a page."""
+    builder = ReadingBuilder()
+    builder.add(K.NOTE, "A bookmark")
+    made = built(builder)
+    list(look("edition.pdf", made))
+    assert ocr.how_to_read(made, "pdf") == ocr.BY_SPECIMEN
