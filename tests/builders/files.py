@@ -812,8 +812,13 @@ def eml(
     return message.as_bytes()
 
 
-def msg(subject: str, body: str, attachments: Mapping[str, bytes] | None = None) -> bytes:
-    """A minimal Outlook message in its own container."""
+def msg(
+    subject: str,
+    body: str,
+    attachments: Mapping[str, bytes] | None = None,
+    inline: Sequence[str] = (),
+) -> bytes:
+    """A minimal Outlook message in its own container; it shows the ``inline`` files in its text."""
     texts = {
         0x001A: "IPM.Note", 0x0037: subject, 0x1000: body, 0x0C1A: "Ann Headteacher",
         0x0E04: "Safeguarding", 0x0C1F: "head@school.example",
@@ -823,7 +828,7 @@ def msg(subject: str, body: str, attachments: Mapping[str, bytes] | None = None)
     tree: dict[str, object] = _mapi(header, texts, {}, {0x340D: 0x00040000})
     for at, (name, data) in enumerate(files.items()):
         tree[f"__attach_version1.0_#{at:08X}"] = _mapi(
-            bytes(8), {0x3707: name}, {0x3701: data}, {0x3705: 1}
+            bytes(8), {0x3707: name}, {0x3701: data}, {0x3705: 1, 0x3714: 4 * (name in inline)}
         )
     return _compound(tree)
 

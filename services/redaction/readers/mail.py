@@ -46,6 +46,7 @@ _WORDS = re.compile(r"\w+")
 _QUOTE_MARKS = re.compile(r"\A(?:>[ \t]?)+")
 _ENCODED_WORD = re.compile(r"=\?([^?*\s]{1,40})(?:\*[^?\s]{0,20})?\?([bBqQ])\?([\s\S]{0,1000}?)\?=")
 _ENCODED = re.compile(rf"{_ENCODED_WORD.pattern}(?:\s*{_ENCODED_WORD.pattern})*")
+_CONTENT_ID = re.compile(r"""\bcid:([^\s"'<>)]+)""", re.IGNORECASE)
 _NOT_BASE64 = re.compile(r"[^A-Za-z0-9+/]")
 
 
@@ -78,8 +79,8 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     parts = list(_leaves(message, 0))
     if any(part.get_content_type() in _SMIME for part in parts):
         assembly.warn("body-not-read")  # a signed envelope is handed out, not opened
-    _add_text(assembly, parts)
-    _add_attachments(assembly, [part for part in parts if not _is_text(part)])
+    html = _add_text(assembly, parts)
+    _add_attachments(assembly, [part for part in parts if not _is_text(part)], shown_in(html))
     _warn_of_defects(assembly, [message, *parts])
 
 
@@ -191,13 +192,20 @@ def _is_text(part: Message) -> bool:
     )
 
 
-def _add_text(assembly: Assembly, parts: list[Message]) -> None:
+def _add_text(assembly: Assembly, parts: list[Message]) -> str:
+    """Append what the message says; answers its HTML."""
     plain: list[str] = []
     html: list[str] = []
     for part in parts:
         if _is_text(part):
             (html if part.get_content_type() == "text/html" else plain).append(_part_text(part))
     add_body(assembly, "\n\n".join(plain), "\n".join(html))
+    return "\n".join(html)
+
+
+def shown_in(html: str) -> frozenset[str]:
+    """The content ids of the pictures that a message shows in its text."""
+    return frozenset(_CONTENT_ID.findall(html))
 
 
 def _part_text(part: Message) -> str:
@@ -222,14 +230,14 @@ def _file_name(part: Message) -> str:
         return "attachment"
 
 
-def _add_attachments(assembly: Assembly, parts: list[Message]) -> None:
+def _add_attachments(assembly: Assembly, parts: list[Message], shown: frozenset[str]) -> None:
     assembly.part("Attachment names")
     files = []
     for part in parts:
         data = _payload(part)
         if not (data or _file_name(part)) or _is_dressing(part):
             continue
-        if _is_decoration(part, data):
+        if _is_decoration(part, data, shown):
             assembly.warn("images-left-out")
             continue
         inner = part.get_content_maintype() == "message"
@@ -241,12 +249,16 @@ def _add_attachments(assembly: Assembly, parts: list[Message]) -> None:
         assembly.attachment(name, len(data), pieces_of(data))
 
 
-def _is_decoration(part: Message, data: bytes) -> bool:
-    """A small picture shown inside the message, such as a logo under a signature."""
+def _is_decoration(part: Message, data: bytes, shown: frozenset[str]) -> bool:
+    """A small picture shown inside the message, such as a logo under a signature.
+
+    Some mail programs call it an attachment all the same.
+    """
+    in_text = str(part.get("Content-ID", "")).strip("<> ") in shown
     return (
         part.get_content_maintype() == "image"
         and ("Content-ID" in part or "Content-Location" in part)
-        and part.get_content_disposition() != "attachment"
+        and (in_text or part.get_content_disposition() != "attachment")
         and is_ornament(len(data), data)
     )
 

@@ -17,7 +17,8 @@ from oxmsg.properties import Properties
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly, pieces_of
-from services.redaction.readers.mail import SHOWN, add_body, add_headers
+from services.redaction.readers.mail import SHOWN, add_body, add_headers, shown_in
+from services.redaction.readers.pictures_inside import is_ornament
 from services.redaction.readers.web_page import decode_html
 from shared.ports.program import ProgramRefusal, ProgramSource
 
@@ -29,6 +30,8 @@ _HEADER = struct.Struct("<30xH12xI16xI4xI")
 _SECTOR_SIZES = (9, 12)
 _EMBEDDED_HEADER = 24
 _EMBEDDED_STORAGE = "__substg1.0_3701000D"
+_CONTENT_ID, _ATTACH_FLAGS, _SHOWN_IN_HTML = 0x3712, 0x3714, 4  # MS-OXCMSG 2.2.2
+_PICTURES = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8")
 _ENCRYPTED_CLASSES = ("ipm.note.smime", "ipm.note.secure")
 
 
@@ -42,7 +45,8 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     if kind.startswith(_ENCRYPTED_CLASSES) and "multipartsigned" not in kind:
         raise ProgramRefusal("file-encrypted")
     _add_message(assembly, message.properties, dict(_transport_headers(message)))
-    files = _attachments(message._storage, assembly, 0)  # noqa: SLF001 - no public way to nested ones
+    shown = shown_in(_html(message.properties))
+    files = _attachments(message._storage, shown, assembly, 0)  # noqa: SLF001 - no public way to nested ones
     assembly.part("Attachment names")
     for name, _ in files:
         assembly.add(BlockKind.NOTE, name)
@@ -118,7 +122,9 @@ def _html(properties: Any) -> str:
     return decode_html(data) if data else _text(properties, constants.PID_BODY_HTML)
 
 
-def _attachments(storage: Any, assembly: Assembly, depth: int) -> list[tuple[str, bytes]]:
+def _attachments(
+    storage: Any, shown: frozenset[str], assembly: Assembly, depth: int
+) -> list[tuple[str, bytes]]:
     """Files attached at any depth; messages attached are read in place."""
     if depth > _MAX_DEPTH:
         raise ProgramRefusal("file-too-deep")
@@ -129,11 +135,21 @@ def _attachments(storage: Any, assembly: Assembly, depth: int) -> list[tuple[str
         data = properties.binary_prop_value(constants.PID_ATTACH_DATA_BINARY)
         if inner:
             assembly.part("Email", depth + 1)
-            _add_message(assembly, Properties(inner[0], _EMBEDDED_HEADER), {})
-            files += _attachments(inner[0], assembly, depth + 1)
+            message = Properties(inner[0], _EMBEDDED_HEADER)
+            _add_message(assembly, message, {})
+            files += _attachments(inner[0], shown_in(_html(message)), assembly, depth + 1)
+        elif data is not None and _is_decoration(properties, data, shown):
+            assembly.warn("images-left-out")
         elif data is not None:
             name = _text(properties, constants.PID_ATTACH_LONG_FILENAME)
             files.append(
                 (name or _text(properties, constants.PID_ATTACH_FILENAME) or "attachment", data)
             )
     return files
+
+
+def _is_decoration(properties: Any, data: bytes, shown: frozenset[str]) -> bool:
+    """A small picture shown inside the message, such as a logo under a signature."""
+    flagged = (properties.int_prop_value(_ATTACH_FLAGS) or 0) & _SHOWN_IN_HTML
+    in_text = bool(flagged) or _text(properties, _CONTENT_ID) in shown
+    return in_text and data.startswith(_PICTURES) and is_ornament(len(data), data)

@@ -197,6 +197,32 @@ def test_eml_signature_logo_is_left_out_and_other_pictures_are_not(read):
     assert "images-left-out" in result.reading.warnings
 
 
+def small_logo() -> bytes:
+    """A picture as it stands under a signature."""
+    out = io.BytesIO()
+    files.picture(["logo"], width=300, height=150).save(out, "PNG")
+    return out.getvalue()
+
+
+def test_eml_logo_that_the_text_shows_is_left_out_though_called_an_attachment(read):
+    """A logo without words is a page nobody has read, and would hold back the whole message."""
+    message = EmailMessage()
+    message["From"], message["To"] = "a@b.example", "c@d.example"
+    message.set_content('<p>Hello</p><img src="cid:ii_1">', subtype="html")
+    for name in ("ii_1", "f_2"):
+        message.add_attachment(small_logo(), "image", "png", cid=f"<{name}>", filename=name)
+    assert [name for name, _ in read(message.as_bytes()).attachments] == ["f_2"]
+
+
+def test_msg_signature_logo_is_left_out_and_other_files_are_not(read):
+    """Nearly every message from an agency has one."""
+    page = files.picture_file(["Mum, he hit me again"])
+    held = {"logo.png": small_logo(), "page.png": page, "a.txt": b"x", "photo.png": small_logo()}
+    result = read(files.msg("Visit", "Hello", held, inline=["logo.png", "page.png", "a.txt"]))
+    assert [name for name, _ in result.attachments] == ["page.png", "a.txt", "photo.png"]
+    assert "images-left-out" in result.reading.warnings
+
+
 def test_msg_headers_text_and_attachment(read):
     """An Outlook message reads like the e-mail it is."""
     result = read(files.msg("Case conference", "Amelia was seen.\n\nBye", {"a.txt": b"inside"}))
