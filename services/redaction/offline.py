@@ -28,6 +28,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Detect, Span
 from services.redaction.editions.page_edition import Region
 from services.redaction.proof.certificate import Provenance, issue_certificate
+from services.redaction.proof.report import Finding
 from services.redaction.readers.client import RenderedPage, read_document, render_pages
 from shared.crypto.framing import Json
 from shared.crypto.keys import new_signing_key, public_key_to_pem
@@ -40,6 +41,7 @@ from shared.ports.source import BytesSource, Source
 
 MAX_DEPTH = 4
 MAX_PARTS = 200
+_MOST_PLACES = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,7 +214,7 @@ def _proved(
     """A signed certificate for each output; raises Invalid ``verifier-found``."""
     report = pipeline.prove_all(made, run.register, run.audience, (), witnesses)
     if not report.clean:
-        raise Invalid("verifier-found", "The verifier found something in the output.")
+        raise Invalid("verifier-found", _where(report.findings, parts, run.register))
     certificates = []
     for index, ((name, _), part) in enumerate(zip(made, parts, strict=True)):
         provenance = Provenance(
@@ -231,6 +233,23 @@ def _proved(
         )
         certificates.append((f"{name}.certificate.json", content))
     return certificates
+
+
+def _where(findings: Sequence[Finding], parts: Sequence[Part], register: Register) -> str:
+    """What stopped a file and what to do: labels and pages, never a value."""
+    places = []
+    for found in sorted(findings, key=lambda one: (one.file, not one.page, one.page)):
+        known = 0 <= found.entry < len(register.entries)
+        what = f"{found.kind} of {register.entries[found.entry].label}" if known else found.reason
+        part = parts[found.file].path[1:]
+        page = f" on page {found.page}" if found.page else ""
+        places.append(what + page + (f" in part {part}" if part else ""))
+    listed = "; ".join(list(dict.fromkeys(places))[:_MOST_PLACES])
+    return (
+        f"The verifier found something in the output: {listed}. It may be a value that is cut in "
+        "two, misspelt or in a picture, or words that spell one by chance. Change it in a copy "
+        "of the file, or send the file through a review."
+    )
 
 
 def _digest(source: Source) -> str:

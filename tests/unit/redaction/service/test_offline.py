@@ -106,6 +106,15 @@ def test_an_edition_that_the_verifier_stops_leaves_nothing(tmp_path: Path, run: 
     assert outputs(run) == ["report.json"]
 
 
+def test_whoever_is_stopped_by_the_verifier_is_told_where(tmp_path: Path, run: offline.Run):
+    """The label and the page are said, and the value is not."""
+    told: list[str] = []
+    run = replace(run, find=lambda _text, _register: [])
+    offline.redact(run, [given(tmp_path, "a.zip", zip_of({"a.txt": b"Tilly."}))], told.append)
+    assert "name of Child A on page 1 in part 01" in told[0]
+    assert "tilly" not in told[0].lower()
+
+
 def test_a_detector_that_fails_leaves_nothing(tmp_path: Path, run: offline.Run):
     """What a plug-in could not look at is not written."""
 
