@@ -6,6 +6,7 @@ is composed from the words themselves.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from statistics import median
@@ -24,6 +25,8 @@ _HEADING_WORDS = 14
 _PITCH = 1.45
 _NEIGHBOURS = 4
 _SPACE = 0.5
+_ADDRESS = re.compile(r"[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
+_LONGEST_ADDRESS = 254
 
 
 def place(assembly: Assembly, lines: Sequence[Line]) -> list[Placed]:
@@ -87,9 +90,13 @@ class _Writer:
     def _flowing(self, lines: Sequence[Sequence[RawWord]]) -> list[str]:
         """Lines as one text, in pieces: each line with what parts it from the next."""
         texts = [" ".join([word.text for word in words]) for words in lines]
+        if all(len(words) == 1 for words in lines) and _is_cut_address(texts):
+            return texts
         for at, (words, following) in enumerate(pairwise(lines)):
             last = words[-1].text
             ending, gap = self._hyphens.end(last, following[0].text)
+            if gap == " " and _may_be_cut(words, following[0], lines):
+                gap = "\n"
             texts[at] = texts[at][: -len(last)] + ending + gap
         return texts
 
@@ -105,6 +112,27 @@ class _Writer:
             self._line += 1
             at += len(text)
         return at
+
+
+def _is_cut_address(pieces: Sequence[str]) -> bool:
+    """Whether pieces are one e-mail address, which none of them is alone."""
+    whole = "".join(pieces)
+    if len(whole) > _LONGEST_ADDRESS or not _ADDRESS.fullmatch(whole):
+        return False
+    return not any(map(_ADDRESS.fullmatch, pieces))
+
+
+def _may_be_cut(
+    line: Sequence[RawWord], after: RawWord, lines: Sequence[Sequence[RawWord]]
+) -> bool:
+    """Whether a word may go on in the next line, without a hyphen, as it does in a narrow cell.
+
+    It then fills a line alone. The break is kept: across one, the halves of a name are found.
+    """
+    word = line[0]
+    if len(line) > 1 or (after.text[0].isupper() and word.text[-1].islower()):
+        return False
+    return all(other[-1].x1 - other[0].x0 < word.x1 - word.x0 + word.size for other in lines)
 
 
 def _groups(lines: Sequence[Line]) -> list[list[Line] | Table]:

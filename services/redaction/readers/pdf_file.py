@@ -5,6 +5,7 @@ from __future__ import annotations
 import ctypes
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
+from itertools import pairwise
 from typing import Any
 
 import pypdfium2
@@ -19,6 +20,7 @@ _MAX_POINTS = 14_400.0
 _THIN = 2.0
 _BENDS, _SEGMENTS = 18, 500
 _BOX, _ROUND_BOX = 5, 17  # points of a box, and of one with round corners; a disc has fewer
+_DETOUR, _FILLS = 1.01, 0.88  # of the way round a box, and of its area; a disc has 0.79
 _BULLET = 6.0  # points
 _LEAST_WALL, _MOST_WALLS = 6.0, 2_000
 _MOST_FIELDS = 500  # on a page; no form has so many
@@ -166,14 +168,45 @@ def _look_at(items: Iterable[Any], drawn: Drawn, to_view: ToView, depth: int = 0
         elif bounded and kind in {pdfium.FPDF_PAGEOBJ_IMAGE, pdfium.FPDF_PAGEOBJ_FORM}:
             drawn.images.append(to_view(left, bottom, right, top))
         elif bounded and not thin and kind == pdfium.FPDF_PAGEOBJ_PATH:
-            if _is_bent(item):
-                drawn.curves.append(to_view(left, bottom, right, top))
-            elif _may_be_letters(item) and not _is_bullet(item, right - left, top - bottom):
-                drawn.outlines.append(to_view(left, bottom, right, top))
+            _sort_shape(item, to_view(left, bottom, right, top), drawn)
         elif bounded and thin and max(right - left, top - bottom) > _LEAST_WALL:
             box = to_view(left, bottom, right, top)
             if box[3] - box[1] > _LEAST_WALL and len(drawn.walls) < _MOST_WALLS:
                 drawn.walls.append(box)
+
+
+def _sort_shape(path: Any, box: Box, drawn: Drawn) -> None:
+    if _is_bent(path):
+        shapes = drawn.curves
+    elif _may_be_letters(path) and not _is_bullet(path, box[2] - box[0], box[3] - box[1]):
+        shapes = drawn.outlines
+    else:
+        return
+    if not _is_round_box(path):
+        shapes.append(box)
+
+
+def _is_round_box(path: Any) -> bool:
+    """Whether a shape is one line once round a box, however its corners are rounded.
+
+    It then goes no further across and down than the sides of that box, and encloses nearly all
+    of it. No letter with a bend does, and nothing a pen writes.
+    """
+    count = pdfium.FPDFPath_CountSegments(path)
+    if count > _SEGMENTS:
+        return False
+    x, y, points = ctypes.c_float(), ctypes.c_float(), []
+    for index in range(count):
+        segment = pdfium.FPDFPath_GetPathSegment(path, index)
+        if index and pdfium.FPDFPathSegment_GetType(segment) == pdfium.FPDF_SEGMENT_MOVETO:
+            return False
+        pdfium.FPDFPathSegment_GetPoint(segment, ctypes.byref(x), ctypes.byref(y))
+        points.append((x.value, y.value))
+    wide, high = (max(values) - min(values) for values in zip(*points, strict=True))
+    steps = list(pairwise([*points, points[0]]))
+    way = sum(abs(x1 - x0) + abs(y1 - y0) for (x0, y0), (x1, y1) in steps)
+    area = abs(sum(x0 * y1 - x1 * y0 for (x0, y0), (x1, y1) in steps)) / 2
+    return way <= 2 * _DETOUR * (wide + high) and area >= _FILLS * wide * high
 
 
 def _through(form: Any, to_view: ToView) -> ToView:

@@ -39,5 +39,7 @@ _NOT_NAME = re.compile(r"[^A-Za-z0-9]")
 def signs_of(font: str) -> dict[int, str]:
     """What letters of a font show, for ``str.translate``; empty where they show themselves."""
     name = _NOT_NAME.sub("", font.rpartition("+")[2]).casefold()
+    if name.startswith("opensymbol"):  # stands in for Symbol and Wingdings, and has letters too
+        return {_PRIVATE + code: sign for code, sign in {**_WINGDINGS, 0xB7: "\u2022"}.items()}
     signs = next((signs for start, signs in _FONTS if name.startswith(start)), {})
     return {base + code: sign for code, sign in signs.items() for base in (0, _PRIVATE)}

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import io
 import shutil
 
 import pytest
+from reportlab.pdfgen import canvas
 
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
 from services.redaction.readers.client import render_pages
@@ -62,6 +64,19 @@ def test_pdf_table_drawn_cell_by_cell_keeps_its_rows(read):
     ]
     told = [[" ".join(cell) for cell in row] for row in table]
     assert rows(read(files.pdf_cells(table)).reading) == told
+
+
+def test_pdf_word_cut_by_a_narrow_cell_keeps_its_break(read):
+    """With a space in it, "Theres a" is no name to detection and stops the edition."""
+    table = [
+        [["Born"], ["Who"], ["What"]],
+        [["04/05/2", "017"], ["Theres", "a"], ["a", "long visit"]],
+        [["amy"], ["amy.o", "k@exam", "ple.org"], ["Amy", "a@b.example"]],
+    ]
+    assert rows(read(files.pdf_cells(table)).reading)[1:] == [
+        ["04/05/2\n017", "Theres\na", "a long visit"],
+        ["amy", "amy.ok@example.org", "Amy a@b.example"],
+    ]
 
 
 def test_pdf_table_whose_cells_are_full_is_parted_by_its_lines(read):
@@ -380,6 +395,34 @@ def test_pdf_ticked_and_empty_boxes_are_told_apart(read):
     signs = {0xFE: 0xF0FE, 0xA8: 0xF0A8}
     reading = read(files.pdf_meaning(["þ", "¨"], signs, "ABCDEE+Wingdings-Regular")).reading
     assert reading.text.split() == ["☑", "☐"]
+
+
+def test_pdf_bullets_of_a_converted_word_file_are_bullets(read):
+    """LibreOffice draws them in a font of its own, under the numbers they had in Word's."""
+    reading = read(files.pdf_meaning(["þ", "¨"], {0xFE: 0xF0B7, 0xA8: 0x6C}, "OpenSymbol")).reading
+    assert "\uf0b7" not in reading.text
+    assert reading.text.endswith("l")
+
+
+def test_pdf_boxes_with_round_corners_are_neither_letters_nor_handwriting(read):
+    """Printed web pages are made of them, in as many short bends as the browser likes."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, invariant=1)
+    for top, fill in ((700, 0), (600, 1)):
+        path = page.beginPath()
+        path.moveTo(300, top)
+        for step in range(12):
+            path.arcTo(290, top, 310, top + 20, 270 + 15 * step, 15)
+        for step in range(12):
+            path.arcTo(40, top, 60, top + 20, 90 + 15 * step, 15)
+        path.close()
+        page.setFillGray(0.9)
+        page.drawPath(path, stroke=1 - fill, fill=fill)
+        page.setFillGray(0)
+        page.drawString(60, top + 6, "Seen at home")
+    page.save()
+    reading = read(out.getvalue()).reading
+    assert (reading.edition, reading.spots) == (EditionKind.TEXT, ())
 
 
 def test_pdf_number_of_a_footnote_is_no_figure_of_the_date(read):
