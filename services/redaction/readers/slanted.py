@@ -16,7 +16,7 @@ from typing import NamedTuple
 from services.redaction.readers.lines import RawWord, around
 
 _LEVEL = 10  # degrees: a text layer behind a scan may be as far askew
-_SAME_BASE, _SPACE, _APART = 0.3, 0.15, 2.0  # of the type size
+_SAME_BASE, _SPACE, _WIDEST_SPACE, _APART = 0.3, 0.15, 0.7, 2.0  # of the type size
 _LEAST_LETTERS = 100
 _QUARTER = 90
 
@@ -72,7 +72,13 @@ def with_slanted(level: list[RawWord], crumbs: Sequence[Crumb]) -> list[RawWord]
 
 
 def _lines(crumbs: Sequence[Crumb]) -> Iterator[list[Crumb]]:
-    for row in _rows(crumbs):
+    straight: list[Crumb] = []
+    for chain in _chains(crumbs):
+        if len({crumb.way for crumb in chain}) > 1:
+            yield chain
+        else:
+            straight += chain
+    for row in _rows(straight):
         line: list[Crumb] = []
         for crumb in sorted(row, key=lambda one: one.place()[1]):
             if line and _gap(line[-1], crumb) > _APART:
@@ -80,6 +86,22 @@ def _lines(crumbs: Sequence[Crumb]) -> Iterator[list[Crumb]]:
                 line = []
             line.append(crumb)
         yield line
+
+
+def _chains(crumbs: Sequence[Crumb]) -> Iterator[list[Crumb]]:
+    """Crumbs as drawn, together while each begins where the last ends: along a bow too."""
+    chain: list[Crumb] = []
+    for crumb in crumbs:
+        if chain and not _goes_on(chain[-1], crumb):
+            yield chain
+            chain = []
+        chain.append(crumb)
+    yield chain
+
+
+def _goes_on(before: Crumb, crumb: Crumb) -> bool:
+    aside = crumb._replace(way=before.way).place()[0] - before.place()[0]
+    return abs(aside) < _SAME_BASE * crumb.word.size and abs(_gap(before, crumb)) < _WIDEST_SPACE
 
 
 def _rows(crumbs: Sequence[Crumb]) -> Iterator[list[Crumb]]:
@@ -96,7 +118,8 @@ def _rows(crumbs: Sequence[Crumb]) -> Iterator[list[Crumb]]:
 
 
 def _gap(before: Crumb, crumb: Crumb) -> float:
-    return (crumb.place()[1] - before.place()[2]) / max(crumb.word.size, 1.0)
+    begins = crumb._replace(way=before.way).place()[1]
+    return (begins - before.place()[2]) / max(crumb.word.size, 1.0)
 
 
 def _words(line: Sequence[Crumb], group: int) -> Iterator[RawWord]:

@@ -36,6 +36,20 @@ def test_letters_at_an_angle_are_words_in_their_order(read, degrees):
     assert read(slanted(degrees)).reading.text.split("\n") == [LEVEL, SAID]
 
 
+def test_letters_along_a_bow_are_words(read):
+    """On a stamp or a certificate each letter has an angle of its own."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, invariant=1)
+    page.translate(300, 400)
+    page.rotate(80)
+    for letter in SAID:
+        page.drawString(0, 0, letter.strip())
+        page.translate(page.stringWidth(letter), 0)
+        page.rotate(-2)
+    page.save()
+    assert read(out.getvalue()).reading.text == SAID
+
+
 @pytest.mark.parametrize("degrees", [90, 180, 270])
 def test_a_page_of_text_on_its_side_or_head_is_set_upright(read, sandbox, degrees):
     """It reads as the upright page does, and its words lie where its turned picture has them."""
