@@ -29,6 +29,7 @@ _UNLIKE = 3.0  # times as high as its neighbour: a word that runs down the page
 _NARROW, _ON_SIDE = 3, 1.5  # letters, and height to width: no longer word stands so upright
 _LEFT, _RIGHT = attrgetter("x0"), attrgetter("x1")
 _SEVERAL = 3  # lines that start something at one place before touched lines may count
+_LARGE = 2.5  # times as high as a usual line
 _MARGIN = 36.0
 _TOUCHING = 0.5  # points by which a word's box may reach into a drawn line
 _SAME_STOP = {PageSource.TEXT: 0.2, PageSource.OCR: 2.0, PageSource.NONE: 0.0}
@@ -123,7 +124,24 @@ class Segmenter:
             [self._segment(page, run, between) for run in self._joined(line, stops, between)]
             for line, between in zip(split, walls, strict=True)
         ]
-        return lines, stops
+        return self._under_watermarks(page, lines, rules), stops
+
+    def _under_watermarks(
+        self, page: Page, lines: list[list[Segment]], rules: Rules
+    ) -> list[list[Segment]]:
+        """The lines, those to be set again that the mask of a touched watermark takes with it."""
+        usual = median([word.y1 - word.y0 for word in page.words] or [0.0])
+        touched = (s.words for line in lines for s in line if s.items is not None)
+        masks = [_height(words) for words in touched if climbs(words, usual)]
+
+        def again(segment: Segment) -> Segment:
+            top, bottom = _height(segment.words)
+            under = any(top < y1 + usual and y0 - usual < bottom for y0, y1 in masks)
+            if segment.items is not None or not under:
+                return segment
+            return self._set_anew(page, list(segment.words), rules.walls(top, bottom))
+
+        return [list(map(again, line)) for line in lines] if masks else lines
 
     def _whole(self, lines: list[list[Word]]) -> Iterator[list[Word]]:
         """The lines, each touched one with what goes on from it higher or lower.
@@ -203,6 +221,9 @@ class Segmenter:
     def _segment(self, page: Page, words: list[Word], walls: Sequence[float]) -> Segment:
         if not self._touched(words):
             return Segment(tuple(words), None)
+        return self._set_anew(page, words, walls)
+
+    def _set_anew(self, page: Page, words: list[Word], walls: Sequence[float]) -> Segment:
         items: list[Item] = []
         for word in words:
             if not self.covered(page, word):
@@ -240,6 +261,12 @@ class Segmenter:
         began_before = self._items[indexes[0]].start < word.start
         _keep(parts, self._text[at : word.end], at, glued=bool(parts) or began_before)
         return parts
+
+
+def climbs(words: Sequence[Word], usual: float) -> bool:
+    """Whether large words run at an angle over lines of the ``usual`` height: a watermark."""
+    tops = [word.y0 for word in words]
+    return min(median(w.y1 - w.y0 for w in words), max(tops) - min(tops)) > _LARGE * usual
 
 
 def _down_the_page(lines: list[list[Word]]) -> list[list[Word]]:

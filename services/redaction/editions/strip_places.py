@@ -20,7 +20,7 @@ from operator import itemgetter
 from statistics import median
 
 from services.redaction.domain.reading import Page, PageSource, Word
-from services.redaction.editions.segments import Item, Segment, Stops
+from services.redaction.editions.segments import Item, Segment, Stops, climbs
 
 _RIGHT_MARGIN = 12.0
 _ABOVE, _BELOW = 0.05, 0.2  # of the line height: accents, underlines
@@ -261,7 +261,7 @@ def strips_of(
         if segment.items is None:
             reached = segment.x1 + line_at.size * SPACE
             continue
-        if _rotated(segment, usual):
+        if _rotated(segment, usual) or climbs(segment.words, usual):
             continue
         stop = stops.at(segment.x0)
         before, after = segment.walls

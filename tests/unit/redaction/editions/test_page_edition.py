@@ -307,6 +307,20 @@ def test_short_answers_under_a_heading_on_its_side_stay():
     assert made.crop((190, 350, 205, 364)).getextrema()[0] < 100
 
 
+def test_a_watermark_with_a_name_goes_and_the_lines_under_it_are_set_again():
+    """Its mask is as high as many lines, and its words would be written over them."""
+    boxes = [(0, 4, 100, 300, 200, 380, 0), (5, 8, 190, 240, 290, 320, 0)]
+    boxes += [(9, 13, 120, 340, 150, 351, 1), (14, 19, 153, 340, 183, 351, 1)]
+    boxes += [(20, 23, 120, 700, 150, 711, 2)]
+    page = Page(1, *A4, 0, 23, PageSource.TEXT, tuple(Word(*box) for box in boxes))
+    reading = Reading("pdf", "Copy Kim some words end", (), (page,))
+    drawn, out = RenderedPage(1, 595, 842, 72, b"\xff" * (595 * 842 * 3)), io.BytesIO()
+    build_page_edition(reading, [Replacement(5, 8, "X")], [drawn], out, title="x")
+    made = pixels(out.getvalue(), 72)
+    assert made.crop((0, 0, 595, 335)).getextrema()[0] > 200
+    assert made.crop((115, 338, 200, 353)).getextrema()[0] < 150
+
+
 def test_three_hundred_pages_take_the_memory_of_one():
     """Pages are streamed: three hundred need no more than a few."""
     page = next(render(line_pdf([(50, 100, "x")]), 40))
