@@ -36,12 +36,14 @@ _CALLED = words(
     taxonomy competence competent competency guidelines tool matrix profile sarcoma tumour anomaly malformation sepsis calculator government atlas manoeuvres plot splint curve inquiry inquiries reviews pavlov
     angina encephalitis encephalopathy purpura forceps catheter suture airway anaemia ataxia chorea paresis abscess contracture incision dystrophy
     procedure principles balloon
+    triad tetralogy nomogram coefficient equation theorem paradox fallacy speculum laryngoscope
     scarf kit shirt fan fans toothpaste lager cereal biscuits trainers hoodie tracksuit"""
 )
 # What somebody has: "Okafor's catheter" is called after nobody.
 _HAD = words(
     """airway catheter suture anaemia ataxia chorea paresis abscess contracture incision angina encephalitis encephalopathy purpura procedure balloon
-    splint chart charts profile matrix plot scarf kit shirt fan fans toothpaste lager cereal biscuits trainers hoodie tracksuit"""
+    splint chart charts profile matrix plot scarf kit shirt fan fans toothpaste lager cereal biscuits trainers hoodie tracksuit
+    triad tetralogy nomogram coefficient equation theorem paradox fallacy speculum laryngoscope"""
 )
 # Nobody has these but a test, a body or a trade: "the ESNA guidelines".
 _PAPERS = words("guidelines criteria")
@@ -143,7 +145,7 @@ _THEORY = (
     "theor", "model", "cycle", "framework", "attachment", "reflect", "typolog", "hierarchy", "stages of", "inquiry", "enquiry",
     "research", "literature", "evidence base", "principles", "recommendation", "schema", "approach", "systemic", "psychodynamic",
     "developmental", "safe uncertainty", "pyramid", "windscreen", "wrote", "writes", "writing", "argues", "argued", "academic", "author",
-    "professor", "study by", "study of", "work on", "work by", "et al",
+    "professor", "study by", "study of", "work on", "work by", "et al", "were cited", "concept of", "coined", "textbook", "pedagogy", "psychoanalytic",
 )  # fmt: skip
 _REPORTED = re.compile(r"r(?<=[^'s] r)eport(?:ed)? (?:on|into|that)")
 _REVIEWED = re.compile(r"(?:'s)?[a-z ,]{0,20} reviews?(?![a-z])")  # "the Munro and Casey reviews"

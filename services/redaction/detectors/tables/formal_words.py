@@ -384,5 +384,338 @@ FORMAL_WORDS = words(
     shattered shoddy sidetracked skulking slapdash slipshod slovenly smitten smouldering snuffly
     sordid spattered splintered sundry tantalising tardily tearaway teetering thudding traipsed
     twinge unseemly vapid vexed vociferous waddled walloping wavering wedged wheedling whiny
-    wistful wizened"""
+    wistful wizened
+    abasement abatement abdicate aberrant abhor abject ableism ableist abominable abortive
+    abound abrogate absentee absenteeism absentminded absorbent abstemious abstruse accede
+    accelerationism accessorise accost accountancy accreta acetone achievable acidic acidity
+    acolyte acquiesce acquiescence acquisitive acrid acrimony acrobatics acrylic activism
+    actuality actuarial acumen adage adenovirus adherent adjudicate adjudicator admixture adorn
+    adornment adroit adulterated adultery adultified adverb advert affiant affix afflict
+    affluence affront aficionado afoot aforesaid afresh afterbirth aftereffects afterlife
+    aftershock aftertaste ageism ageist aggrandise aggressor agoraphobic agronomy airbrush
+    airfare airlift airspace akimbo alacrity alight allegory allude alogia altruism altruistic
+    alumni amalgam amalgamate amanuensis ambidextrous amblyopia amnesiac amniocentesis amoral
+    amorphous amplitude amputee amygdala anachronism anaerobic analytic analytics anarchic
+    anathema andragogy androgynous angst ankyloglossia annihilate annuity anodyne anomalous
+    antagonist antecubital anteroom anthrax anthropomorphic antibacterial anticlimax
+    antipathetic antiperspirant antiquated antiquity antisemitic antisemitism antithesis
+    antithetical antitoxin antiviral antonym aperture aphorism aplomb apocalyptic apocryphal
+    apolitical apoplectic apostasy apostate apparel appointeeship apposite appraise apprise
+    arbitrage arbitrate archaeological archetypal archetype archival archivist ardour armament
+    armistice aromatic arousal arsenic artifice artwork ascendancy ascent ascetic aseptic
+    asinine askance askew asphyxiate aspirant assassinate assortment assuage asteroid astringent
+    astronaut asunder athleticism atmospheric atone atonic atrocity attire auctioneer audacious
+    audacity audiobook audiovisual auditorium auspicious autobiographical autodidact autofill
+    automaton automobile automotive autonomic autopilot avarice averment averred averse aversive
+    avowed avuncular awash awestruck axiomatic babyhood babyish backbiting backbone backdrop
+    backfill backhanded backpedal backsliding backstory backstreet backwater ballpark ballpoint
+    baloney bamboozle bandwagon baneful bankroll barbaric barcode barefaced bathwater battalion
+    battlefield battleground bawdy bedfellow beekeeping beeline beeswax befall befit befuddled
+    beget beguile behead behemoth behest beholden beleaguered belie believable bellicose
+    bellyache bemoan benefactor bequeath beseech beset besiege besmirch bestial bestseller
+    betrothal beverage bewail bewitched bicultural bifocals bifurcated bilingualism bilious
+    billionaire biodegradable biofeedback biohazard biomarker biomechanics biomedical
+    biopsychosocial bipartisan biracial birdwatching birthdate birthplace birthright bisexuality
+    bitewing bitewings bittersweet blameworthy blandishments blasphemous blindsided bloodbath
+    bloodshed bloodstream blotch blowout bludgeon boardroom bodybuilder bodywork bombastic
+    bombshell bondage boneless bookkeeper bookmaker boorish bootleg borehole botanical bowlegged
+    boyhood brachycephaly braggart brainchild brainwave breadcrumbing breadline breakneck
+    breakup breastbone breaststroke breathalyse breathtaking bribery brickwork brinkmanship
+    broaden broadsheet bronchitis brotherhood browbeat brutalise bucolic buffoon bugbear bulbous
+    bulimic bulkhead bulldoze bulletproof bulwark bumptious buoyancy bureaucrat burgeoning
+    burlesque burnout businessman businesswoman busybody butchery buttermilk buyout buzzword
+    byelaw bygone bylaw byword cabaret cabinetmaker cacophony cadre caffeinated calamitous
+    calcify calibrate calorific calumny camaraderie candlelight cannibal cannibalise capacious
+    capitalism capitulate capricious capsize captious captivate captor carbonated carcinogen
+    carcinogenic carcinoma cardinality carjacking carnal carnivore carouse carpool cartridge
+    carvery casebook cashflow castaway castrate cataclysmic catacomb cataplexy catarrh
+    catchphrase catharsis cathartic catwalk causality causative cavernous celebratory celibacy
+    cellist cellulite cellulose censorious centigrade centrifugal cephalohaematoma cerclage
+    ceremonial certiorari certitude cesspit chafe chagrin chairlift chalkboard chaperon
+    charlatan chasm chattels chauvinism checkup chessboard chicanery childbearing chiropractic
+    chivalry chivvy cholera choleric cholesteatoma choreograph choreographer chorioamnionitis
+    chorionic chorister chronosystem chrysalis churchgoer churlish cinematic circuitous
+    circuitry circularity circulatory circumference circumscribe circumspect circumstantiality
+    citrus civilise civility clampdown classwork claustrophobic cliche clickbait cliffhanger
+    climactic clinch clipart clockwise cloistered closeted coachload coagulate cocksure codebook
+    codeword codicil codify cogency cogitate cognate cognisance cognisant coinage coitus
+    collapsible collectivism collectivist collegial collegiate colloquialism coloboma
+    colonialism colonise colossal colourblind colourism columnist combatant combustible comeback
+    comeuppance comity commandeer commemorative commensurate commentator commiserate commodious
+    commonality commonsense communicable communism comparator compatriot compendious
+    compensatory competitor complaisant complexion comportment composure computerise concave
+    concentric conceptualise concerted conclave concomitant concomitantly concordance concordant
+    concubine concuss condiment conductive conductor confectionery confessional confidante
+    conflate conflictual confluence conformist confound congenial conglomerate congruence
+    congruent conjoint conjugal conjure connective connoisseur conscript consecrate conservatism
+    conserve consign consignment consonant consort conspiratorial constrict constructionist
+    constructivist consulate consumerism consummate contagion contaminant contemplative
+    contemporaneous contemptible continence continental contort contour contraband contraceptive
+    contrarian contretemps contrivance conundrum convalesce convergent conversant convertible
+    convex conveyor convivial convulsive cookware coolant copycat corkboard coronary coronial
+    corporeal corpulent corpuscle corrigendum corroborative corrode corrugated coruscating
+    cosmopolitan cosplay cosset coterie countenance counterbalance counterfactual countermand
+    counterpoint counterterrorism countertransference countervailing countywide courthouse
+    courtroom courtship coveralls covet cowardice crackdown craftsmanship craftwork creativity
+    credence credulous crevasse criminogenic crisscross crossbite crotch crotchety crustacean
+    crybaby cryptocurrency cryptosporidium crystallise cuisine culinary culturagram cupidity
+    curable curative curmudgeon curricula curricular cursive curtail curtailment curtsey
+    curvature cutback cuticle cyanide cyberattack cybercrime cyberflashing cybersecurity
+    cyberspace cyberstalking cylindrical cynic cytomegalovirus dalliance darken darkroom
+    dastardly databank deadbeat deadpan deadweight dealership deathbed debacle debar debase
+    debauchery debility debit debunk decadent decaffeinated decapitate decarbonise decelerate
+    decency decentre decibel deciduous decile declassify decodable decolonise decompensate
+    decongestant deconstruct decorative decrepit decriminalise decry deduct deductible deepfake
+    deepfakes defame defecate deferential defile deformity defraud defray defrost defunct
+    degenerative dehumanise deign deinstitutionalise deleterious deliberative delicatessen
+    delouse delve demagogue demented demerit demise demobilise democratise demonise demotivated
+    demur demystify denizen denominational denouement deodorise depersonalise deplore deponent
+    depopulate deportee depose depository depreciate depressive deprioritise deputise deputyship
+    deregister deregulate derisive derisory derogate desecrate deselect desensitise desiccated
+    desist desistance deskill desolate despondency despot despotic destigmatise desultory
+    detente determinant determinative determinism detour detractor detritus deviance devotee
+    devotional devout dexterity dexterous diabolical diachronic diagrammatic dialectic
+    dialectical dialogic dialogical diamniotic diarise diarist diaspora diatribe dichorionic
+    dictatorial dictum diffident digestible digitise dignify dignitary digraph digraphs digress
+    dilatory dilettante diminutive dioxide diphthong directorate disabuse disadvantageous
+    disaffected disaggregate disavow disbar disbelieve disburse disciplinarian discombobulated
+    discomfit disconsolate discontinuity discordant discrepant disembark disembodied disembowel
+    disenchant disenchanted disentangle disequilibrium disfavour disgorge dishwater disingenuous
+    disinherit disloyalty dismember dismount disparate disparity dispassionate dispensable
+    displeasure dispossess disreputable disrobe dissatisfy dissemble dissident dissimilar
+    dissolute dissonance distaste distraint diversify diversionary divulge doable doctrinal
+    dogfight doggedly dogsbody doldrums doleful domesticity domiciliary doomsday dopaminergic
+    dorsum doublespeak downtrodden downwards dramatise dressmaker droll dropout drunkard dualism
+    duality duplicitous duplicity dustman dwarfism dynamism dyskinetic dysphoria dystocia
+    dystopian earpiece earshot earthenware ebullient ecchymoses echoic economise edentulous
+    edify educative efface effeminate effervescent efficacious effigy effrontery effusive
+    egocentric egoism egotism egotist egregious eighteenth ejaculate elasticated electoral
+    electrify elevator elicit elitism elitist emancipatory emasculate embattled embitter
+    emblematic embody embolden embossed embroider emend emigrant emigre emissary emoluments
+    emoticon empiricism enact enamoured encircle encumber encumbrance encyclopaedic endearment
+    endgame endogenous endorphin endorphins endow energise enervate enfeeble enfold enjoin
+    enliven ennui enormity enrapture ensconced ensemble enslave ensnare enterovirus enthral
+    enthuse enthusiast entomb entrails entrap entreat entrepreneurial entryway entwine
+    environmentalist eosinophilic epigenetic epigenetics epistemic epistle epitaph epithet
+    epitomise eponymous equable equalise equanimity equate equator equine erasure erectile
+    ergonomic ergonomics erotic errant erratum ersatz erstwhile erudite erupt escapade escapee
+    escapism eschar eschew esotropia espouse essentialism estimable ethnocentric eugenics
+    euphemistic eurocentric evacuee evanescent evangelism everlasting eviscerate evolutionary
+    exalt examinee exceptionality excise exclusionary exclusivity excommunicate excrete
+    exculpate excusable execrable executrix exegesis exfoliate exhibitionist exhort exigencies
+    exigent exogenous exorcist exosystem exotropia expatriate expediency expeditious expendable
+    expiate expletive explicate expository expound expunge extemporaneous exterminate extol
+    extortionate extrafamilial extramarital extravert exuberance exult eyestrain facet facile
+    facilitative factional factitious factotum factsheet fallacious fallibility falsetto falsity
+    fanbase fandom fantasist farcical fasten fastener fatalism fatalistic fateful fatten fatuous
+    fealty fearsome feckless fecund felicitous fellatio femininity feral ferment ferocity
+    fertilise fervour festivity fetid fiasco fibreglass fibrous fiduciary fiefdom fieldwork
+    fiendish fiftieth filibuster filmmaker filtrate fimbriated financier firebomb firefighting
+    firsthand fistfight fixative flagellate flashpoint flatline flatulence fledgling flippancy
+    flipside floodgates floorplan flounder flowchart flummoxed fluorosis foible foist foment
+    foodstuff foolhardy foolproof footfall footwork foray forbear foreclose foreplay forerunner
+    forerunners foreshadow forethought forgivable formulaic formulary fornicate forsake fortieth
+    foundling fragmentary frailty fraternise freehand freeloader freephone freestanding
+    freestyle freewheeling frenetic freshen freshet freshwater frightful frigid frivolity frizzy
+    frontage froth frotteurism fugue fulminate fumigate functionary functus fundamentalism
+    fundamentalist funereal furore furthermost fuselage gaffe gainsay galactagogue gallivant
+    galvanise gamekeeper gameplay gamut gangland gangster gardnerella gargantuan gasket
+    gatecrash gauche gaudy gelatine genderfluid generalist generative gentility geopolitical
+    germane gerrymander gesticulate gestural getaway ghoulish girdle girlhood giveaway glacial
+    glamorise globule gnash godless goosebumps grandiloquent grandiosity grapheme graphemes
+    graphite graphomotor gratuity gravamen graveside gravidarum gravitas grease gridlock grouchy
+    groundsman groupthink groupwork guardrail guesswork guesthouse guidebook gullet gumshield
+    gunpoint gunpowder guttural gyrate habeas habituate hairdo hallucinogen hallucinogenic
+    hamstrung handiwork handpicked handprint hangout harangue hardback hardline haulier
+    headcount headdress headfirst headgear headlock headlong headroom heartburn hearten
+    heartrending heartwarming hebephilia heckle hedonism hegemonic hegemony henchman herbalist
+    herbicide herbivore heretic heretical heretofore hermeneutic hermetic heroine hesitancy
+    heterodox heterogeneity heteronormative hexagon heyday hidebound hideout hindmost hitchhike
+    hobbyist holidaymaker holism hologram homage homebound homecoming homegrown homemaker
+    homeopath homeostasis hometown homogeneity homogenous homophone honorarium honorific
+    hoodwink horseplay hortatory horticultural hospitality hotbed hotchpotch hotelier hotline
+    housebreaking housewarming hovercraft hubris humanise humanism humanistic hunchback hurtle
+    hydrogen hygroma hymnbook hyperbolic hypermetropia hypnotics hypnotise hypnotist
+    hypoallergenic hypoarousal hypochondria hypochondriac hypoplasia hypotheses iatrogenic
+    iconoclast idealise idealism idiocy idiographic idolatry idyllic ignoble ignominious
+    ignominy iliac illiberal illusory illustrator illustrious imbecile imbibe imbroglio immanent
+    immersive immodest immorality impale impassable impassioned impeach impecunious
+    imperceptible imperious impermanence impermeable impermissible impersonator impertinence
+    imperturbable impish implacable implode imponderable importune imposter impostor impregnate
+    impressionistic improvident imprudent impudence impure impute inalienable inane inapt
+    inauspicious inauthentic inborn inbred incandescent incarnate incendiary inchoate incinerate
+    incinerator incipient incisive incisor incisors incivility inclement inclusivity incognito
+    incommunicado incongruence incongruity inconsequential incontestable incontrovertible
+    incredulity incubate inculcate indecipherable indefatigable indefensible indelible
+    indelicate indenture indescribable indigent indignity indiscernible indiscipline indisposed
+    individualism indolence indolent indomitable indubitable inductive inebriated inedible
+    ineffable ineluctable ineptitude inequity inestimable inexact inexhaustible inexorable
+    inextricable infamy infantilise infectious inferential infernal infidel infighting
+    infinitesimal infirmity inflammable inflexibility infographic informality infrared ingenuity
+    inhalant inimical inimitable iniquitous iniquity injudicious injunctive inland inmate
+    innermost innumerable inoffensive inopportune inquire inquisitorial inroads inscribe
+    inscrutable inseminate insensible insensitivity insentient insolence insoluble insouciance
+    instinctual insubordinate insubstantial insulator insuperable insurgency insurgent
+    integrative intelligibility intemperate intercede interlocutor interloper internecine
+    interpretive interregnum interrogative interweave intestacy intifada intoxicant intractable
+    intransigence intransigent intricacy intuit inure invective inveigle inventor inveterate
+    invidious invincible inviolable invulnerable ionomer irascible iridescent ironclad irradiate
+    irrecoverable irredeemable irreducible irrefutable irremediable irrepressible irreproachable
+    irresolute irrigate islamophobic isomorphic jailbreak jaunt jettison jihadist jilted
+    jingoism jocular joinder journalistic joyless joyride joyrider junkie jurisprudence jurist
+    justiciable justificatory juxtapose ketogenic keynote keystroke kickback killjoy kilogram
+    kilowatt kinaesthetic kinfolk knave knighthood knockout kowtow lability labyrinthine
+    lacerate lachrymose lackadaisical laconic lactic lacunae ladylike laggard laissez lambast
+    lampoon landfill landform landlocked landmine languor largesse larvae lascivious lassitude
+    latchkey latecomer latex latrine lattice laudatory laundromat lawbreaker layoff layperson
+    leaderboard leasehold lecherous legalese legalistic legitimise legroom legume legwork
+    leitmotif lengthwise leprosy lessee lessor letdown levity lexicon libellous liberalism
+    libertarian licentious lifeblood lifelike lifesaving lighten lighthearted liken limbic
+    limelight liminal liminality limpid linchpin lingerie lipid lipread liquefy liqueur
+    liquidate liquidise listeria litany literalism litigate litmus liturgical loanword lobbyist
+    localism locomotor logbook logistics longhand lookalike loquacious lorryload loudmouth
+    lovesick loyalist lubricate lucidity lugubrious lustful luxuriant lymph lynchpin macabre
+    machinist machismo macrocosm macrosystem madhouse magisterial magnanimous magnate magnetism
+    mailshot mainframe maladjusted maladroit malaria malcontent malevolence malfeasance
+    malingering malleolus malware mammogram manageress mandamus manhunt manifold manikin
+    manipulator marauding marginalia marketable marketplace marksman masochism masonry masseur
+    masseuse masterclass mastermind masterpiece masticate matchmaker materialism materiality
+    matricide matriculate matrilineal matrimony maturational mausoleum mawkish mechanise
+    mechanistic medallist meddlesome meditative megalomania melancholia melancholic mellifluous
+    melodic melodrama memoir memorabilia memoranda menagerie mendacious mendacity menial
+    menswear mentalising mentee menthol mentorship mercantile mercurial meretricious meritocracy
+    merriment mesial mesosystem messianic metabolise metacognitive metamorphosis metaphysical
+    meteorite miasma microbe microcosm microfiche micromanage microorganism microsystem
+    midafternoon middleman midmorning midpoint midweek migratory milieu militancy militate
+    millennial milligram mimetic minimalist minimart minoritised minutiae misandry misanthrope
+    misbegotten miscellany misconceive miscreant misfeasance misgivings mishmash mislay
+    misogynoir mispronounce misshapen missive mistress moderator modernity modicum modish
+    modulate moisten moisturise molecular molecule mollify mollycoddle molten monastic monetise
+    moniker monochorionic monocultural monograph monotony monstrosity montage moralise morgue
+    moribund morpheme morsel mortify motherland motorised motto mountaineer mountainous mucous
+    mucus mudslide mugshot multicoloured multifactorial multifarious multilateral multiplayer
+    multistorey mummify munificent musicality mutant mutinous mutiny mutuality mycoplasma
+    myoclonus myopic mysticism mystify namesake nametag narcolepsy nascent nationalise
+    nationhood nativism naturalistic nearside nearsighted nebulous neckline needlestick
+    nefarious neoliberal neoliberalism neologisms neophyte nepotism nettlesome neuron
+    neuroticism neuter neutron newfound newscaster newsfeed newsflash newsreader newsroom
+    nightclothes nightmarish nihilism nineteenth nitpicking nitrate nitrogen nomothetic
+    nonchalance noncommittal nonconformist nonfeasance nonprofit normalcy northernmost nosedive
+    nosocomial notepaper novelist noxious nuance nugatory numerator numerosity numinous nunnery
+    nursemaid nutcase nutshell nuzzle obdurate obeisance obelisk obfuscate objectify oblong
+    obsequious obsessional obsolescence obstreperous obtuse obverse obviate occipito occlude
+    occlusal occult octagon oddball oddity odious odorous offcut officious offshore offside
+    offsite offstage oligarch omnibus omnipotence omnipotent omnipresent omniscient omnivore
+    oncoming onscreen onshore onstage ontological operable operant operatic operationalise opium
+    opprobrium opulent oracy orchestral organist orifice orthographic orthopantomogram
+    orthorexia osmosis ossify otiose outbid outclass outerwear outflank outflow outmanoeuvre
+    outmoded outpace outplay outrank outrun outsell outshine outsize outsmart outstay outstrip
+    outturn outvote overachiever overemphasise overjet overvalued overweening ovulate oxidise
+    oxymoron paedophilia paintwork palaver palimpsest pallbearer palliate palmistry palpebral
+    panacea pandemonium panellist panoply paparazzi paradigmatic parallelogram paramountcy
+    paramour paraphilia paraphilic parasomnia parasomnias paratrooper parentage pariah parlance
+    parolee parricide parsimony partake partiality participle particularise particulate partisan
+    parvovirus passbook passivity pastiche paternalism pathognomonic patisserie patrilineal
+    patrimony patronymic payphone peacekeeper peccadillo peculiarity pedagogue pedantry peevish
+    penchant penitence penitent penmanship penpal penultimate penury percipient percolate
+    peremptory perfidious perforce performative perfunctory periapical periodicity periodontal
+    pernicious peroxide perpetuity perquisite personhood personify perspex perspicacious
+    pertinacious perusal peruse pervade perversity pessimist pestilence petroleum petulance
+    phenomena phenomenological philanderer philistine phishing phlegm phlegmatic phoneme
+    phonemes phonemic phosphorus photogenic photoshoot photosynthesis phrasebook physicality
+    physicist physiognomy pictogram pillory pincer pincushion piquant pithy pitiable pitiless
+    pittance pixelated placatory plagiarise planetarium platitude platoon plaudits playoff
+    playscheme pleasantries pleasurable plebeian pliable pliant plummet pluralism pluralistic
+    pneumatic pockmarked poignancy polarity policyholder policymaker politicise pollinate
+    pollutant polyamorous polyamory polyester polyglot polymath polysubstance polytechnic
+    pomposity pontificate popularise populism populist populous pornographic portend portent
+    portentous portmanteau posit positionality positivism positivist potentate potentiate
+    pragmatist praiseworthy prankster prattle precarity precipice precipitant precipitous
+    predictor preempt prefab prefrontal premiere premiership premolars presage preschooler
+    prescient prevaricate priesthood priggish primeval prizewinner proactive probative probiotic
+    probity proclivity prodigal prodromal proffer profligate profundity progenitor prognostic
+    projective prolix promulgate propane propel propinquity propitious propound proprietorial
+    prorogue prosaic proscribe proselytise prosody protean protege provable provocateur
+    proximate prurient psychedelic psychoanalytic psychogenic publican publicist puerile
+    puerperium pugilist pugnacious pulpitis pulverise pummel punchline punctilious punctuate
+    puppeteer puppetry purebred purloin purposive purveyor purview pusillanimous putrefy putrid
+    pyrotechnic quadrangle quadrant quadrilateral quango quartet quartile quasi quiescent
+    quieten quintet quintile quintuplets quixotic quorate quotidian racehorse racetrack
+    racialised racketeering raconteur radiate radicalism radioactive raffish rainwater rancorous
+    rancour randomise rapacious rapidity rapist rapprochement rarefied reactor rearguard
+    recalibrate receptivity recessive rechargeable recidivism recidivist recognisance recompense
+    recondite reconnaissance reconnoitre rectitude recumbent recusal recuse redial redolent
+    redoubtable reductionism reductionist reductive reenact refinery reflector reflexivity
+    reformist refoulement refract refractory regale regalia regurgitate reheat reify rejig
+    rejoinder rejuvenate relativism relativity relaxant relegate relent religiosity reminiscence
+    remonstrate remunerate renege reparative repartee repent repentance replete reprisal reprise
+    republican repudiate reservist reshuffle resile resonant respectability respirator respire
+    resplendent responsivity restive restroom retard reticence retinue retiree retributive
+    retrofit retrograde revelatory reveller revelry reverent reversal revisionist revocable
+    rheumatism rhinovirus rhombus ribald ricochet riddance rigmarole ringfence ripen riposte
+    risible roadshow roguish romanticise rotund roughage roughen roughshod roundworm rubric
+    ruffian ruinous ruminative saccharine sackcloth sacrificial sacrilege sacrosanct sadfishing
+    sagacious sainthood salacious salesman salesperson salience salient salubrious salutogenic
+    sanctify sanctimonious sanctity sardonic sartorial satiate satiety satire saturnine savagery
+    scallop scaphocephaly scaremongering scarlatina scatological scatterbrained sceptic
+    scepticism schadenfreude schizoid schizotypal schoolchild schooldays schoolfriend schoolmate
+    schoolroom schoolteacher schoolyard scintilla scintillating scorecard scrapheap screenwriter
+    scrum scruple sculptor scupper scurrilous scuttle seabed seamless seamstress seamy
+    searchlight seashore seasick seasoning secede secondhand secrete secularism seditious
+    sedulous seedling selfhood semblance semicircle semiconscious semidetached semifinal seminal
+    semiotic senile senility seniority sensationalise sensibility sensorimotor sensorineural
+    sententious sentience sentient separatist septet sequelae serendipitous serfdom serviceman
+    servicewoman servile sewerage sextet shambolic shenanigans shibboleth shockwave shoestring
+    shootout shortsighted showbiz showdown showpiece sibilant sickbay sickbed sideshow
+    sightseeing signage silkworm silverware simile sinecure sinful singalong singlehanded
+    singsong singularity sinuous siphon sisterhood sitcom sketchbook skillset skincare skintight
+    skulduggery skullcap slalom slapstick slaughterhouse slavish sleaze sleepwear sleuth
+    slideshow slimline slush smartwatch smattering smokescreen smorgasbord snivel snobbery
+    snowstorm soapbox sobriquet socialite sociogram sociopath sodden sodomy softwood solemnise
+    solicitous solicitude soliloquy solipsism soloist soluble solvable somatoform somnambulism
+    somnolent songwriter sonogram sonorous sophistry soporific sorority soulmate soundbite
+    soundtrack sourdough souvenir soybean speakerphone specialty spendthrift sperm spermicide
+    spillover spiritualism spittle spoilage spoilsport sportsman sportsmanship spyware staffroom
+    staid stairway stakeholder stakeout stalkerware stallholder standoff stanine stasis statue
+    steeplechase stentorian stereotypy sterility stewardess stint stipendiary stockbroker
+    stockist stocktake stoicism stolid stonemason stonework storyboard storyline storyteller
+    stowaway straggle straitened straitjacket stranglehold strangulate strata stratagem
+    strategise stratify stratum streetwise streptococcal stricture striptease strobe strongman
+    structuralism stultify stupefy stupendous stylist stymie subcontinent subitising sublimate
+    subliminal suborn subsidiarity subsist substrate subsume subterranean suburbia subvert
+    succour succulent suffuse suicidality sulphate sulphur sumptuous superannuated supercilious
+    superficiality superfood superlative supermodel supernumerary superpower superstore
+    supervene supplicant surfeit survivable svelte swarthy swastika swearword sweatshop sweeten
+    switchover swoon swordfish sycophant sycophantic syllabi syllogism symbiotic symphysis
+    synapse synchronicity synchrony synod synoptic systematise tableau tabletop tabulate
+    tactician tailback takeoff takfiri tangentiality tantric tapeworm tasteful tawdry taxidermy
+    taxonomy teargas tearoom technocratic tedium teethe teetotal telecom telehealth
+    telemarketing telemedicine telephonist telesales telltale temerity temporise tendentious
+    tensile tentacle tenterhooks tepid testator thanksgiving thenar thenceforth theocracy
+    thesaurus thirteenth thirtieth thoroughfare thousandth threesome throwback thuggery
+    thumbprint tiebreak timeshare timorous tincture tinge titillate titular tobacconist
+    tocolysis tombstone tonal tonnage torchlight torpor tortfeasor tortious totalitarian
+    touchdown toughen townhouse toxicum trackpad tractable tradesman tradesperson traditionalist
+    traduce trailblazer trainspotting tramline transcendent transcultural transdiagnostic
+    transfuse transgenerational transgressive transliterate transmute transnational transphobic
+    transracial transsexual travail travelogue travesty treachery treason trenchant triadic
+    tribalism tribesman triennial trigraph trilingual tripartite triplicate tripwire trite
+    triumvirate trivia triviality trolleybus trough trounce trousseau truckload truculent truism
+    trusteeship tryst tubular tumultuous turbid turgid turncoat turpitude tympanometry ubiquity
+    umbrage umpire umpteen unavailing unbeatable unbidden unblemished unbridled uncensored
+    unceremonious unclothed unconscionable unctuous undergird underling underwhelming undeserved
+    undrinkable unedifying unemployable unencumbered unerring unfathomable unflappable
+    unimpeachable unisex universality unleaded unprepossessing unscrew unspeakable unstinting
+    untrammelled upbraid upcycle upend upmarket uppermost upshot urchin usury vacuous vagaries
+    vainglorious valedictory valorise vanquish vapour variegated vaunted veganism vehemence
+    venerable venerate venial ventriloquist veracious verbiage verisimilitude vertebrate
+    vertiginous vessel vestige veterinarian vexatious vibrancy vibrator victimhood
+    videoconference viewfinder vilify villainous violinist virtuosity viscosity visuospatial
+    vitiate vitiated vituperative vocalist voiceover volcanic voluble voluntarism voluptuous
+    vouchsafe vulgarity walkout walkover wanderlust wannabe warble warmhearted warmonger wartorn
+    washout wasteland wastepaper wastrel waterbed waterborne watersports waterway waylay
+    weakling wearisome weatherproof weeknight wherefore whirlwind whiten wholegrain wholemeal
+    widescreen windsurfing wipeout wisecrack wishbone witless witticism wizardry woebegone
+    wordplay wordsearch workout workstream worldview worrisome wreak wreckage wrest wrought
+    yellowish yesteryear zeitgeist zookeeper"""
 )

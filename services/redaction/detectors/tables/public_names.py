@@ -77,7 +77,10 @@ _SAYINGS = _phrases(
     david beckham|harry kane|wayne rooney|cristiano ronaldo|ronaldo|lionel messi|messi|mo salah|bukayo saka|jude bellingham|tyson fury|anthony joshua|ed sheeran|danny dyer|simon cowell|gordon ramsay|jamie oliver|
     mr beast|mrbeast|ksi|billie eilish|ariana grande|stormzy|dua lipa|adele|beyonce|rihanna|drake|kanye west|olivia rodrigo|lewis capaldi|little mix|one direction|take that|spice girls|bob marley|elvis|
     elvis presley|the beatles|oasis|johnny depp|amber heard|katie price|kim kardashian|kardashians|joe wicks|david attenborough|stephen hawking|albert einstein|anne frank|rosa parks|
-    martin luther king|nelson mandela|malala|shakespeare|charles dickens|jacqueline wilson|david walliams|julia donaldson|michael morpurgo|enid blyton|dr seuss|jk rowling|philip pullman|beatrix potter"""
+    martin luther king|nelson mandela|malala|shakespeare|charles dickens|jacqueline wilson|david walliams|julia donaldson|michael morpurgo|enid blyton|dr seuss|jk rowling|philip pullman|beatrix potter
+    |bandi chhor divas|bhagavad gita|corpus christi procession|cupid's bow|dickensian|draconian|ganesh chaturthi|godly play|guru granth sahib
+    |guru nanak gurpurab|herculean|hokey cokey|juneteenth|kafkaesque|latter-day saints|laylat al-qadr|machiavellian|orwellian|pavlovian
+    |plymouth brethren|pudsey bear|pyrrhic victory|seventh-day adventist|shab-e-barat|simchat torah|wind the bobbin up|windrush day"""
 )
 # Shops and firms found on every high street.
 _SHOPS = _phrases(
@@ -211,7 +214,12 @@ _INQUIRIES = _phrases(
     |lord reed|lord toulson|lord sumption|lord denning|lord goff|lord templeman|lord scarman|lord fraser|lady butler-sloss
     |dame elizabeth butler-sloss|butler-sloss|sir james munby|sir andrew mcfarlane|sir nicholas wall|sir mark potter|sir mark hedley
     |anne longfield|isabelle trowler|dame rachel de souza|rachel de souza
-    |dame anne owers"""
+    |dame anne owers
+    |advocate's gateway|appendix fm|bangkok rules|barrell jurisdiction|beijing rules|bracewell direction|brussels iia|chikwamba principle
+    |corston report|duxbury calculation|grepe v loam|hadkinson order|jackson reforms|lammy review|leadsom review|m'naghten rules|makanjuola warning
+    |mandela rules|mcnaughton rules|merton age assessment|newton hearing|oliver mcgowan mandatory training|palermo protocol|schengen visa
+    |shawcross review|surinder singh route|timpson review|ukraine family scheme|utting report|vienna convention|vye direction|woolf reforms
+    |zambrano carer|zambrano carers"""
 )
 # Clubs followed far from home.
 _CLUBS = _phrases(

@@ -168,5 +168,80 @@ RECORD_WORDS = words(
     spidergrams spuds tacho tachograph touchline touchlines kit kits
     clergy clergyman clergywoman covenant covenants econ frais fromage hymns liturgy ordination
     pews wetpour
-    budgies creditors debtors preemie tube tubes verminous"""
+    budgies creditors debtors preemie tube tubes verminous
+    abductor achalasia achondroplasia acneiform adductor adenitis adenoidal adnexal adrenarche
+    aerophagia agenesis agnosia agranulocytosis albinism allodynia amniotic anasarca anastomosis
+    anencephaly angiogram anhidrosis aniridia anisometropia anorectal anosmia antalgic
+    anthropometry antiepileptic antifungal antihypertensive antiretroviral antispasmodic aphakia
+    aphonia aphthous aplasia aplastic appendicular areola arteriovenous arthrogryposis
+    aspergillosis asphyxial asplenia astrocytoma atheroma athetosis atopy atrial
+    atrioventricular auscultate autoimmune autosomal avascular azoospermia bacteriuria bariatric
+    barotrauma basilar bicornuate bicuspid bifid biparietal biphasic blepharitis borborygmi
+    bradykinesia bronchomalacia bulbar bullae bursitis calcaneal calcaneovalgus calcinosis
+    calculi candidiasis carbuncle carotid cartilaginous cataract catecholamine caudal cerumen
+    cervicitis chalazion chemosis choanal cholangitis cholecystitis chondromalacia chordee
+    choreiform chorioretinitis chylothorax ciliary circumferential circumoral cirrhosis
+    clavicular clitoral coagulase colitis collagen comedones condylar condyle condylomata
+    contralateral copropraxia corticosteroid costochondritis craniofacial craniopharyngioma
+    cremasteric cricoid cuboid cystitis cytotoxic dacryocystitis dactylitis debride debridement
+    decubitus dehiscence demyelinating depigmented dermatome dermatomyositis dermatophyte dermis
+    dermographism dermoid detrusor diaphoresis diaphragmatic diaphysis diastasis diastema
+    diathermy diathesis diplopia discoid diuresis diverticulitis dizygotic dorsiflexion
+    dysaesthesia dysautonomia dyschezia dysgenesis dysmetria dysmorphia dysmotility dyspareunia
+    dyspepsia dysphonia dysplastic dysraphism dyssynergia echopraxia ectodermal ectropion emesis
+    emetic encephalocele endometrial endometriosis endometritis endoscopic endotracheal enteric
+    enteritis enterobiasis entropion eosinophilia ependymoma epicondyle epidermal epidermis
+    epidermolysis epigastric epileptiform epiphora epiphysis epispadias epithelial epithelium
+    equinovarus equinus erysipelas erythroderma euthyroid exanthem exfoliative exophthalmos
+    exostosis expectorant expiratory faecalith fasciitis fibromyalgia flexion flexor flexural
+    follicular fontanel foreskin frontonasal fulminant furuncle gallstones ganglia ganglion
+    gastritis gastroparesis gavage genotype gingiva glabella glenoid glioma glomerular
+    glomerulonephritis glossitis glycogen goitre granulomatous guttate gynaecomastia
+    haemarthrosis haematochezia haemophilus haemorrhagic haemostasis halitosis hallux hamartoma
+    helicobacter hemianopia hemiparesis hemivertebra hepatoblastoma hepatotoxic herpangina
+    herpeticum heterochromia heterozygous hidradenitis hirsutism histamine histiocytosis
+    holoprosencephaly homocystinuria homozygous hordeolum humeral hydramnios hydronephrosis
+    hydrops hyperalgesia hypercapnia hyperhidrosis hyperinsulinism hyperkeratosis hyperphagia
+    hyperplasia hypersomnia hypertrichosis hypertrophic hypnagogic hypnopompic hypochondriasis
+    hypochromic hypogonadism hypoparathyroidism hypopituitarism hypothalamic hypothenar
+    hypsarrhythmia ichthyosis ictal imperforate incisal incisional inotrope inotropes
+    inspiratory interictal interphalangeal interstitial intrathecal ipsilateral iritis ischial
+    isotonic jugular keratin keratitis keratoconus keratosis kerion ketosis ketotic koilonychia
+    kyphoscoliosis labyrinthitis laparoscopic laryngospasm lavage lentigo leucocytosis
+    leukoplakia ligamentous lissencephaly lumbosacral lymphangioma lymphoblastic lysosomal
+    macerated macrocytic malignancy malunion mastocytosis meatus megacolon melanin melanocytic
+    melasma menarche meningeal meninges meningism meningocele metastases metastatic metatarsus
+    microbial micronutrient microphthalmia microtia miliaria miosis mitochondrial mittelschmerz
+    monocular mononucleosis monozygotic morbilliform motility mucocele mucolytic
+    mucopolysaccharidosis mucosal mucositis myalgic myasthenia mycobacterium mydriasis myelin
+    myelitis myeloid myeloma myelomeningocele myocardial myofascial myositis myotonic myringitis
+    necrotic nephritis nephroblastoma nephrocalcinosis nephrotic neuritis neurogenic neuronal
+    neuroplasticity neurotransmitter neutropenic nocturia nodular normothermic nummular
+    nystagmoid oculomotor odontogenic oesophagitis oestradiol onycholysis onychomycosis
+    onychophagia ophthalmia ophthalmoscope orchitis orthopnoea orthostatic osmolality osmotic
+    osseous osteochondritis osteochondroma osteomalacia osteosarcoma ototoxic paediculosis
+    palatine pancreatitis pancytopenia papillary paracentesis parainfluenza paranasal paraspinal
+    paravertebral paresis parotitis patellar patellofemoral patency pectoral pectus pedunculated
+    pemphigus peptic percutaneous periodontitis perioral periosteum peritoneal pessary
+    phalangeal phenotype phlebitis photosensitive photosensitivity physeal pigmentary pilonidal
+    pinnae plantarflexion plasmodium pleuritic pneumatosis pneumomediastinum poliomyelitis
+    polyarticular polycystic polymicrogyria polyphagia polypharmacy polysomnogram porphyria
+    postprandial postural prepubertal prepuce priapism primordium proctitis progestogen
+    prostaglandin pruritic pseudoseizure pseudoseizures psoas psychotropic pterygium pubarche
+    pubertal pudendal pulsatile punctate punctum pupillary purulent pyelonephritis pyoderma
+    pyogenic pyuria quadriparesis radicular radiographic radiolucent ranula recurvatum
+    refractive regurgitant retinitis retinol retractile retroverted rhabdomyosarcoma rhesus
+    rhinosinusitis rotator sacroiliac salpingitis sarcoidosis sciatic scleral scleroderma
+    sclerotic scotoma sebaceous sebum serological seroma seronegative seropositive
+    serosanguinous sesamoid sialadenitis spondylitis spondylolisthesis spondylolysis squamous
+    staphylococcal steatosis sternomastoid stertor stertorous subclavian subcostal subglottic
+    submucous subungual sulcus suppurative supraclavicular suprasternal sutural synaptic
+    syncopal synechiae synostosis synovitis syphilitic syringomyelia syrinx tamponade tarsal
+    temporomandibular tendinitis tendonitis tenesmus teratogen teratogenic teratoma tetany
+    thalamic thelarche thoracolumbar thrombin thrombocytosis thrombophilia thyroglossal
+    thyroiditis thyrotoxicosis tonsilloliths toxoid transcutaneous transdermal transvaginal
+    trichobezoar trigeminal trigonocephaly trismus trochanter trophic tuberculin tuberosity
+    tuberous ulcerative urachus urate urethritis urobilinogen urogenital urosepsis uveitis vagal
+    vaginismus vaginitis vaginosis valgus valvular varices varicose vasculitis vasodilator
+    vasovagal vibrissae viscera vulvitis xerosis xerostomia xiphisternum zoonotic zygote"""
 )

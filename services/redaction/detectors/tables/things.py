@@ -447,5 +447,20 @@ THINGS = words(
     winterwear wiper wipers wiretap witchhazel woodchip woodchips woodlice woodshed woodwind
     woodworm woollens workbench workboots workshops worksurface worktops workwear wormery wreath
     wreaths wrenches wristbands wristwatch wristwatches xylophones yams yardbrush yellowhammer
-    yoghurts yurt yurts zipper zippers zips zipwire"""
+    yoghurts yurt yurts zipper zippers zips zipwire
+    airfryer alcove allistic anomia antimacassar architrave armoire axolotl bagatelle bagpipes
+    banquette bedstead beltane benefice biraderi bodice bodysuit braille breadstick camisole
+    candlemas carabiner cardamom catechism catechist centipede chanukah charedi chassidic
+    christingle chuppah churros claywork compline compote congee coving crampons cravat crudites
+    cuisenaire culottes curacy decoupage dopiaza dreamcatcher dysfluency enchiladas espadrilles
+    euphonium fascinator fingerspelling flannelette flipchart flowerbed focaccia frittata
+    glockenspiel goldendoodle gurpurab hasidic havdalah hijama humidifier hyperacusis imbolc
+    inkpad intervenor itikaf jackfruit janmashtami kashrut ketubah khichdi kiddush kitchari
+    knapsack laminator lectern lipreading lipspeaker macrame malamute mandap matchstick
+    metronome misophonia molasses monotropism neoprene notetaker ocarina ordinand palantypist
+    parquet peanutball pegboard pinata plywood prasadam protractor puggle quoits rastafari
+    rawlplug rebbetzin rekenrek rollator rollators sacristy schnauzer scrunchie shabbos
+    shivratri signalong sledgehammer snoezelen snood souffle sprocker stairlift stylus succot
+    sundial sweatband tacpac tahini tangram teriyaki terrarium thurible tiddlywinks tiramisu
+    turmeric twiddlemuff tzatziki tzitzit weevil wobbleboard zucchini"""
 )

@@ -132,7 +132,29 @@ MEDICINES = words(
     evohaler accuhaler easyhaler nexthaler respimat handihaler aerolizer spiromax ellipta turbuhaler nutropin increlex jinarc orkambi symkevi trikafta
     alyftrek voxzogo strimvelis libmeldy evrysdi elevidys givinostat vamorolone agamree emflaza deflazacort calcort
     benzylpen rhophylac surgiflo metonitazene protonitazene isotonitazene covonia
-    epclusa harvoni maviret zepatier tren trenbolone dianabol winstrol clenbuterol stanozolol oxandrolone anavar proshield parafricta"""
+    epclusa harvoni maviret zepatier tren trenbolone dianabol winstrol clenbuterol stanozolol oxandrolone anavar proshield parafricta
+    abasaglar abrysvo acetylcodeine acnecide acuphase adacel adaflex adepend alendronate alginate alimentum alveogyl alverine alvogyl ametop amfexa
+    amoxil anafranil anhydroecgonine aproderm atarax ativan autohaler avomine axalid ayahuasca babyhaler bazuka benepali benilexa benzocaine
+    benzydamine betadine beyfortus biktarvy biodentine biogaia biquelle bisacodyl boostrix britlofex buccastem buspar butrans calcough calogen
+    cannabinol capasal carfentanil cathinone cathinones cefadroxil ceporex cerumol cetaphil ceyesto chloraprep chloromycetin ciclesonide cilique
+    cipramil ciproxin citanest clemastine clinell clomid cocaethylene colistin colpermin conotrane cosmofer cotinine crotamiton curanail curasept
+    curosurf cyklokapron cytisine daktacort dantrium daridorexant denzapine descovy desitrend desmospray desmotabs dextrogel diazoxide dienogest
+    difflam dimeticone dioctyl diprosalic ditropan dobutamine docusol dolmatil dornase dovonex doxylamine drapolene drospirenone duphalac dysport
+    earcalm ecgonine elecare elidel eltroxin emeside emulsiderm enfamil engerix entecavir epimax epival erythroped erythropoietin etonitazene
+    etoposide eucerin excetra exjade fenbid fenpaed feroglobin flagyl flaminal florinef floxapen fluorescein flutiform fortijuce frebini fucithalmic
+    fycompa gengigel glucotabs gonapeptyl guaifenesin haliborange hedex heparon hibiscrub hydromorphone hypromellose ibuleve imuderm infloran inhixa
+    inovelon isentress isoflurane ispaghula junifen kapake kemadrin ketorolac ketovite kigabeq kindergen labinic lactase latuda ledermix levamisole
+    levest levosert lignospan linicin liskonum locoid longtec loxapine lyrinel lyumjev macrobid malarone malathion matrifen medetomidine medihoney
+    medised meflynate melanotan mercilon mescaline methadose methoxyflurane methylone micralax midodrine mifegyne modulen mogadon molipaxin molludab
+    molutrex monoacetylmorphine monogen movelat mucoclear mysodelle nalorex naprosyn nebusal neokay nimenrix norbuprenorphine norcocaine noscapine
+    novoseven nucala octenilin octenisan odontopaste oestrogel ontozry optibac optichamber opticrom orajel oranurse otovent palmitate pancrex
+    papaverine paraldehyde paramol paxlovid pentazocine pericyazine perizam peroxyl phenacetin phosphatidylethanol piportil pirenzepine pneumovax
+    polycal ponstan poractant pripsen promixin pronamel prontosan pseudoephedrine quickmist relaxit remedeine remsima renastart retrovir riboflavin
+    rifater rifinah rocephin rohypnol salactol salofalk sanomigran scandonest scopoderm selincro selsun semglee septanest serenace seroxat shingrix
+    shortec sialanar sinex sirdupla sixmo skinoren sominex soprobec spatone spikevax spravato sterets sterimar stilnoct sultiame survanta synalar
+    syncrodin syndol teetha tetracaine thebaine thixo tisept tixylix tractocile transtec treclin trevicta trimovate ucerax unisept ursofalk vamousse
+    varivax vasopressin venofer verrugon wellbaby wellkid wellteen xonvea xylazine xylocaine zaleplon zantac zarontin zerocream zeroderm zerodouble
+    zypadhera"""
 )
 _CUPBOARD = _phrases(
     """adcal d3|aptamil anti-reflux|aptamil comfort|aptamil pepti|bach rescue remedy|bassett's vitamins|bio-oil|black mamba|boots own|
@@ -248,7 +270,23 @@ _SIGNS = _phrases(
     |ludwig's angina|ludwig angina|pott's puffy tumour|b-lynch suture|rusch balloon|zavanelli|le fort ii|le fort iii|le fort i|nikolsky|wallace rule
     |logmar|port-a-cath|ayre's t-piece|neopuff|resuscitaire|airvo|babytherm|histoacryl|aquacel ag|acticoat|biobrane|minerva jacket
     |montgomery principles|mepilex border|denver ii|long qt|miller blade|nabothian|alagille|sanfilippo|morquio|post-mortem examination
-    |post mortem examination|sandwell bears"""
+    |post mortem examination|sandwell bears
+    |achenbach forms|adams clasp|adie's pupil|alberta infant motor scale|ann arbor staging|atkins diet|ayres sensory integration|ayurvedic
+    |bandl's ring|bartholin's gland|beck's triad|belbin roles|bender gestalt|benik vest|birthrate plus|blaschko lines|bobath approach|bobath therapy
+    |bochdalek hernia|boston brace|bowen technique|bradford sling|camperdown programme|capgras delusion|carabelli cusp|cardiff acuity cards
+    |chailey levels|childsmile|columbia suicide scale|conductive education|couvelaire uterus|coventry grid|dawes-redman|demirjian method|dilapan rods
+    |eat sleep console|eatwell guide|epsom salts|essix retainer|feingold diet|ferber method|ferberising|feverpain|finnegan scoring
+    |fitzpatrick skin type|floortime|frejka pillow|frisby stereotest|gartland type|gina ford routine|halliwick method
+    |hammersmith infant neurological examination|hanen programme|harpenden stadiometer|hawley retainer|hazelbaker assessment|hegar dilator
+    |herbst appliance|hickman lines|hodson's cycles|hospital at home|kasai operation|kay picture test|kegel exercises|kegels|kleine-levin
+    |lassar's paste|leicester height measure|leopold's manoeuvres|li-fraumeni|lidcombe programme|lloyd george envelope|lloyd george notes
+    |lloyd george record|lloyd george records|lloyd george wallet|loop of henle|lovaas method|lugol's iodine|lyme rash|marion blank questions
+    |marmet technique|maryland bridge|mccormick toy test|mcdonald stitch|metaphon|mini mouth care matters|monospot|mullerian|nance appliance
+    |nuffield dyspraxia programme|osler-weber-rendu|oxford grading|palin pci|papile grade|parkinsonian|peto method|peutz-jeghers|plaster of paris
+    |prader orchidometer|prechtl assessment|qb check|qrisk|renfrew bus story|replogle tube|rhesus negative|rhesus positive|riga-fede|risser grade
+    |robert jones bandage|robson classification|rome criteria|sarmiento brace|sarnat grade|sarnat stage|schofield equation|schroth method
+    |sherborne developmental movement|shwachman-diamond|snomed code|swindon fluency pack|sylvian fissure|taylor spatial frame|theratog|tower of hanoi
+    |twin block|velpeau sling|virchow's triad|vojta therapy|von rosen splint|whitfield's ointment|widmark calculation"""
 )
 # How practitioners work: tools, courses, models and programmes.
 _METHODS = _phrases(
@@ -317,7 +355,19 @@ _METHODS = _phrases(
     |transit site|hotel contingency|initial accommodation|home fire safety visit|safe and well visit|premises search|family network meeting
     |family plan|prison phone|pin phone|cat b prison|cat c prison|cat d prison|category b prison|category c prison|sand pit|csc card|cscs card
     |vulnerable prisoners unit|care and separation unit|segregation unit|channel programme|regulatory reform
-    |regulatory reform (fire safety) order 2005|fire safety order"""
+    |regulatory reform (fire safety) order 2005|fire safety order
+    |adlerian|alan peat sentences|anima phonics|arnstein's ladder|arts award|at risk mental state|beanstalk reader|biderman's chart|big book
+    |caledonian system|chatham house rule|chatham house rules|cherry garden branch maps|cognitive analytic therapy|corbettmaths
+    |dialectical behaviour therapy|dialectical behavioural therapy|diamond model|digiduck|dolch words|dry january|dunning-kruger
+    |dynamic maturational model|dynamo maths|earlybird plus|elkonin boxes|emotionally based school avoidance|emotionally based school non-attendance
+    |emotionally related school avoidance|fischer family trust|frayer model|froebel approach|froebelian|gestalt therapy|habit reversal training
+    |harold the giraffe|hawthorne effect|jump start jonny|jungian|junior citizen|kagan structures|kapow primary|karen treisman cards
+    |kayleigh's love story|kiva programme|kleinian|launchpad for literacy|leuven levels|leuven wellbeing|linguascope|low arousal
+    |manchester child attachment story task|minnesota model|morrison's 4x4x4|national house project|new forest parenting programme|new maudsley method
+    |no outsiders|oxford owl|pen pals handwriting|pivats|prison voicemail|proact-scipr|propel website|reading eggs|reggio approach
+    |rejection sensitive dysphoria|rights respecting school|risk need responsivity|rogerian|rugbytots|safewards|scratch jr|sensorimotor psychotherapy
+    |shier's pathways|singapore maths|socratic questioning|stanley-brown safety plan|starving the anxiety gremlin|steiner waldorf|stoptober
+    |summer reading challenge|superflex|talisman series|te whariki|teodorescu programme|venn diagram|wake and shake|winnie protocol"""
 )
 # Where it is written down, and through what people talk.
 _SYSTEMS = words(
@@ -344,7 +394,11 @@ _SYSTEMS = words(
     kerboodle languagenut blooket gimkit ttrockstars twinkl metastorm palantir medicus netcall docstore patientcentre bluespier cmis ccinform
     marvellousme criis paradice
     eduspot eurodac lunsers cobas
-    wedinos"""
+    wedinos
+    adultwork appclose askfm askmygp c-nomis cashapp ce-file chatroulette cryptshare cycomms daylio edclass edshed educake encrochat eredbook esafe
+    fabswingers famisafe fansly goodsam grayshift hegartymaths hollieguard iplato lexacom linkmaker medisec moneygram moviestarplanet muzmatch myhmcts
+    mymaths netsweeper ometv ourfamilywizard ourpact picsart readiwriter recroom refernet scopay sendit showbie sumdog talkingparents tellmi
+    thinkninja threema unifrog vivastreet vrchat wattpad webstorm wickr worldremit zepeto"""
 )
 _OFFICE = _phrases(
     """absolute interpreting|attend anywhere|buddi tag|cad log|capita one|capita sims|capita translation|care notes|cerner millennium|
@@ -373,7 +427,9 @@ _CHARITIES = words(
     galop gamcare girlguiding glasspool ikwro imkaan kidscape llamau m-pact mankind mencap missingkids mumsaid nacoa nacro napac napo nightline
     nightstop nspcc nyas onside pac-uk pobl pohwer safeline safelives samaritans seetec serco shelterbox sibs sodexo ssafa stepchange streetgames
     survivorsuk togetherall turn2us unicef voiceability whizz-kidz whizzkidz womankind youngminds ywca
-    medaille childnet abianda maytree bullybusters moodgym healthwatch"""
+    medaille childnet abianda maytree bullybusters moodgym healthwatch
+    adferiad asylumaid coramvoice deafblind drinkaware entitledto gamban gambleaware gamstop internetmatters migranthelp nar-anon narconon payplan
+    signhealth sossen thirtyoneeight wearewithyou womensaid"""
 )
 _CAUSES = _phrases(
     """action fraud|admiral nurse|admiral nurses|air ambulance|anne frank trust|army welfare service|birth companions|birthrights|blue cross|
@@ -443,7 +499,11 @@ _CAUSES = _phrases(
     |mens rea|actus reus|aspen card|contingency hotel|road traffic|continuity sheet|hospital school|school council|toy library|toy libraries
     |chapel of rest|audit committee|scrutiny committee|leavers' assembly|complicating factors|manager's oversight|children's centre|safelives dash
     |safelives young people's dash|rcr/scor guidance|c-ssrs|beck hopelessness|beck hopelessness scale|ede-q|eat-26|heeadsss|clinical frailty
-    |clinical frailty scale|solihull training"""
+    |clinical frailty scale|solihull training
+    |alice ruggles trust|birth trauma association|breck foundation|calvert trust|caudwell children|church army|cinnamon trust|dallaglio rugbyworks
+    |damilola taylor trust|daniel spargo-mabbs foundation|frank buttle trust|hardman trust|henry smith charity|hourglass charity|khalsa aid
+    |koestler arts|longford trust|michael palin centre|molly rose foundation|rees foundation|sick children's trust|sistah space|support through court
+    |sutton trust|thomas coram research unit|variety club"""
 )
 # What is bought, worn, driven, eaten, smoked and played with.
 _MAKES = words(
@@ -488,7 +548,14 @@ _MAKES = words(
     switchee beldray nextbase protimeter stormdry elux edulast tumblr thinspo
     theraputty nellcor wicksteed groclock hikvision dahua swann-cctv dormeo kinetic-sand
     rodine roban neosorexa maxforce advion rentokil servicemaster vanquis natco nutilis malem syneo frube ecoeco cadent hikmicro wonga quickquid
-    sunny-loans cashfloat amigo-loans perfecthome lottoland"""
+    sunny-loans cashfloat amigo-loans perfecthome lottoland
+    aircast arjohuntleigh atrauman babymoov biatain biliblanket bilichek bilicocoon bilimeter bilisoft braillenote brailler brailliant chewbuddy
+    chewelry chewigem chunc claroread clinifast clippasafe coloplast comfifast convatec cosmopor cosytherm dermasilk dinamap docsplus drynites dycem
+    enfit ergopouch essix fabulosa fastgas gatorade geekbar granuflex groegg hemocue inprint invacare invisalign kaltostat kanmed labubu lactofree
+    liquiband lofric magformers mefix minimed momcozy myhummy needoh neoblue neoflon nik-naks ninjamas nutri-grain nutricia obaby oranjeboom ottobock
+    passy-muir peristeen permobil pjama primapore purflo qufora readybrek recaro sangenic scotchcast shnuggle sleepform smiggle softband softcast
+    sorbsan speedicath supertalker symmetrisleep symwriter tempadot texthelp theraband therapressure thermoscan toniebox transpore upsee urgotul
+    vaporesso whisbear widex zoomtext"""
 )
 _GOODS = _phrases(
     """gift aid|holy days|cath kidston|laura ashley|vivienne westwood|paul smith shirt|jimmy choo|jimmy choos|joe browns|kurt geiger|dorothy perkins|barbour jacket|merc vito|mercedes vito|transit van|lime bike|lime bikes|ivy league|oyster card|daft as a brush|little village|wisdom teeth|wisdom tooth|pixie dust|pixie cut|air force 1|air force 1s|air force ones|air jordan|air jordans|air max|airpods pro|amazon fire|amazon prime|american express|
@@ -561,7 +628,18 @@ _GOODS = _phrases(
     |wheels on the bus|non-mol|non-mols|hse f2508|bs en 1176|rail to refuge|breathing space|supporting families|sunflower lanyard|trim trail
     |monkey bars|cradle seat|duck tape|duct tape
     |language empire|lowell financial|lowell group|marston bailiffs|marston holdings|iceland food club|bakers dog food|rodger alarm|malem alarm
-    |henry hoover gun|neocate syneo|dr brown's preemie|smira"""
+    |henry hoover gun|neocate syneo|dr brown's preemie|smira
+    |a kaye walker|akhand paath|akhand path|alaris pump|alkindi granules|anderson shelter|angel delight|ardo pump|ashtons powders|aspen payment
+    |axon footage|baby brezza|bee-bot|bee-bots|belfast sink|billy bear ham|bivona tube|bowie knife|breezi chair|buttle grant|closomat|convaid buggy
+    |day of ashura|dienes apparatus|dienes blocks|doidy cup|elden ring|elvie breast pump|elvie pump|emery board|emla cream|emla patch|etac chair
+    |ewan the sheep|faraday bag|garten of banban|genshin impact|graseby pump|grimm's rainbow|gulab jamun|haberman feeder|heathfield chair
+    |heras fencing|his kaye walker|immersive reader|jenx chair|jenx stander|jenx standing frame|juliet balcony|kaye frame|kaye posture walker
+    |kaye walking frame|keema curry|koko milk|kura care cutlery|leckey seat|leckey stander|leckey standing frame|liko hoist|maclaren buggy
+    |maggi noodles|manila envelope|masimo monitor|masimo probe|maundy money|mawlid al-nabi|meywalk|milad un nabi|month of muharram|muzz app
+    |nagar kirtan|nimbo frame|noorani qaida|nuna pram|nyda spray|ollie the owl|oxford hoist|perkins brailler|pikler triangle|podd books
+    |quickie wheelchair|raspberry pi|roger radio aid|roger receiver|rubicon juice|saag aloo|sara stedy|schleich animals|shiley tube
+    |spaghetti carbonara|stanley blades|stanley knives|talaria bike|the kaye walker|their kaye walker|tonies box|tracoe tube|velo pouches
+    |wendylett sheets|wesak day|wobbel board|woodward's gripe water|wysa app|yoto cards|yoto player|zippie wheelchair"""
 )
 # Posts that lists of roles lack.
 _POSTS = _phrases(
