@@ -206,7 +206,7 @@ def _is_round_box(path: Any) -> bool:
     steps = list(pairwise([*points, points[0]]))
     way = sum(abs(x1 - x0) + abs(y1 - y0) for (x0, y0), (x1, y1) in steps)
     area = abs(sum(x0 * y1 - x1 * y0 for (x0, y0), (x1, y1) in steps)) / 2
-    return way <= 2 * _DETOUR * (wide + high) and area >= _FILLS * wide * high
+    return bool(way <= 2 * _DETOUR * (wide + high) and area >= _FILLS * wide * high)
 
 
 def _through(form: Any, to_view: ToView) -> ToView:
