@@ -131,7 +131,10 @@ def _is_word(text: str, span: Span) -> bool:
     """Whether a name or a day is the word that it spells: "a wren nesting", "4th attendance"."""
     word = text[span.start : span.end]
     if word == "NB":
-        return opens_sentence(*before(text, span.start))
+        return (
+            opens_sentence(*before(text, span.start))
+            and text[span.end + 1 : span.end + 2].isupper()
+        )
     if _ORDINAL.fullmatch(word):
         return _COUNTED.match(text, span.end) is not None
     if span.category is not Category.PERSON or word not in WORD_NAMES:

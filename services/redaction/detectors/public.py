@@ -152,6 +152,9 @@ _REVIEWED = re.compile(r"(?:'s)?[a-z ,]{0,20} reviews?(?![a-z])")  # "the Munro 
 _CITED = re.compile(r"'?s?,? \(?(?:1[89]|20)\d\d[a-c]?\)?|,? et al\b| and colleagues\b")
 _BEFORE = re.compile(r"([A-Za-z'-]+)\.? $")
 _POLITE = words("mr mrs ms miss dr")  # before a registered surname they mean that person
+_FIRST_NAME = re.compile(
+    r"(?<![\w.'-])(?:(?P<word>[A-Z][a-z]{2,})|(?<![a-z] )(?P<initial>[A-Z]\.)) \Z"
+)
 _LED = TITLES | GIVEN_NAMES | heads.RELATIONS | frozenset(heads.ROLES)
 _GIVEN_OR_WORDS = GIVEN_NAMES | WORD_NAMES
 _ALSO_GIVEN = frozenset(
@@ -225,6 +228,18 @@ def _drop_people(text: str, low: str, found: dict[int, int]) -> None:
     for start, end in given:
         if low[start:end] in here:
             del found[start]
+    ends = set(found.values())
+    for start, end in list(found.items()):
+        if start - 1 not in ends and _ends_a_name(text, start, end):
+            del found[start]
+
+
+def _ends_a_name(text: str, start: int, end: int) -> bool:
+    """Whether a make of one word follows an initial or a first name unknown here: "K. Davenport"."""
+    led = _FIRST_NAME.search(text, max(0, start - 24), start)
+    if led is None or not text[start:end].isalpha():
+        return False
+    return led["initial"] is not None or not ordinary(led["word"].lower())
 
 
 def _drop_titled(low: str, found: dict[int, int]) -> None:
@@ -454,7 +469,7 @@ def _called_after(text: str, start: int, end: int) -> tuple[int, int]:
     whom = _AFTER_WHOM.search(text, max(0, start - 40), start)
     if whom is None or _led(text, whom.start()):
         return _NOWHERE
-    first = whom.group(1).split()[0].lower()
+    first = whom.group(1).removeprefix("The ").split()[0].lower()
     owned = first in GIVEN_NAMES or text[start + 1 : end].lower() in _HAD
     if first in TITLES or (whom.group(2) and owned) or ordinary(first):
         return _NOWHERE

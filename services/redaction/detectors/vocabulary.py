@@ -54,7 +54,7 @@ _LEARNED = (
     "tinib", "parib", "navir", "tegravir", "vudine", "olol", "sartan", "xaban", "setron", "platin",
     "rubicin", "taxel", "poetin", "floxacin", "cycline", "azole", "barbital", "azepine", "azolam",
     "promazine", "triptyline", "pramine", "faxine", "curonium", "tropium", "fibrate", "semide",
-    "thiazide", "glutide", "teplase", "caftor",
+    "thiazide", "glutide", "teplase", "caftor", "ism", "ical", "ency",
 )  # fmt: skip
 _SPARE = words(
     """rose dean eve lily daisy poppy ivy holly iris heather hazel olive ruby amber jade pearl
@@ -158,7 +158,7 @@ def _derived(word: str) -> bool:
         return True
     led = [word[len(p) :] for p in _COMPOUNDS if word.startswith(p)]
     led = [rest for rest in led if len(rest) >= _COMPOUNDED]
-    led += [word[len(p) :] for p in _PREFIXES if word.startswith(p)]
+    led += [word[len(p) :] for p in _PREFIXES if word.startswith(p) and len(word) - len(p) > 3]  # noqa: PLR2004 - no "Re-baz"
     return not _STEMS.isdisjoint(led)
 
 

@@ -245,6 +245,8 @@ def _add_identifier(needles: Needles, value: Value) -> None:
     _add_phrase(needles, value, (run,))
     if run.isdigit() and len(run) >= _DIGITS_FROM:
         needles.digits.setdefault(run, Needle(value.entry, value.kind, run))
+        if len(bare := run.lstrip("0")) >= _DIGITS_FROM:
+            _add_phrase(needles, value, (bare,))  # as a spreadsheet keeps it
     elif len(run) >= _DIGITS_FROM and any(c.isdigit() for c in run):
         needles.tights.setdefault(run, Needle(value.entry, value.kind, run))
 

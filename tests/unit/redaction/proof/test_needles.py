@@ -279,6 +279,7 @@ def test_titles_and_particles_alone_are_no_names():
         ({"phones": ["-"]}, None),
         ({"identifiers": [{"value": "--"}]}, None),
         ({"identifiers": [{"value": "AB12"}]}, "ref AB12"),
+        ({"identifiers": [{"value": "0482913"}]}, "ref 482913"),
         ({"emails": ["jo@x.org"]}, "jo@x.org"),
         ({"handles": ["hope"]}, "Hope wrote"),
         ({"addresses": ["3 High St"]}, "3 High Street"),
