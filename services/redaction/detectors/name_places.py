@@ -9,7 +9,7 @@ that say little; words that can hardly be anything but a name need no such place
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -99,9 +99,14 @@ class Part(NamedTuple):
     word: str
 
 
-def placed_names(text: str, public: Ranges) -> Iterator[Span]:
-    """Whoever has a name's shape in a person's place; ``public`` ranges are left alone."""
+def placed_names(text: str, public: Ranges, known: Mapping[int, int]) -> Iterator[Span]:
+    """Whoever has a name's shape in a person's place.
+
+    ``public`` ranges are left alone, and rows that are ``known`` (by start, their end) to be names.
+    """
     for row in _ROW.finditer(text):
+        if known.get(row.start()) == row.end() and not _TURNED.match(text, row.end()):
+            continue
         parts = _parts(row.group())
         if not parts or public.holds(row.end() - 1):
             continue

@@ -8,6 +8,7 @@ the "al-" of "al-Jubouri", the "K." and "de la" of "K. DE LA CRUZ", the "He" of 
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from services.redaction.detectors import context
 from services.redaction.detectors.cued import NOBODY
@@ -63,6 +64,7 @@ _PREFIXED = re.compile(rf"(?<![A-Za-z]){PREFIX}\Z")
 _PARTICLED = re.compile(rf"(?<![\w'-])(?<!\b[Aa] )(?<!\b[Tt]he ){PARTICLE}[ \n]\Z")
 _INITIALS = re.compile(r"(?<![\w.'/&+-])(?:[A-Z](?:\. ?| )){1,3}\Z")
 _WORD_BEFORE = re.compile(rf"(?<![\w'-])({WORD})[ \n]\Z")
+_ENDS_A_PART = re.compile(rf"(?:[A-Z][A-Za-z'-]*|[A-Z]\.|{PREFIX}|\b(?:{PARTICLE}|an|de[rn]|l[ao]s|1a)|'t)\Z")
 _GOES_ON = re.compile(rf" (?P<particle>(?:{PARTICLE}|ten)[ \n])?(?P<word>{WORD})(?![\w@])")
 # An initial behind the surname, as in "Sandhu, A." and "[Dimitrova A]".
 _INITIAL_LAST = re.compile(r", [A-Z]\.(?! ?[A-Z])|,? [A-Z](?=[\])\t;]|, |\Z)|, [A-Z](?=\n)")
@@ -101,6 +103,8 @@ def _sooner(text: str, start: int, public: Ranges) -> int:
     if text[start - 1 : start] not in {" ", "-", "'", ".", "\n"}:
         return start
     back = max(0, start - _REACH)
+    if not _may_belong(text[back:start].rstrip(" \n").rpartition(" ")[2].rpartition("\n")[2]):
+        return start
     if led := _PREFIXED.search(text, back, start) or _PARTICLED.search(text, back, start):
         return led.start()
     if initials := _INITIALS.search(text, back, start):
@@ -111,6 +115,12 @@ def _sooner(text: str, start: int, public: Ranges) -> int:
     if word is None or public.holds(word.start()):
         return start
     return word.start() if _comes_first(text, word, start) else start
+
+
+@lru_cache(maxsize=50_000)
+def _may_belong(lead: str) -> bool:
+    """Whether what stands before a name is worth a closer look; most words are not."""
+    return _ENDS_A_PART.search(lead) is not None
 
 
 def are_initials(text: str, start: int, end: int) -> bool:

@@ -111,7 +111,8 @@ class ProperNameDetector:
             *listed_people(text, memory.public),
             *introduced(text),
         ]
-        shown = [*cued(text, memory.public), *placed_names(text, memory.public)]
+        known = dict(held) | {s.start: s.end for s in spans if _names_person(s)}
+        shown = [*cued(text, memory.public), *placed_names(text, memory.public, known)]
         whole = [s for s in linked(text) if not memory.public.holds(s.start)]
         named = [*said, *(s for s in (*spans, *whole, *shown) if _names_person(s))]
         heard(text, memory, named)
