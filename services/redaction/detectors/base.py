@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any, Protocol, TypeGuard
 
+from services.redaction.detectors.codes import CodeDetector
 from services.redaction.detectors.completed import completed
 from services.redaction.detectors.dates import DateDetector
 from services.redaction.detectors.events import EventDetector
@@ -64,6 +65,7 @@ DEFAULT: tuple[Detector, ...] = (
     RelationDetector(),
     EventDetector(),
     UnreadDetector(),
+    CodeDetector(),
     LearnedDetector(),
 )
 

@@ -52,6 +52,8 @@ _FIGURE = re.compile(r"\d")
 _CODE = re.compile(
     r",?[ \n](?![A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}(?!\w))(?=[\d|!]{0,2}[A-Z])(?=[A-Z|!]{0,3}\d)[A-Z\d|!]{2,4} ?[\dOQSIB|!][A-Z\d|!?]{2}(?![\w/-])"
 )
+# With these the next line or cell begins; they are no Theresa, Andrew or Sheila cut short.
+_OPENS = frozenset(("the", "and", "she", "her", "his", "this", "there", "not"))
 _LONGEST = 30
 _STARTS = frozenset(p[:2] for p in PARTICLES)
 
@@ -143,7 +145,7 @@ class Beside:
         In capitals a word such as "MAYOR" is taken for "MAJOR" only where a sentence ends with it.
         """
         low = word.lower()
-        if word == low and (word.isalpha() or word.isdigit()):
+        if low in _OPENS or (word == low and (word.isalpha() or word.isdigit())):
             return False
         cut = hit.entries.intersection(self.neighbours.clips.get(low, ()))  # "Decl. Rooney"
         if not (cut or self.neighbours.owned[low] & hit.entries):

@@ -40,9 +40,16 @@ _SPOKEN_DOOR = re.compile(
     r"|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|(?:thir|four|fif|six|seven|eigh|nine)teen) $"
 )
 _UNIT = re.compile(
-    r" (?:Pupil Referral Unit|PRU|Short Stay School|Learning Campus|(?P<home>Children's Home))(?![A-Za-z])"
+    r" (?:Pupil Referral Unit|PRU|Short Stay School|Learning Campus|UTC|(?P<home>Children's Home))(?![A-Za-z])"
 )
 _INSIDE = re.compile(r"(?<=[a-z] )[A-Z][a-z]+ \Z")
+_DWELLING = re.compile(
+    r"(?<![\w/])(?:No\.|Flat above|(?:(?:Basement|Garden|Top|Ground|First|Second)(?: [Ff]loor)? [Ff]lat|Studio \d{1,3}|\d/F),?(?: r/o)?) \Z"
+)
+_BEFORE_POSTCODE = re.compile(
+    r"(?<![\w/.:-])(?P<home>(?:(?:Room|Studio|Block) \w{1,4}, ){1,2}(?:\d{1,4}[a-z]? )?(?:[A-Z][a-z'-]+ ?){1,3}(?<! )|\d{1,3}[A-Za-z]? (?P<name>[A-Z][a-z'-]+(?:[ \n][A-Z][a-z'-]+){0,2}))"
+    r"(?:, ?[A-Z][A-Za-z'-]+(?: [A-Z][a-z]+)?)?(?:, ?| \(| \| |\t| )(?:post ?code )?\Z"
+)
 _NAMED = PEOPLE | {Category.PLACE}
 
 
@@ -59,9 +66,12 @@ def completed(text: str, spans: Iterable[Span]) -> Iterator[Span]:
             span = _whole_name(text, span)
         elif category is Category.ADDRESS and led:
             door = _SPOKEN_DOOR.search(text, max(0, start - 24), start)
+            door = door or _DWELLING.search(text, max(0, start - 32), start)
             span = moved(span, door.start(), end) if door else span
         elif category in _NUMBERS:
             span = _whole_code(text, span)
+        elif category is Category.POSTCODE:
+            yield from _address_before(meant, span)
         if span.entry:
             yield span
         elif category in _NAMED and (unit := _UNIT.match(text, end)):
@@ -81,6 +91,13 @@ def _unit(text: str, start: int, kind: re.Match[str]) -> Span:
     return Span(first.start() if first else start, kind.end(), *shown, Reason.DIRECT_ID, NAME, 0.6)
 
 
+def _address_before(text: str, postcode: Span) -> Iterator[Span]:
+    """Whatever a number leads right before a postcode is the address: "74 Hoppers Twitten (LS8"."""
+    home = _BEFORE_POSTCODE.search(text, max(0, postcode.start - 70), postcode.start)
+    if home and (home["name"] or "").partition(" ")[0].lower() not in MONTH_NAMES:
+        yield Span(*home.span("home"), Category.ADDRESS, "address", Reason.DIRECT_ID, NAME, 0.7)
+
+
 def _whole_name(text: str, span: Span) -> Span:
     """The name with its next line, what it is led by on a ward, and a title behind it."""
     if "\n" in text[span.end : span.end + 4]:
@@ -97,6 +114,8 @@ _NUMBERS = frozenset(
     (Category.CASE_NUMBER, Category.POLICE_NUMBER, Category.HEALTH_NUMBER, Category.FINANCIAL)
 )
 _CODE_BEFORE = re.compile(r"(?<![\w/-])(?:[A-Z]{1,6}\d{0,4}[/-]){1,3}$")
+# the second half of a number in groups of four: "MRN 7731 0946"
+_GROUP_AFTER = re.compile(r"(?<= \d{4}) (?!(?:19|20)\d\d)\d{4}(?: \d{2,4})?(?=[,;)]|\.(?!\d))")
 _CODE_AFTER = re.compile(r"(?:[/-][A-Z0-9]{1,8}){1,3}(?![\w/-])")
 
 
@@ -107,17 +126,17 @@ def _whole_code(text: str, span: Span) -> Span:
         led := _CODE_BEFORE.search(text, max(0, start - 24), start)
     ):
         start = led.start()
-    if follows := _CODE_AFTER.match(text, end):
+    if follows := _CODE_AFTER.match(text, end) or _GROUP_AFTER.match(text, end):
         end = follows.end()
     return moved(span, start, end) if (start, end) != (span.start, span.end) else span
 
 
 # "at 19 Larkhill": what a number leads is a home, unless somebody did something at that hour.
 _AT_DOOR = re.compile(
-    r"(?:(?<![A-Za-z])(?:at|to|from|of|in|outside|into|by|behind|opposite|covers|is|was|proposed:|address:?) |(?:^|[\n|,(]) ?)(\d{1,3}[A-Za-z]?,? )$"
+    r"(?:(?<![A-Za-z])(?:at|to|from|of|in|outside|into|by|behind|opposite|covers|is|was|as|proposed:|address:?) |(?:^|[\n|,(]) ?)(\d{1,3}[A-Za-z]?,? )$"
 )
 _HOME_ENDS = re.compile(
-    r"[.,;:)\n]|$| (?:with|and|on|since|until|where|when|because|for|but)(?![a-z])"
+    r"[.,;:)\n\t]|$| [(|·]| (?:with|and|on|since|until|where|when|because|for|but)(?![a-z])"
 )
 
 

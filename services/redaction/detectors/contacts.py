@@ -36,7 +36,7 @@ _NETWORKS = (
 _HANDLE_LABELLED = re.compile(
     r"(?i:\b(?:snapchat|snap|insta|instagram|tiktok|twitter|discord|facebook|fb|xbox|psn|roblox|minecraft|fortnite|steam"
     r"|username|user ?name|user|account|profile|gamertag|handle|kik|telegram|whatsapp)\b(?: (?:name|id|account|user|handle|profile)){0,2}"
-    r"(?: is| was| of)?\s?[:=\-(]?\s?[\"']?)(?P<v>(?=[\w.\-]{0,29}(?:\d|[_.\-]\w)|[a-z]{2,3}[A-Z]|x[A-Z]|[A-Z][a-z]+[A-Z][a-z]+[A-Z])[A-Za-z][\w.\-]{2,29}\w)"
+    r"(?:(?: is| was| of)\b)?\s?[:=\-(]?\s?[\"']?)(?P<v>(?=[\w.\-]{0,29}(?:\d|[_.\-]\w)|[a-z]{2,3}[A-Z]|x[A-Z]|[A-Z][a-z]+[A-Z][a-z]+[A-Z])[A-Za-z][\w.\-]{2,29}\w)"
 )
 _UNDERSCORED = re.compile(
     r"(?=[A-Za-z.]*_)(?![A-Z0-9_]+(?!\w))[A-Za-z][\w.]{2,28}[A-Za-z0-9](?![\w@/-]|\.\w)"
@@ -45,7 +45,7 @@ _FILE_END = re.compile(
     r"(?i)\.(?:pdf|docx?|xlsx?|pptx?|jpe?g|png|heic|txt|csv|msg|eml|mp[34]|mov|zip|rtf|html?|wav|m4a)$"
 )
 _WORDS3 = re.compile(
-    r"(?:///|(?i:what3words|w3w)[ :]{1,3}/{0,3})(?P<v>[a-z01]{3,30}\.[a-z01]{3,30}\.[a-z01]{3,30})"
+    r"(?:///|(?i:what3words|w3w)[ :=]{1,3}/{0,3})(?P<v>[a-z01]{3,30}\.[a-z01]{3,30}\.[a-z01]{3,30})"
 )
 _PAIRS = re.compile(
     r"[:\-](?:(?:[0-9A-Fa-f]{1,4})?[:\-](?=[0-9A-Fa-f])|[0-9A-Za-z]{2}[:\-](?=[0-9A-Za-z]{2}[:\-]))"

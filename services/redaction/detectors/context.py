@@ -216,8 +216,9 @@ def busy(text: str, end: int) -> bool:
 
 
 def is_ethnic(form: str, text: str, end: int) -> bool:
-    """Whether a colour that ends here begins the name of an ethnic group ("White Irish")."""
-    return form in _COLOURS and _ETHNIC.match(text, end) is not None
+    """Whether a word that ends here begins the name of an ethnic group ("White Irish")."""
+    romany = form == "romany" and text.startswith(" Gyps", end)
+    return romany or (form in _COLOURS and _ETHNIC.match(text, end) is not None)
 
 
 def used_as_word(form: str, then: str) -> bool:

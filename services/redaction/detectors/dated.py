@@ -63,6 +63,7 @@ _ORDINAL_BEFORE = re.compile(
 _ORDINAL_AFTER = re.compile(rf"(?i)[ \n](?:the[ \n])?((?:{SPELLED})(?:[ \n]day)?)(?![a-z])")
 _SPELLED_YEAR = re.compile(
     rf"(?i)(?:,?[ \n](?:of[ \n])?)(?:{_YEAR}(?![0-9])|(?:two[ \n]thousand|nineteen|twenty)(?:[ \-\n](?:and|hundred|oh|[a-z]{{3,5}}teen|[a-z]{{3,5}}ty|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)){{1,4}}"
+    r"|two[ \n]thousand(?=[,.;)]|$)"
     rf"|(?:oh|sixty|seventy|eighty|ninety)[ \-\n](?:one|two|three|four|five|six|seven|eight|nine))(?![a-z])"
 )
 _SEASON = re.compile(

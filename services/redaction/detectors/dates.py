@@ -85,7 +85,7 @@ class DateDetector:
             held += written_births(written, births)
         found += [_held(mention, births) for mention in held]
         found += [_span(text, low, Found(*one, 0.85), births) for one in spoken_days(low)]
-        months = chain(_roman_months(text), _slipped_months(text))
+        months = chain(_roman_months(text), _slipped_months(text), _in_boxes(text))
         found += [_span(text, low, one, births) for one in months]
         return [*found, *spoken, *revealed(text, days, spoken), *_beside_words(text, low)]
 
@@ -110,6 +110,20 @@ def _roman_months(text: str) -> Iterator[Found]:
         day = int(_FIGURES.match(found.group())[0])  # type: ignore[index]  # a figure leads
         month = _NUMERALS.index(found.group("month")) + 1
         read = PartialDate(int(found.group("year")), month, day)
+        if read.exact():
+            yield Found(*found.span(), read, 0.9)
+
+
+# "0 4 / 0 5 / 1 9": a form with a box for each figure
+_BOXED = re.compile(
+    r"[0-3](?<![\w/].) [0-9] ?([/.|-]) ?[01] [0-9] ?\1 ?(?:(?:1 9|2 0) )?[0-9] [0-9](?![0-9])"
+)
+
+
+def _in_boxes(text: str) -> Iterator[Found]:
+    for found in windows.from_first(_BOXED, text):
+        day, month, year = found.group().replace(" ", "").split(found[1])
+        read = PartialDate(full_year(year), int(month), int(day))
         if read.exact():
             yield Found(*found.span(), read, 0.9)
 

@@ -82,9 +82,7 @@ _BY_SHAPE = (
 )
 _ARTICLES = words("a an the")
 _STOPPED = re.compile(r"(?:[ ,]{1,2}[\w'-]+){0,24}[.!?](?!\S)")
-_COUNTED = re.compile(
-    r" (?:attendance|admission|presentation|referral|episode|occasion|attempt|dose)\b"
-)
+_COUNTED = re.compile(r" (?:attendance|admission|presentation|referral|episode|to .{3,9} centile)")
 _UNITS = words("day days week weeks hour hours month months working")
 _LIMITED = words("within every per")
 _LIMITS = words("timetable limit deadline notice review rule period timescale target check window")

@@ -233,7 +233,8 @@ def _is_meant(word: str, made: str, digits: list[int], *, large: bool) -> bool:
         return False
     if last:
         low = made.lower()
-        return ordinary(low) or low in GIVEN_NAMES or (large and len(word) > 4)  # noqa: PLR2004
+        surname = word.endswith("1") and word[:-1].istitle()  # "Fretwel1"
+        return ordinary(low) or low in GIVEN_NAMES or ((large or surname) and len(word) > 4)  # noqa: PLR2004
     return True
 
 

@@ -75,7 +75,9 @@ _CLOSES = re.compile(
     r"(?i)(?:regards|sincerely|faithfully|thanks|wishes|care|cheers|\bta|best|yours)[,.]?[ \t]*\n\s{0,3}\Z"
 )
 _POST_AFTER = re.compile(r"(?:, | \(| \| | - |\n|\t)((?:[A-Za-z0-9'-]+ ){0,4}[A-Za-z]+)")
-_OF_A_PERSON = re.compile(r" wrote:| <[\w.]+@| \((?:aged? )?\d{1,2}\)|,? (?:DOB|dob|aged|who)\b")
+_OF_A_PERSON = re.compile(
+    r" wrote:| <[\w.]+@| \((?:aged? )?\d{1,2}\)|,? (?:DOB|dob|born|PNC|aged|who)\b| \(b\."
+)
 _CELL = frozenset(("", "\n", "\t", "|"))
 
 _STATES = words(
@@ -87,6 +89,7 @@ _TAKES_PART = re.compile(
     r" (?:and [A-Z][a-z]+ [a-z]|from (?:the )?[A-Z]|will (?!be |not |have |also )[a-z])"
 )
 _DID = re.compile(rf"{_DOES.pattern}| [KQ]C\b")
+_TITLE_OF = re.compile(r"[A-Z][a-z]+ of \Z")
 _OF_KIN = re.compile(rf"'s (?:{'|'.join(sorted(heads.RELATIONS))})(?![a-z])")
 _OF_A_THING = re.compile(r"-|'s [A-Z]| \d(?![\d,.])")  # "Cooper's Hill", "Autumn 1"
 
@@ -186,7 +189,7 @@ def _turned(text: str, start: int, end: int) -> int:
     if not marked and low in GIVEN_NAMES:
         return 0  # a list of first names
     place = _place(text, start, given.end())
-    written = marked + (word.isupper() and place == MUCH)
+    written = marked + (place == MUCH and (word.isupper() or low not in NO_NAME))
     said = _as_given(first.title()) + min(MUCH, _as_surname(word) + marked)
     return given.end() if said + place + written > _ENOUGH else 0
 
@@ -197,7 +200,9 @@ def _is_called(text: str, start: int, end: int) -> bool:
     if not _may_be_called(text[start:end]) or _OF_A_THING.match(text, end):
         return False
     previous, marks = context.before(text, start)
-    if previous.lower() in _THINGS and marks == " ":
+    if (
+        previous.lower() in _THINGS or _TITLE_OF.search(text, max(0, start - 24), start)
+    ) and marks == " ":
         return False
     if low in WEEKDAYS or _OF_KIN.match(text, end):
         return bool(_DOES.match(text, end) or _OF_KIN.match(text, end))
@@ -213,10 +218,15 @@ def _is_called(text: str, start: int, end: int) -> bool:
 
 def _holds_a_post(text: str, start: int, end: int) -> bool:
     """Whether a word is the surname between a post and a deed: "Midwife Peach informed them"."""
-    if not _as_surname(text[start:end]) or text[start:end].isupper() or not _DID.match(text, end):
+    if not _as_surname(text[start:end]):
         return False
     previous, marks = context.before(text, start)
-    return marks == " " and previous.istitle() and previous.lower() in _POSTS
+    if marks != " " or previous.rpartition("/")[2].lower() not in _POSTS:
+        return False
+    acting = previous[:2] in {"A/", "T/"}  # "A/DI HOOK"
+    return acting or (
+        previous.istitle() and text[start + 1].islower() and bool(_DID.match(text, end))
+    )
 
 
 @lru_cache(maxsize=50_000)
@@ -281,6 +291,6 @@ def _place(text: str, start: int, end: int) -> int:
         return MUCH
     if not context.opens_sentence(previous, marks):
         return LITTLE
-    edges = text[max(0, start - 1) : start], text[end : end + 1]
+    edges = text[max(0, start - 2) : start].rstrip(" ")[-1:], text[end : end + 2].lstrip(" ")[:1]
     alone = _CELL.issuperset(edges) or edges == ("(", ")")
     return LITTLE if alone or context.after(text, end)[1] in context.VERBS else NOTHING

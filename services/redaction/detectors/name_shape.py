@@ -20,6 +20,7 @@ from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.tables.things import THINGS
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.wordlist import words
@@ -59,12 +60,15 @@ NEVER_LAST = NO_NAME - (
 """Those of ``NO_NAME`` that are no surname even beside a given name; "Mould" and "Hurt" are."""
 _TITLES = TITLES - PARTICLES
 _FIRST_NEVER = NO_NAME - SHORT
+_MOST_PARTS = 5  # on either side; in a long row of names each would else take in all the others
 _REACH = 24  # characters before a name that may belong to it
 _PREFIXED = re.compile(rf"(?<![A-Za-z]){PREFIX}\Z")
 _PARTICLED = re.compile(rf"(?<![\w'-])(?<!\b[Aa] )(?<!\b[Tt]he ){PARTICLE}[ \n]\Z")
 _INITIALS = re.compile(r"(?<![\w.'/&+-])(?:[A-Z](?:\. ?| )){1,3}\Z")
 _WORD_BEFORE = re.compile(rf"(?<![\w'-])({WORD})[ \n]\Z")
-_ENDS_A_PART = re.compile(rf"(?:[A-Z][A-Za-z'-]*|[A-Z]\.|{PREFIX}|\b(?:{PARTICLE}|an|de[rn]|l[ao]s|1a)|'t)\Z")
+_ENDS_A_PART = re.compile(
+    rf"(?:[A-Z][A-Za-z'-]*|[A-Z]\.|{PREFIX}|\b(?:{PARTICLE}|an|de[rn]|l[ao]s|1a)|'t)\Z"
+)
 _GOES_ON = re.compile(rf" (?P<particle>(?:{PARTICLE}|ten)[ \n])?(?P<word>{WORD})(?![\w@])")
 # An initial behind the surname, as in "Sandhu, A." and "[Dimitrova A]".
 _INITIAL_LAST = re.compile(r", [A-Z]\.(?! ?[A-Z])|,? [A-Z](?=[\])\t;]|, |\Z)|, [A-Z](?=\n)")
@@ -74,6 +78,8 @@ _COLLAR = re.compile(r"[ \n](?!(?:19|20)\d\d|[01]\d[0-5]\d)\d{3,5}(?![\w/:-]|\.\
 _NO_VERB = re.compile(r" (?:and|to|at|on|in|from|of|for|with|after|who|[A-Z]{2,4})(?![A-Za-z])|'s ")
 _CAPITALS = re.compile(r"[A-Z-]{6}")
 _WHOLE_NAME = re.compile(r"[A-Z][a-z]{2,} [A-Z][a-z]")
+_FIRST_WORD = re.compile(r"[A-Za-z]+")
+_ARTICLES = words("a an the")
 _SAID = LINKING | words("is as at in on to or no of if by")
 _MORE = re.compile(r" [A-Z][a-z]|:|\s?\d")
 LETTERED = words(
@@ -89,10 +95,14 @@ def whole(text: str, span: Span, public: Ranges) -> Span:
     if not text[start].isupper() or span.confidence < DROP_BELOW:
         return span
     titled = text[start:end].split(None, 1)[0].rstrip(".").lower() in _TITLES
-    while not titled and (sooner := _sooner(text, start, public)) < start:
-        start = sooner
-    while (later := _later(text, start, end, public)) > end:
-        end = later
+    for _ in range(0 if titled else _MOST_PARTS):
+        start, was = _sooner(text, start, public), start
+        if start == was:
+            break
+    for _ in range(_MOST_PARTS):
+        end, was = _later(text, start, end, public), end
+        if end == was:
+            break
     if span.label == "Police Officer" and (collar := _COLLAR.match(text, end)):
         end = collar.end()
     return moved(span, start, end)
@@ -100,10 +110,10 @@ def whole(text: str, span: Span, public: Ranges) -> Span:
 
 def _sooner(text: str, start: int, public: Ranges) -> int:
     """Where the part begins that stands right before, if there is one."""
-    if text[start - 1 : start] not in {" ", "-", "'", ".", "\n"}:
-        return start
     back = max(0, start - _REACH)
-    if not _may_belong(text[back:start].rstrip(" \n").rpartition(" ")[2].rpartition("\n")[2]):
+    if start == 0 or not _may_belong(
+        text[back:start].rstrip(" \n").rpartition(" ")[2].rpartition("\n")[2]
+    ):
         return start
     if led := _PREFIXED.search(text, back, start) or _PARTICLED.search(text, back, start):
         return led.start()
@@ -129,14 +139,14 @@ def are_initials(text: str, start: int, end: int) -> bool:
     if (marks == " " and previous.lower() in LETTERED) or text.startswith("P.S", start):
         return False
     opens = previous and ":" not in marks and context.opens_sentence(previous, marks)
-    return text[start:end] != "A " or not opens
+    return text[start:end] != "A " or not opens or _CAPITALS.match(text, end) is not None
 
 
 def _comes_first(text: str, word: re.Match[str], start: int) -> bool:
     """Whether the capitalised word before a name is a given name."""
     written, low = word[1], word[1].lower()
     if written.isupper() or low in _FIRST_NEVER or head(low):
-        return False
+        return written.isupper() and _stands_first(text, word, start)
     particled = text[start].islower()
     if text[start - 1] == "\n":
         return particled and low in GIVEN_NAMES
@@ -146,7 +156,22 @@ def _comes_first(text: str, word: re.Match[str], start: int) -> bool:
     inside = not (context.opens_sentence(previous, marks) or previous[:1].isdigit())
     if low in SHORT:
         return inside or particled or _CAPITALS.match(text, start) is not None
-    return low in FORENAMES and (inside or particled)
+    thing = (low in THINGS or low in WORD_NAMES) and previous.islower() and marks == " "
+    thing = thing and previous not in _ARTICLES and not _is_given(text, start)
+    return thing or (low in FORENAMES and (inside or particled))
+
+
+def _stands_first(text: str, word: re.Match[str], start: int) -> bool:
+    """Whether a word in capitals before a given name is the surname: "WEAVER Britannia"."""
+    low = word[1].lower()
+    named = low in WORD_NAMES and low not in NO_NAME and low not in OPENERS
+    mixed = text[start - 1] == " " and text[start + 1 : start + 2].islower()
+    return named and mixed and word[1] not in ACRONYMS and _is_given(text, start)
+
+
+def _is_given(text: str, start: int) -> bool:
+    first = _FIRST_WORD.match(text, start)
+    return first is not None and first[0].lower() in GIVEN_NAMES
 
 
 def _later(text: str, start: int, end: int, public: Ranges) -> int:

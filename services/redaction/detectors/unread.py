@@ -102,7 +102,7 @@ class UnreadDetector:
                 garbled = [piece for piece in pieces if _is_garbled(piece.group(), kind)]
                 if not _tells(garbled):
                     continue
-                taken = taken or _taken(len(text), found)
+                taken = taken or covered(len(text), found)
                 if any(_is_open(piece, taken) for piece in garbled):
                     last = pieces[-1].end()
                     what = kind.category, kind.label, Reason.DIRECT_ID
@@ -186,7 +186,7 @@ def _is_open(piece: re.Match[str], taken: bytes) -> bool:
     return not all(taken[at] for at in letters)
 
 
-def _taken(size: int, found: Iterable[Span]) -> bytes:
+def covered(size: int, found: Iterable[Span]) -> bytes:
     """One byte for each character: whether a proposal covers it."""
     mask = bytearray(size)
     for span in found:

@@ -30,7 +30,8 @@ sri lanka|st lucia|trinidad and tobago|united arab emirates|united states|united
 HOME = words("england scotland wales britain uk")
 
 PEOPLES = words(
-    """afghan afghani african albanian algerian american angolan arab arabic argentinian armenian
+    """hazara
+    afghan afghani african albanian algerian american angolan arab arabic argentinian armenian
     asian australian austrian azerbaijani bahraini bangladeshi barbadian basque belarusian
     belgian bengali berber bolivian bosnian brazilian bulgarian burmese cambodian cameroonian
     canadian caribbean catalan chechen chilean chinese colombian congolese croat croatian

@@ -290,7 +290,8 @@ _SIGNS = _phrases(
 )
 # How practitioners work: tools, courses, models and programmes.
 _METHODS = _phrases(
-    """123 magic|aim project|all about me|ask angela|ask for angela|baby steps|balanced approach|barnardo's dvrim|behaviour ladder|
+    """123 magic|aim project|alternative provision|big fish cutter|
+    all about me|ask angela|ask for angela|baby steps|balanced approach|barnardo's dvrim|behaviour ladder|
     bereavement box|big emotions|blob people|blob tree|bonny babies|break4change|brief spousal assault form|brook traffic light|
     brook traffic light tool|bucket time|buddy system|building bridges|caring contacts|catch it bin it kill it|century tech|chance to change|
     change for good|charlie taylor review|child and parent service|circle of adults|circle of friends|clever never goes|colour monster|
@@ -371,7 +372,8 @@ _METHODS = _phrases(
 )
 # Where it is written down, and through what people talk.
 _SYSTEMS = words(
-    """accumail accurx adastra airtable azeus babysdays badgernet badgernotes bromcom buddi capita caredirector careflow carenotes careworks cellebrite
+    """liberi
+    accumail accurx adastra airtable azeus babysdays badgernet badgernotes bromcom buddi capita caredirector careflow carenotes careworks cellebrite
     cerner chatgpt childview classcharts clearpay controcc copilot crimint docman doctolib docusign drugwipe e-cins edukey edulink emisweb euroking
     everbridge evernote eylog famly govroam graphnet graykey groupcall inphase insta integris intoxilyzer kinderly lamplight languageline lightspeed
     liveperson lloydspharmacy mailchimp medisoft meditech mimecast mychart myclinic myconcern mygov mytutor ndelius nervecentre nhsmail nhsnet nomis

@@ -95,6 +95,7 @@ FORENAMES = words(
     bear blessing briar dove flint forest glory goodluck goodness halo indigo juniper lark legend
     marvel meadow ocean phoenix pixie ranger raven reef ridge royal saint sunshine victory wolf wren
     beauty brook candy cedar cherry courage diamond dream emerald fable fortune gem honey hyacinth
+    barley bracken bramble damson pebbles
     bud buster colt dash deacon dusty marshall norm rocket spike tex trey
     amity bluebell cadence cinnamon lavender lilac rain sailor sonnet tiger
     jade laurel liberty lotus loyal maple marigold myrtle peaches petal posy primrose rainbow

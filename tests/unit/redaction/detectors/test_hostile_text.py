@@ -9,10 +9,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from services.redaction.detectors.codes import CodeDetector
+from services.redaction.detectors.completed import completed
 from services.redaction.detectors.dates import DateDetector
 from services.redaction.detectors.events import EventDetector
 from services.redaction.detectors.folding import fold
 from services.redaction.detectors.identifiers import IdentifierDetector
+from services.redaction.detectors.proper import ProperNameDetector
 from services.redaction.detectors.relations import RelationDetector
 from services.redaction.detectors.streets import addresses
 from services.redaction.detectors.traits import traits
@@ -27,6 +30,8 @@ RULES: dict[str, Callable[[str], list[Span]]] = {
     "events": lambda text: list(EventDetector().find(text, CASE)),
     "streets": lambda text: list(addresses(text)),
     "traits": lambda text: list(traits(text)),
+    "codes": lambda text: list(CodeDetector().find(text, CASE)),
+    "names": lambda text: list(completed(text, ProperNameDetector().find(text, CASE))),
     "unread": lambda text: list(UnreadDetector().find(text, CASE)),
 }
 UNITS = [
@@ -37,6 +42,7 @@ UNITS = [
     "address: ", "address:a;", "caravan at ", "plot nos. 1, ", "EUR ", "1 EUR ", "1 euros ", "is a clerk ", "worked as a ", "mother's ",
     "maternal ", "half-", "twin ", "one of ", "first of two ", "the only ", "the first child ", "house fire ", "reported in the ", "front page of the ",
     "a ", "A ", "\n", " ", "x", "dob: ", "dob1?", "nhs no: 9?a ",
+    "Jo Li ", "A. ", "de la ", "Van Bo ", "by Ada Rao, ", "AB-1.", "1...", "0 1 / ",
 ]  # fmt: skip
 SIZE = 8_000
 SLOWEST = 12e-6  # seconds of processor time for each character, far above what is measured

@@ -417,6 +417,12 @@ def test_a_name_that_is_a_day_or_in_a_book_is_found(name: str, text: str, taken:
     assert covered(text, taken, _one(name))
 
 
+def test_the_next_line_is_no_first_name_cut_short() -> None:
+    """With the article gone the sentence would begin with her."""
+    text = "Theresa Griffiths\nThe assessment was late."
+    assert found(text, _one("Theresa Griffiths")) == [("Theresa Griffiths", "A")]
+
+
 def test_a_day_stays_for_somebody_called_after_it() -> None:
     """Where it says when, it is nobody."""
     assert not found("It is due by Tuesday and we meet every Tuesday.", _one("Tuesday Amari"))

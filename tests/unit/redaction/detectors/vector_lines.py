@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from services.redaction.detectors import Detector, detect
+from services.redaction.detectors.codes import CodeDetector
 from services.redaction.detectors.dates import DateDetector
 from services.redaction.detectors.events import EventDetector
 from services.redaction.detectors.identifiers import IdentifierDetector
@@ -23,6 +24,7 @@ RULES: tuple[Detector, ...] = (
     ProperNameDetector(),
     RelationDetector(),
     EventDetector(),
+    CodeDetector(),
 )
 """The rules alone: what a statistical model adds is measured elsewhere."""
 
