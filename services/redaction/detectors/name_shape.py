@@ -28,7 +28,7 @@ from services.redaction.domain.overlap import DROP_BELOW, moved
 from services.redaction.domain.spans import Span
 
 PARTICLE = (
-    r"(?i:(?:mac|nic|mhic) an|(?:van|von) (?:der|den|de|'t)|de (?:[l1]a|las|los)|van|von|de|del|della|di|da|dos|das|du|la|le|ter"
+    r"(?i:(?:mac|nic|mhic) an|(?:van|von) (?:der|den|de|'t)|de (?:[l1]a|las|los)|van|von|de|del|dela|della|di|da|dos|das|du|la|le|ter"
     r"|bin|binti|bint|ibn|abu|al|el|ul|ur|ap|ni|nic|mac|st\.?)"
 )
 """What stands before a surname as a word of its own and is no English word, but for "van"."""
