@@ -1,7 +1,7 @@
 """Measures detection on made-up UK case files (see ``uk_cases``).
 
-    python -m benchmarks.detect_uk [--former | --noisy | --sealed | --written] [--count N]
-        [--seed S] [--misses KIND]
+    python -m benchmarks.detect_uk [--former | --noisy | --sealed | --written | --more NAME]
+        [--count N] [--seed S] [--misses KIND]
 
 Recall counts a mention as found when every letter and digit of it is covered by proposals that the
 policy takes out for the Panel; a phrase is kept when none of it is. Misses are shown for the open
@@ -17,10 +17,18 @@ import json
 import sys
 from collections import Counter
 from collections.abc import Iterable
+from functools import partial
 
 from benchmarks.uk_cases.generate import cases
 from benchmarks.uk_cases.gold import Case, Document, Group, Mark
-from benchmarks.uk_cases.stock import former_stock, noisy_stock, open_stock, sealed_stock
+from benchmarks.uk_cases.stock import (
+    former_stock,
+    more_stock,
+    more_stocks,
+    noisy_stock,
+    open_stock,
+    sealed_stock,
+)
 from benchmarks.uk_cases.written import written_cases
 from services.redaction.detectors import detect
 from services.redaction.domain.labels import Labeller
@@ -100,7 +108,8 @@ def measure(
     """The score on the half with this name: the open one, or with ``sealed`` the sealed one."""
     half = half or ("sealed" if sealed else "open")
     score = Score()
-    for case in written_cases() if half == "written" else cases(HALVES[half](), count, seed):
+    stock = HALVES.get(half, partial(more_stock, half))
+    for case in written_cases() if half == "written" else cases(stock(), count, seed):
         score.add(case, at)
     return score
 
@@ -112,6 +121,7 @@ def main() -> int:
     which.add_argument("--former", dest="half", action="store_const", const="former")
     which.add_argument("--noisy", dest="half", action="store_const", const="noisy")
     which.add_argument("--written", dest="half", action="store_const", const="written")
+    which.add_argument("--more", dest="half", choices=more_stocks())
     which.add_argument(
         "--sealed", dest="half", action="store_const", const="sealed", help="totals alone"
     )

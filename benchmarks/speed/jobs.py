@@ -72,10 +72,10 @@ def _documents(runs: int, *, quick: bool) -> Iterator[Job]:
     if not quick:
         yield _pdf("pdf long", 3 * pages, "text")
     yield _pdf("pdf text ocr", 5, "text", engine=True)
-    yield _pdf("pdf page", 8 if quick else 40, "page")
+    yield _pdf("pdf page", 8 if quick else pages, "page")
     yield _pdf("pdf page ocr", 4 if quick else 20, "page", engine=True)
     if not quick:
-        yield _pdf("pdf page long", 80, "page")
+        yield _pdf("pdf page long", 3 * pages, "page")
     pages = 1 if quick else 4
     file = {"file": ("scan", pages)}
     yield Job("bare", "bare", {"pages": pages}, min(2, runs), file)

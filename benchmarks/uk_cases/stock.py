@@ -1,4 +1,4 @@
-"""Where names, wording and notations come from: two open stocks, and the sealed one.
+"""Where names, wording and notations come from: open stocks, and the sealed one.
 
 The sealed stock has other people, other templates and other notations. It is kept compressed and
 encoded so that nobody reads it while tuning; it is opened to measure, and then only totals are
@@ -20,8 +20,9 @@ HERE = Path(__file__).parent
 OPEN = HERE / "open.toml"
 FORMER = HERE / "former.toml"
 NOISY = HERE / "noisy.toml"
+MORE = HERE / "more"
 SEALED = HERE / "sealed.b85"
-SEALED_SHA256 = "b9646e1dddf0a7f2aad5fbdf0858fec690fb9bebc12ab31ce5acad0cde735dd2"
+SEALED_SHA256 = "b6834daa5d78396cdfa76923de9ed966320e07744afffbbb199aa75a618e4b28"
 
 
 def open_stock() -> dict[str, Any]:
@@ -39,6 +40,16 @@ def noisy_stock() -> dict[str, Any]:
     plain, told = open_stock(), tomllib.loads(NOISY.read_text(encoding="utf-8"))
     dates = plain["dates"] | told["dates"]
     return {"notations": plain["notations"], "values": plain["values"], **told, "dates": dates}
+
+
+def more_stocks() -> list[str]:
+    """The names of the further open stocks; each was written without a look at the rules."""
+    return sorted(path.stem for path in MORE.glob("*.toml"))
+
+
+def more_stock(name: str) -> dict[str, Any]:
+    """One of ``more_stocks``."""
+    return tomllib.loads((MORE / f"{name}.toml").read_text(encoding="utf-8"))
 
 
 def sealed_stock() -> dict[str, Any]:

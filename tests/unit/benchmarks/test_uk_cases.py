@@ -215,6 +215,14 @@ def test_every_stock_makes_cases(name: str) -> None:
                 at = mark.end
 
 
+@pytest.mark.parametrize("name", stock.more_stocks())
+def test_a_further_stock_is_measured_and_apart_from_the_sealed_one(name: str) -> None:
+    """Its cases have answers, and no sentence of it is one that is measured on."""
+    assert measure(half=name, count=1).share(Group.REGISTER) > 0.9
+    shared = bool(_told_by(stock.more_stock(name))["lines"] & _told_by(_STOCKS["sealed"])["lines"])
+    assert not shared
+
+
 def test_careful_scans_spare_initials_and_divide_names() -> None:
     """A lone initial is never misread; a long name may end a line with a hyphen, and is whole."""
     pieces = [Piece("S Langley", Group.REGISTER, "initial"), Piece(" ")] * 40
