@@ -195,7 +195,7 @@ def _styled(text: str, span: Span) -> Span:
         led = _FIRST.search(ahead)
         named = led and _is_forename(text, span, led.group(1).lower())
         return moved(span, span.start - len(led.group()), span.end) if led and named else span
-    if lead == "Officer" and text[span.start : span.end].split()[0].lower() in TITLES:
+    if lead == "Officer" and text[span.start : span.end].split(maxsplit=1)[0].lower() in TITLES:
         return span  # "Education Welfare Officer Ms Dang": the end of her post
     style = (_STYLE if text[span.start].isupper() else _SMALL_STYLE).search(ahead)
     if style is None and (order := _ORDER.search(ahead)) and order.group("led") not in _WHOSE:
