@@ -128,8 +128,11 @@ def _may_be_cut(
     """Whether a word may go on in the next line, without a hyphen, as it does in a narrow cell.
 
     It then fills a line alone. The break is kept: across one, the halves of a name are found.
+    Days and numbers are found across a space, and not always across a break.
     """
     word = line[0]
+    if not (word.text[-1].isalpha() and after.text[0].isalpha()):
+        return False
     if len(line) > 1 or (after.text[0].isupper() and word.text[-1].islower()):
         return False
     return all(other[-1].x1 - other[0].x0 < word.x1 - word.x0 + word.size for other in lines)

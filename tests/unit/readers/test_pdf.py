@@ -74,7 +74,7 @@ def test_pdf_word_cut_by_a_narrow_cell_keeps_its_break(read):
         [["amy"], ["amy.o", "k@exam", "ple.org"], ["Amy", "a@b.example"]],
     ]
     assert rows(read(files.pdf_cells(table)).reading)[1:] == [
-        ["04/05/2\n017", "Theres\na", "a long visit"],
+        ["04/05/2 017", "Theres\na", "a long visit"],
         ["amy", "amy.ok@example.org", "Amy a@b.example"],
     ]
 
