@@ -52,7 +52,7 @@ _DETERMINERS = words(
     """the a an this that these those my your his her its our their no any some every each in of
     more less very so too not"""
 )
-_ARTICLES = words("the a an")
+ARTICLES = words("the a an")
 _AS_VERB = {
     "will": """the he she they you it this that there we i be not a an all any and these those his
         her their our what who when how have also need attend mum dad mother father staff you
@@ -295,7 +295,7 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
     # "Non-attendance", "Page 4", but not "with Mark. 12/03/2026"
     numbered = compound or (form in _NUMBERED and _NUMBER_NEXT.match(text, end))
     opened = opens_sentence(previous, marks_before)
-    acts = marks_after[:1] == ":" or (marks_after == " " and (_is_deed(then)))
+    acts = marks_after[:1] == ":" or (marks_after == " " and _is_deed(then))
     many = opened and written[-1] == "s" and then in _OF_MANY and marks_after == " "
     if (
         many
@@ -360,7 +360,7 @@ def _before_own_word(text: str, start: int, end: int, form: str, base: float) ->
         beside = _NAME_AND.search(text, max(0, start - 30), start)
         return 0.4 if beside and form in GIVEN_NAMES and not ordinary(beside[1].lower()) else 0.0
     # Within a sentence only a name has a capital of its own: "said that Mark is", "of Hope in".
-    if prior in _DETERMINERS and (prior in _ARTICLES or not previous.islower()):
+    if prior in _DETERMINERS and (prior in ARTICLES or not previous.islower()):
         return 0.0
     return _capital(text, start, end, form, base) if prior in BEFORE_PERSON else 0.4
 

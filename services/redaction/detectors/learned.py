@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from itertools import accumulate, compress, dropwhile
 from operator import itemgetter
 
-from services.redaction.detectors.context import before, judge, opens_sentence
+from services.redaction.detectors.context import ARTICLES, before, judge, opens_sentence
 from services.redaction.detectors.learned_features import PIECE, bare, groups
 from services.redaction.detectors.learned_model import (
     APART,
@@ -80,7 +80,6 @@ _BY_SHAPE = (
     ({"QUANTITY", "MISC"}, _HOME, (Category.ADDRESS, "address")),
     ({"CODE"}, _ORDINAL, _SHOWN["DATETIME"]),  # "out by 31st"
 )
-_ARTICLES = words("a an the")
 _STOPPED = re.compile(r"(?:[ ,]{1,2}[\w'-]+){0,24}[.!?](?!\S)")
 _COUNTED = re.compile(r" (?:attendance|admission|presentation|referral|episode|to .{3,9} centile)")
 _UNITS = words("day days week weeks hour hours month months working")
@@ -138,7 +137,7 @@ def _is_word(text: str, span: Span) -> bool:
     if span.category is not Category.PERSON or word not in WORD_NAMES:
         return False
     previous, marks = before(text, span.start)
-    if marks != " " or (previous.lower() not in _ARTICLES and not _is_prose(text, span)):
+    if marks != " " or (previous.lower() not in ARTICLES and not _is_prose(text, span)):
         return False
     return judge(text, span.start, span.end, word, FIRM, wordy=True) == 0
 

@@ -50,6 +50,7 @@ _NEVER_BEFORE = _NOT_BEFORE - {"to"}
 _PAST = re.compile(r"(?!embed)[a-z]{2,}[a-df-z]ed")
 _LINKED = frozenset(("to", "with", "from", "about", "re"))
 _COPULAS = frozenset(("was", "is", "has", "had", "did"))
+_ACTS = _DOES - _COPULAS
 _MODALS = frozenset(("will", "may"))
 SPOKE_TO = re.compile(
     r"(?:speak(?:s|ing)?|spoke|talk(?:s|ed|ing)?|chat(?:ted)?|listened|happened|liv(?:es?|ed|ing)"
@@ -178,7 +179,7 @@ def small_name(
     alone = form not in _MODALS and _SELF.match(text, end)
     if alone or addressed(text, start, end) or _WHO.match(text, end):
         return DOUBTFUL
-    if never_name(form, around[0], around[3], acts=around[3] in _DOES - _COPULAS) or _of_a_thing(
+    if never_name(form, around[0], around[3], acts=around[3] in _ACTS) or _of_a_thing(
         text, end, form, around
     ):
         return 0.0
@@ -210,7 +211,7 @@ def _in_kempt(  # noqa: C901, PLR0911, PLR0912 - one line a reading
         return 0.85 if marks_before in {" ", ". "} else DOUBTFUL
     if form in _DOES:
         return DOUBTFUL if _verb_is_name(text, start, end, form, around) else 0.0
-    if prior == "so" and then in _DOES - _COPULAS and marks_after == " ":
+    if prior == "so" and then in _ACTS and marks_after == " ":
         return DOUBTFUL
     if prior in _NEVER_BEFORE and marks_before == " ":
         return 0.0
@@ -234,7 +235,7 @@ def _in_kempt(  # noqa: C901, PLR0911, PLR0912 - one line a reading
         return DOUBTFUL
     if prior in _DOES_TO and marks_before == " " and then not in {"the", "a"}:
         return DOUBTFUL
-    if prior == "that" and then in _DOES - _COPULAS and marks_after == " ":
+    if prior == "that" and then in _ACTS and marks_after == " ":
         return DOUBTFUL
     if (
         prior in _NOT_BEFORE

@@ -79,7 +79,6 @@ _NO_VERB = re.compile(r" (?:and|to|at|on|in|from|of|for|with|after|who|[A-Z]{2,4
 _CAPITALS = re.compile(r"[A-Z-]{6}")
 _WHOLE_NAME = re.compile(r"[A-Z][a-z]{2,} [A-Z][a-z]")
 _FIRST_WORD = re.compile(r"[A-Za-z]+")
-_ARTICLES = words("a an the")
 _SAID = LINKING | words("is as at in on to or no of if by")
 _MORE = re.compile(r" [A-Z][a-z]|:|\s?\d")
 LETTERED = words(
@@ -157,7 +156,7 @@ def _comes_first(text: str, word: re.Match[str], start: int) -> bool:
     if low in SHORT:
         return inside or particled or _CAPITALS.match(text, start) is not None
     thing = (low in THINGS or low in WORD_NAMES) and previous.islower() and marks == " "
-    thing = thing and previous not in _ARTICLES and not _is_given(text, start)
+    thing = thing and previous not in context.ARTICLES and not _is_given(text, start)
     return thing or (low in FORENAMES and (inside or particled))
 
 
