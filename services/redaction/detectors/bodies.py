@@ -20,6 +20,7 @@ from services.redaction.detectors.vocabulary import MONTH_NAMES, listed, ordinar
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category
 
+_LINE = 400  # characters of a line that tell whether it is in capitals
 _PIECES = re.compile(r"[A-Za-z'-]+")
 _GLOSS = re.compile(r" \(([A-Z][A-Za-z' \-,]{2,60})\)")
 _LABELS = {
@@ -261,9 +262,8 @@ class BodyRules(Run):
             and _TESTED.search(self.text, max(0, token.start - 18), token.start)
         ):
             return False
-        line = self.text[self.text.rfind("\n", 0, token.start) + 1 : token.end + 40].partition(
-            "\n"
-        )[0]
+        before = self.text[max(0, token.start - _LINE) : token.start].rpartition("\n")[2]
+        line = before + self.text[token.start : token.end + 40].partition("\n")[0]
         if line.isupper() or (len(self.tokens) > 1 and all(t.text.isupper() for t in self.tokens)):
             return False
         if self.prior == "the":

@@ -138,8 +138,10 @@ def _read(text: str, at: int, parts: tuple[Part, ...]) -> Span | None:
 def _parts(row: str) -> tuple[Part, ...]:
     """The stretch of a row of capitals that may be a name."""
     parts = [Part(*part.span(), part[1] or part[0]) for part in _PART.finditer(row)]
-    while parts and not _as_given(parts[0].word) and (parts[1:] or not _as_surname(parts[0].word)):
-        del parts[0]
+    first = next((at for at, part in enumerate(parts) if _as_given(part.word)), None)
+    if first is None:
+        return tuple(part for part in parts[-1:] if _as_surname(part.word))
+    del parts[:first]
     if parts[2:] and _as_given(parts[0].word) < MUCH and parts[1].word.lower() in GIVEN_NAMES:
         del parts[0]  # "Ask Sarah Jones"
     for at, (_, _, word) in enumerate(parts[1:], 1):
