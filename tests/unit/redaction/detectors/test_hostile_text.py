@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from collections.abc import Callable
 
@@ -42,10 +43,11 @@ UNITS = [
     "address: ", "address:a;", "caravan at ", "plot nos. 1, ", "EUR ", "1 EUR ", "1 euros ", "is a clerk ", "worked as a ", "mother's ",
     "maternal ", "half-", "twin ", "one of ", "first of two ", "the only ", "the first child ", "house fire ", "reported in the ", "front page of the ",
     "a ", "A ", "\n", " ", "x", "dob: ", "dob1?", "nhs no: 9?a ",
-    "Jo Li ", "A. ", "de la ", "Van Bo ", "by Ada Rao, ", "AB-1.", "1...", "0 1 / ",
+    "Jo Li ", "A. ", "de la ", "Van Bo ", "by Ada Rao, ", "AB-1.", "1...", "0 1 / ", "A1AB-1.-",
 ]  # fmt: skip
-SIZE = 8_000
-SLOWEST = 12e-6  # seconds of processor time for each character, far above what is measured
+SHORT, TIMES = 1_500, 16  # characters, and how much longer the long text is
+LEEWAY = 3  # a cost that grows with the square would need 16
+TOO_SMALL_TO_TELL = 0.02  # seconds
 
 
 def _cost(rule: Callable[[str], list[Span]], text: str) -> float:
@@ -54,25 +56,43 @@ def _cost(rule: Callable[[str], list[Span]], text: str) -> float:
     return time.thread_time() - began
 
 
+def _grows_in_step(rule: Callable[[str], list[Span]], unit: str) -> bool:
+    """Whether a longer row costs as much more as it is longer, however fast the machine is.
+
+    One calm turn shows it: other work on the machine only ever adds to a cost. Each turn has a
+    text of its own, because what was just read may be remembered.
+    """
+    rule(unit * 8)  # what is loaded at first use would flatter the long row
+    counts = range(SHORT // len(unit), SHORT // len(unit) + 4)
+    return any(
+        _cost(rule, unit * count * TIMES)
+        < LEEWAY * TIMES * _cost(rule, unit * count) + TOO_SMALL_TO_TELL
+        for count in counts
+    )
+
+
+def test_a_pattern_that_tries_again_from_every_character_is_noticed() -> None:
+    """The measure below can fail."""
+    careless = re.compile(r"a+b")
+
+    def rule(text: str) -> list[Span]:
+        careless.search(text)
+        return []
+
+    assert not _grows_in_step(rule, "a")
+
+
 @pytest.mark.parametrize("unit", UNITS)
-def test_a_long_row_of_one_thing_costs_no_more_than_any_text(unit: str) -> None:
+def test_a_long_row_of_one_thing_costs_in_step_with_its_length(unit: str) -> None:
     """No pattern tries the same characters again and again."""
-    text = unit * (SIZE // len(unit))
-    slow = {
-        name: cost
-        for name, rule in RULES.items()
-        if (cost := min(_cost(rule, text) for _ in range(2))) > SLOWEST * len(text)
-    }
-    assert slow == {}
+    assert [name for name, rule in RULES.items() if not _grows_in_step(rule, unit)] == []
 
 
 @settings(max_examples=60, deadline=None)
 @given(st.lists(st.sampled_from(UNITS), min_size=1, max_size=5), st.sampled_from(sorted(RULES)))
-def test_any_repeated_mixture_is_read_in_bounded_time(units: list[str], name: str) -> None:
+def test_any_repeated_mixture_costs_in_step_with_its_length(units: list[str], name: str) -> None:
     """Mixtures of the pieces that patterns are made of stay linear too."""
-    unit = "".join(units)
-    text = unit * (SIZE // len(unit))
-    assert min(_cost(RULES[name], text) for _ in range(2)) <= SLOWEST * len(text)
+    assert _grows_in_step(RULES[name], "".join(units))
 
 
 def _notes(first: int, count: int) -> str:
