@@ -75,7 +75,7 @@ def _once(ready: Matcher, view: View, folded: str) -> dict[tuple[int, str, str],
 def _forms(ready: Matcher, text: str) -> tuple[set[str], set[str]]:
     """The forms that a text by itself is, and those it is merely near to."""
     folded = plain(text)
-    view = View("kept", text, cells=True)
+    view = View("kept", text, glued=True, cells=True)
     exact = {needle.form for needle in _exactly(ready, view, folded, spaced(folded))}
     return exact, {needle.form for needle in ready.near.find(folded, spaced(folded))}
 

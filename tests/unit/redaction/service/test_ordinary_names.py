@@ -12,12 +12,18 @@ import pytest
 from services.redaction import offline, pipeline
 from services.redaction.detectors import detect
 from services.redaction.disputed import LABEL, with_disputed
+from services.redaction.domain.labels import Labeller
 from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.spans import Span
+from services.redaction.editions.kept import kept_mentions
+from services.redaction.proof.kept import Kept
 from services.redaction.proof.needles import derive
 from services.redaction.proof.register import Value, Values
-from services.redaction.proof.search import View, search
+from services.redaction.proof.search import View, made_ready, search
+from services.redaction.readers.client import read_document
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.audience import Audience
+from shared.ports.source import BytesSource
 from tests.platform_kit import START
 
 REVIEWER = Audience.parse("REVIEWER")
@@ -98,7 +104,54 @@ def test_what_may_be_the_name_stays_a_hit(name: str, text: str):
 def test_what_only_the_verifier_takes_for_a_name_is_proposed():
     """It has no person's label, which would say what that person is called."""
     text, register = "Seen by Ms Small.\nSmall round bruise, small scab.", register_of("Jo Small")
-    more = set(with_disputed(detect)(text, register)) - set(detect(text, register))
+    more = _more(text, register)
     assert [(span.start, span.end, span.label, span.entry) for span in more] == [
         (18, 23, LABEL, "")
     ]
+
+
+BY_CHANCE = [
+    ("Jo Cooper", "She was cooperative and friendly.", "cooperative"),
+    ("Jo Morgan", "Pressure areas: Glamorgan score 15.", "Glamorgan"),
+    ("Jo Wallis", "My bedroom wall is their landing.", "wall is"),
+    ("Theresa Okafor", "Mum says theres a new lodger.", "theres a"),
+    ("Jo Barnard", "Referred to Barnardo's for support.", "Barnardo"),
+]
+
+
+def _more(text: str, register: Register) -> list[Span]:
+    return sorted(set(with_disputed(detect)(text, register)) - set(detect(text, register)))
+
+
+@pytest.mark.parametrize(("name", "sentence", "words"), BY_CHANCE)
+def test_letters_that_spell_a_name_by_chance_are_proposed_wherever_they_stand(
+    name: str, sentence: str, words: str
+):
+    """Once, and no more than those words, also where the text is parted to be looked at."""
+    for lead in (0, *range(1880, 2080, 7)):
+        text = f"{('all well. ' * 210)[:lead]}\n{sentence}\n{'all well. ' * 20}"
+        assert [text[one.start : one.end] for one in _more(text, register_of(name))] == [words]
+
+
+@pytest.mark.parametrize("keep", [True, False])
+@pytest.mark.parametrize(("name", "sentence"), [one[:2] for one in BY_CHANCE])
+def test_kept_or_taken_out_they_stop_no_edition(name: str, sentence: str, *, keep: bool):
+    """And while nobody has decided, they do."""
+    register = register_of(name)
+    reading = read_document(ProcessSandbox(), BytesSource(sentence.encode()), ocr=False).reading
+    spans = _more(reading.text, register)
+    wanted = pipeline.Wanted(REVIEWER, register, [] if keep else spans, "Note")
+    content = pipeline.build(reading, wanted, Labeller(), lambda: iter(()))
+    kept = kept_mentions(reading.text, [(one.start, one.end) for one in spans if keep], [])
+    assert not pipeline.prove("a.pdf", content, register, REVIEWER, kept).findings
+    if keep:
+        assert pipeline.prove("a.pdf", content, register, REVIEWER).findings
+
+
+@pytest.mark.parametrize("missed", ["told coo per today", "the cooperfamily", "Mr Cooper"])
+def test_a_word_that_was_kept_lets_no_mention_of_the_name_by(missed: str):
+    """The decision is about that word in that place."""
+    needles = derive(Values((Value(0, "name", "Jo Cooper"),), ()))
+    ready = made_ready(needles, [Kept("was", "cooperative", "and")])
+    assert not list(search(ready, View("page", "She was cooperative and kind.", glued=True)))
+    assert list(search(ready, View("page", f"She was cooperative and {missed}.", glued=True)))
