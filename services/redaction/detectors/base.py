@@ -1,9 +1,10 @@
 """The one way to run detectors: fold, find, map back, resolve.
 
 ``detect`` guarantees sorted spans that do not overlap, in offsets of the text it was given, and
-with Lockgate's own detectors never raises for any text. Detectors see folded text (see
-``folding``) and answer in its offsets; anything with a ``name`` and a ``find`` can take part. What
-an operator brings comes through ``plugged``, which raises Invalid rather than miss something.
+with Lockgate's own detectors never raises for any text. Detectors see unwrapped, folded text
+(see ``unwrapped`` and ``folding``) and answer in its offsets; anything with a ``name`` and a
+``find`` can take part. What an operator brings comes through ``plugged``, which raises Invalid
+rather than miss something.
 """
 
 from __future__ import annotations
@@ -11,8 +12,10 @@ from __future__ import annotations
 import gc
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from typing import Any, Protocol, TypeGuard
 
+from services.redaction.detectors.again import again
 from services.redaction.detectors.codes import CodeDetector
 from services.redaction.detectors.completed import completed
 from services.redaction.detectors.dates import DateDetector
@@ -25,8 +28,9 @@ from services.redaction.detectors.lists import parted
 from services.redaction.detectors.proper import ProperNameDetector
 from services.redaction.detectors.relations import RelationDetector
 from services.redaction.detectors.roster import REGISTERED
-from services.redaction.detectors.torn import torn
+from services.redaction.detectors.torn import registered, torn
 from services.redaction.detectors.unread import UnreadDetector
+from services.redaction.detectors.unwrapped import unwrapped
 from services.redaction.detectors.watched import finished
 from services.redaction.domain.overlap import adopt, moved, resolve
 from services.redaction.domain.register import Register
@@ -73,7 +77,8 @@ DEFAULT: tuple[Detector, ...] = (
 def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAULT) -> list[Span]:
     """Every proposal for ``text``: sorted, not overlapping, in offsets of ``text``."""
     with _one_text():
-        folded = fold(text)
+        flowing = unwrapped(text)
+        folded = fold(flowing)
         found: list[Span] = []
         for detector in detectors:
             if _follows(detector):
@@ -83,6 +88,8 @@ def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAUL
         found = list(completed(folded.text, found))
         found.extend(later(folded.text, found))
         found = [*folded.mapped(adopt(parted(folded.text, found))), *torn(text, register)]
+        # A line may also have been cut in the middle of a name.
+        found += again(flowing, text, partial(registered, register=register))
         return resolve([_tidy(s, text) if s.category in _TIDIED else s for s in found], text)
 
 

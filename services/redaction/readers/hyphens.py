@@ -17,6 +17,8 @@ _HYPHENS = f"-{SOFT}\u2010"
 _LAST = re.compile(rf"(?<![^\W\d_])([^\W\d_]+)[{_HYPHENS}]\Z")
 _FIRST = re.compile(r"[^\W\d_]+")
 _WORD = re.compile(r"[^\W\d_]+(?:-[^\W\d_]+)*")
+# Lines are also broken after a stroke or an at sign: inside a number, a web or an e-mail address.
+_CUT_VALUE = re.compile(r"\d/ \d|\w@ [\w-]+\.\w|(?:www\.|://)\S*/ (?![A-Z][a-z]+\b)\w")
 _SUSPENDED = frozenset(("and", "or", "to"))  # "pre- and post-natal"
 _LABELS = frozenset("dob nhs no nos tel mob ref id".split())  # "DOB-" and then the date
 _SEVERAL, _OFTEN = 3, 25
@@ -42,7 +44,8 @@ class Hyphens:
     def end(self, last: str, following: str) -> tuple[str, str]:
         """How a line's last word is written, and what parts it from the next line's first."""
         if last[-1] not in _HYPHENS:
-            return last, " "
+            cut = last[-1] in "/@" and _CUT_VALUE.search(f"{last} {following}")
+            return last, "" if cut else " "
         if following[0].isdigit() and _is_numbered(last[:-1]):
             return last, ""  # a date or a reference
         if last[-2:-1].isdigit():
