@@ -1,8 +1,8 @@
 """The one way to run detectors: fold, find, map back, resolve.
 
 ``detect`` guarantees sorted spans that do not overlap, in offsets of the text it was given, and
-with Lockgate's own detectors never raises for any text. Detectors see unwrapped, folded text
-(see ``unwrapped`` and ``folding``) and answer in its offsets; anything with a ``name`` and a
+with Lockgate's own detectors never raises for any text. Detectors see plain, folded text
+(see ``layout`` and ``folding``) and answer in its offsets; anything with a ``name`` and a
 ``find`` can take part. What an operator brings comes through ``plugged``, which raises Invalid
 rather than miss something.
 """
@@ -22,15 +22,15 @@ from services.redaction.detectors.dates import DateDetector
 from services.redaction.detectors.events import EventDetector
 from services.redaction.detectors.folding import fold
 from services.redaction.detectors.identifiers import IdentifierDetector
+from services.redaction.detectors.layout import evened, unwrapped
 from services.redaction.detectors.learned import LearnedDetector
 from services.redaction.detectors.linked import later
 from services.redaction.detectors.lists import parted
 from services.redaction.detectors.proper import ProperNameDetector
 from services.redaction.detectors.relations import RelationDetector
 from services.redaction.detectors.roster import REGISTERED
-from services.redaction.detectors.torn import registered, torn
+from services.redaction.detectors.torn import torn
 from services.redaction.detectors.unread import UnreadDetector
-from services.redaction.detectors.unwrapped import unwrapped
 from services.redaction.detectors.watched import finished
 from services.redaction.domain.overlap import adopt, moved, resolve
 from services.redaction.domain.register import Register
@@ -77,20 +77,26 @@ DEFAULT: tuple[Detector, ...] = (
 def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAULT) -> list[Span]:
     """Every proposal for ``text``: sorted, not overlapping, in offsets of ``text``."""
     with _one_text():
-        flowing = unwrapped(text)
+        lines = fold(evened(text))
+        flowing = unwrapped(lines.text)
         folded = fold(flowing)
-        found: list[Span] = []
-        for detector in detectors:
-            if _follows(detector):
-                found.extend(detector.follow(folded.text, register, tuple(found)))
-            else:
-                found.extend(detector.find(folded.text, register))
-        found = list(completed(folded.text, found))
-        found.extend(later(folded.text, found))
-        found = [*folded.mapped(adopt(parted(folded.text, found))), *torn(text, register)]
+        found = folded.mapped(_found(folded.text, register, detectors))
         # A line may also have been cut in the middle of a name.
-        found += again(flowing, text, partial(registered, register=register))
+        found += again(flowing, lines.text, partial(REGISTERED.find, register=register))
+        found = [*lines.mapped(found), *torn(text, register)]
         return resolve([_tidy(s, text) if s.category in _TIDIED else s for s in found], text)
+
+
+def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
+    found: list[Span] = []
+    for detector in detectors:
+        if _follows(detector):
+            found.extend(detector.follow(text, register, tuple(found)))
+        else:
+            found.extend(detector.find(text, register))
+    found = list(completed(text, found))
+    found.extend(later(text, found))
+    return adopt(parted(text, found))
 
 
 @contextmanager

@@ -7,7 +7,6 @@ name. Where no everyday word comes of it, the register is asked about both readi
 from __future__ import annotations
 
 import re
-from functools import partial
 
 from services.redaction.detectors.again import again
 from services.redaction.detectors.folding import fold
@@ -24,13 +23,12 @@ def torn(text: str, register: Register) -> list[Span]:
     """Values of the register that stand before or after a soft hyphen, in offsets of ``text``."""
     if _SOFT not in text:
         return []
-    return list(again(text, _JOINED.sub(_as_two, text), partial(registered, register=register)))
 
+    def read(parted: str) -> list[Span]:
+        folded = fold(parted)
+        return folded.mapped(list(REGISTERED.find(folded.text, register)))
 
-def registered(text: str, register: Register) -> list[Span]:
-    """Values of the register in a text that is not folded, in its offsets."""
-    folded = fold(text)
-    return folded.mapped(list(REGISTERED.find(folded.text, register)))
+    return list(again(text, _JOINED.sub(_as_two, text), read))
 
 
 def _as_two(joined: re.Match[str]) -> str:

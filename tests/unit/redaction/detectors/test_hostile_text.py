@@ -10,6 +10,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from services.redaction.detectors import detect
 from services.redaction.detectors.codes import CodeDetector
 from services.redaction.detectors.completed import completed
 from services.redaction.detectors.dates import DateDetector
@@ -33,6 +34,7 @@ RULES: dict[str, Callable[[str], list[Span]]] = {
     "traits": lambda text: list(traits(text)),
     "codes": lambda text: list(CodeDetector().find(text, CASE)),
     "names": lambda text: list(completed(text, ProperNameDetector().find(text, CASE))),
+    "layout": lambda text: detect(text, CASE, ()),
     "unread": lambda text: list(UnreadDetector().find(text, CASE)),
 }
 UNITS = [
@@ -43,7 +45,8 @@ UNITS = [
     "address: ", "address:a;", "caravan at ", "plot nos. 1, ", "EUR ", "1 EUR ", "1 euros ", "is a clerk ", "worked as a ", "mother's ",
     "maternal ", "half-", "twin ", "one of ", "first of two ", "the only ", "the first child ", "house fire ", "reported in the ", "front page of the ",
     "a ", "A ", "\n", " ", "x", "dob: ", "dob1?", "nhs no: 9?a ",
-    "Jo Li ", "A. ", "de la ", "Van Bo ", "by Ada Rao, ", "AB-1.", "1...", "0 1 / ", "A1AB-1.-",
+    "Jo Li ", "A. ", "de la ", "Van Bo ", "by Ada Rao, ", "AB-1.", "1...", "0 1 / ", "A1AB-1.-", "a  ", " \r", "> ",
+    "words that fill a line to its end at 1/\n",
 ]  # fmt: skip
 SHORT, TIMES = 1_500, 16  # characters, and how much longer the long text is
 LEEWAY = 3  # a cost that grows with the square would need 16

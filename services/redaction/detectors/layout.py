@@ -1,8 +1,8 @@
-"""Text as it was written, before a mail program, a report writer or a scanner broke its lines.
+"""Text as it was meant, without what typing habits and the width of a line did to it.
 
-Rules take a line's end for the end of something: of a field, an address, a signature. Where the
-line merely was full, that parts a name from its title and a number from its last figures. The
-answer is as long as the text, so offsets hold.
+Rules take a line's end, or a wide gap, for the end of something: of a field, an address, a
+signature. Where a line merely was full, or a typist left two spaces, that parts a name from its
+title and a number from its last figures. Each answer is as long as the text, so offsets hold.
 """
 
 from __future__ import annotations
@@ -11,12 +11,15 @@ import re
 from itertools import pairwise
 
 NOTHING = "\u200b"
-"""Stands for a break inside a value; folding drops it."""
+"""Stands for a character that is not to be seen; folding drops it."""
 
 _NARROWEST, _WIDEST = 30, 132  # characters at which programs break lines
 _RAGGED = 0.9  # letters of print differ in width, so full lines differ in length
 _PARAGRAPH = re.compile(r"^[^\n]+(?:\n[^\n]+)+", re.MULTILINE)
 _COLUMNS = re.compile(r"\t| \| |   |  [A-Z]{2,4}$")  # the last: initials that sign an entry
+_UNEVEN = ("  ", " \n", "\n ", "\n>", "\r")
+_DOUBLED = re.compile(r"  (?=\S)")
+_LINE_END = re.compile(r"[ \r](?<![ \r].)[ \r]*+\n")
 _PROSE = re.compile(r"(?<![^ ])[a-z]+,? (?:\S+ ){0,3}[a-z]+(?![^ ,.])")
 _LABEL = r"[A-Z][\w'/.()-]*(?: [\w'/.()-]+){0,3} ?:(?!\d)|[a-z][\w.]*: "
 _ITEM = r"[\s>*\u2022-]|\d{1,2}[.)] [A-Z]"
@@ -28,6 +31,21 @@ _CUT_ADDRESS = re.compile(
     r"[\w.]@\n[a-z0-9]|\w\n@\w+\.\w|@[\w.-]+[.-]\n(?:com?|org|net|uk|nhs|gov|sch|ac|police)\b"
     r"|[a-z0-9][._-]\n[a-z0-9][\w.-]*@|(?:www\.|://|\.com/)\S*[/=_-]\n(?![A-Z][a-z]+\b)\w"
 )
+
+
+def evened(text: str) -> str:
+    """The text without margins, marks of quotation and spaces too many; columns keep theirs."""
+    if not any(sign in text for sign in _UNEVEN) and not text.startswith((" ", ">")):
+        return text
+    even = "\n".join(map(_evened, text.split("\n")))
+    return _LINE_END.sub(lambda end: "\n".ljust(len(end[0]), NOTHING), even)
+
+
+def _evened(line: str) -> str:
+    words = line.lstrip(" >")
+    if _COLUMNS.search(words.rstrip(" \r")):
+        return line
+    return _DOUBLED.sub(f" {NOTHING}", words).rjust(len(line), NOTHING)
 
 
 def unwrapped(text: str) -> str:

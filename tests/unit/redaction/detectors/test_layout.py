@@ -1,4 +1,4 @@
-"""A line that ended because it was full hides nothing; one that was ended on purpose stays."""
+"""Full lines and habits of typing hide nothing; what was laid out on purpose stays."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.redaction.detectors import detect
-from services.redaction.detectors.unwrapped import NOTHING, unwrapped
+from services.redaction.detectors.layout import NOTHING, evened, unwrapped
 from services.redaction.readers.hyphens import Hyphens
 from tests.unit.redaction.detectors.case_register import CASE
 
@@ -66,6 +66,43 @@ def test_nothing_but_breaks_changes_and_nothing_moves(pieces: list[str]):
     text = "".join(pieces)
     changed = {pair for pair in zip(text, unwrapped(text), strict=True) if pair[0] != pair[1]}
     assert changed <= {("\n", " "), ("\n", NOTHING)}
+
+
+NOTE = (
+    "The lodger was seen at the address by the health visitor, who spoke to Mrs.\n"
+    "Quarrendon at length. She gave the number of her own sister, which is +44\n"
+    "7700 900456, and said that the man had lived for about two years at 27 Beech\n"
+    "Road. Amelia Okafor was asleep.\nSam Rao\nHealth Visitor"
+)
+
+
+@pytest.mark.parametrize(
+    ("plain", "habit"),
+    [(". ", ".  "), (" ", "  "), ("\n", " \n"), ("\n", "\r\n"), ("\n", "\n    "), ("\n", "\n> > ")],
+)
+def test_habits_of_typing_and_quoting_change_no_proposal(plain: str, habit: str):
+    """The same words are proposed, and no space or break beside them."""
+
+    def proposed(text: str) -> list[list[str]]:
+        values = [text[span.start : span.end] for span in detect(text, CASE)]
+        assert values == [value.strip() for value in values]
+        return [value.replace(">", "").split() for value in values]
+
+    assert ["27", "Beech", "Road"] in proposed(NOTE)
+    assert proposed(NOTE.replace(plain, habit)) == proposed(NOTE)
+
+
+@pytest.mark.parametrize("row", ["  Name      Joe  Bloggs", "Joe\t  Bloggs", "Rang back.  SW"])
+def test_columns_keep_their_gaps(row: str):
+    """There a gap parts two cells."""
+    assert evened(row) == row
+
+
+@given(st.text(" \r\n\t>aA."))
+def test_evening_moves_no_letter(text: str):
+    """So offsets hold."""
+    changed = {old for old, new in zip(text, evened(text), strict=True) if old != new}
+    assert changed <= set(" \r\n>")
 
 
 @pytest.mark.parametrize(
