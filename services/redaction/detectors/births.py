@@ -15,7 +15,7 @@ from datetime import date
 import ahocorasick
 
 from services.redaction.detectors import windows
-from services.redaction.detectors.dated import Births
+from services.redaction.detectors.dated import MONTH_BUT_MAY, Births
 from services.redaction.detectors.spoken import SAID_YEARS, as_said
 from services.redaction.domain.dates import PartialDate, excel_serial, full_year, month_number
 from services.redaction.domain.register import Register
@@ -23,7 +23,7 @@ from services.redaction.domain.register import Register
 Mention = tuple[int, int, date]
 """Where a day stands in the text, and which it is."""
 
-_MONTH = r"(?i:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t(?:ember)?)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)"
+_MONTH = f"(?i:may|{MONTH_BUT_MAY})"
 _GAP = r"[ \n,./_'-]{0,3}"
 _YEAR = r"(?P<year>(?:19|20)[0-9]{2}|[0-9]{2})(?![0-9]|:[0-9])"
 _FROM_DAY = re.compile(
@@ -35,7 +35,7 @@ _FROM_DAY = re.compile(
 _MONTH_BEFORE = re.compile(rf"(?<![a-z])({_MONTH})[.]?[ \n_-]?\Z")
 _IN_A_NUMBER = re.compile(r"[0-9][./-]\Z")
 _GOES_ON = re.compile(r"[./-][0-9]")
-_LONGEST_MONTH = 11
+_LONGEST_MONTH = 12
 
 
 def births_of(register: Register) -> Births:

@@ -28,12 +28,12 @@ from services.redaction.domain.dates import (
 )
 
 _MAY = r"may(?! (?:be|have|not|also|need|well|still|only|even|include|require|result|lead|cause|indicate|become|want|wish|feel|find|occur|seem|apply|or|contain|help|take|make|give|go|see|use)\b)"
-_MONTH = (
-    r"(?i:jan(?:uary)?|feb(?:r?uary)?|mar(?:ch)?|apr(?:il)?|"
-    + _MAY
-    + r"|june?|july?|aug(?:ust)?|sept?(?:ember)?"
-    rf"|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?|{'|'.join(WELSH_MONTHS)})(?![A-Za-z])"
+MONTH_BUT_MAY = (
+    r"jan(?:uary)?|feb(?:r?uary)?|mar(?:ch)?|apr(?:il)?|june?|july?|aug(?:ust)?|sept?(?:ember)?"
+    rf"|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?|{'|'.join(WELSH_MONTHS)}"
 )
+"""Alternatives for a pattern. May is also a verb, which not every rule has to mind."""
+_MONTH = rf"(?i:{_MAY}|{MONTH_BUT_MAY})(?![A-Za-z])"
 _YEAR = r"(?:1[6-9]|20)[0-9]{2}"
 _TH = r"(?:[ ]?(?i:st|nd|rd|th)(?![A-Za-z]))?"
 _END = r"(?!(?!T[0-9]{2}:?[0-9]{2})\w)"

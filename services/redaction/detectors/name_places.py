@@ -58,7 +58,7 @@ _PLACES_TOO = words("paris india asia china kenya dallas vienna london devon mil
 _OPENS_TOO = words("so do he oh")
 _RARELY_ALONE = _PLACES_TOO | _OPENS_TOO | words("art justice major honour honor ha ma lo")
 
-_POSTS = heads.WORKERS | {role.rpartition(" ")[2] for role in heads.ROLES}
+_POSTS = heads.WORKERS | heads.ROLE_NOUNS
 _POSTS |= words("hos rm rn con recorder driver volunteer colleague associate")
 _LEADS = _POSTS | heads.RELATIONS
 _LEADS |= words(

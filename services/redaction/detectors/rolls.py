@@ -34,7 +34,7 @@ _LED = words(
     driver escort caller informant carer carers names name seen came there involved who maker taker buddy escorts staffing panel initials
     responsible kids children sons daughters grandchildren twins brothers sisters cousins nephews nieces occupants tenants contributors observers students cover covering professionals people family agreed discussed"""
 ) | {role.rpartition(" ")[2] for role in heads.ROLES}
-_POSTS = {role.rpartition(" ")[2] for role in heads.ROLES} | heads.RELATIONS
+_POSTS = heads.ROLE_NOUNS | heads.RELATIONS
 _WHOSE = words("staff who people witnesses professionals")
 _NOT_LED = words(
     "referred sent moved transferred discharged admitted relates relating due according next"

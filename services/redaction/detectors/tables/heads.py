@@ -170,6 +170,8 @@ OCCUPATIONS = words(
     publisher novelist poet sculptor imam vicar magistrate seaman"""
 )
 
+ROLE_NOUNS = frozenset(role.rpartition(" ")[2] for role in ROLES)
+
 # What ends the name of a post: "Civilian Investigator", "Intelligence Analyst".
 WORKERS = words(
     """administrator advisor adviser advocate aide analyst apprentice assessor assistant associate attendant audiologist auditor befriender bursar chaplain choirmaster clerk clinician
