@@ -135,6 +135,7 @@ def _acting(text: str, start: int, end: int) -> Iterator[Span]:
 
 
 _NOBODY = _NO_SURNAMES | heads.BODIES | heads.RELATIONS | LINKING | frozenset(heads.ROLES)
+_NOBODY |= words("it we us me also still as no or is be")  # "It noted", "Also said"
 
 
 def _word_name(word: str) -> bool:

@@ -29,7 +29,7 @@ _FAR_KIN = (
     r"|girlfriend|boyfriend|fianc(?:e|ee)|godmother|godfather|lodger|neighbour)"
 )
 _PAST = r"(?:ex[- ](?:partners?|husband|wife|boyfriend|girlfriend)|exes|(?:former|previous|late|estranged|new|current|then) (?:partners?|husband|wife|boyfriend|girlfriend))"
-_MIXED = r"(?:(?:step|half)[- ]?(?:mother|father|mum|dad|brothers?|sisters?|siblings?|son|daughter|child(?:ren)?|grandmother|grandfather)|in[- ]laws?|(?:mother|father|brother|sister|son|daughter)[- ]in[- ]law)"
+_MIXED = r"(?:(?:step|half)[- ]?(?:mother|father|mum|dad|brothers?|sisters?|siblings?|son|daughter|child(?:ren)?|grandmother|grandfather)|in(?:-laws?| laws)|(?:mother|father|brother|sister|son|daughter)[- ]in[- ]law)"
 _SIDE = r"(?:maternal|paternal|adoptive|biological|birth|natural)"
 _KIN = rf"(?:{_MIXED}|{_FAR_KIN}|{_PAST}|{_NEAR_KIN})"
 _OWNER = rf"(?:(?:{_SIDE} |younger |older |elder |eldest |youngest |twin )?(?:{_MIXED}|{_FAR_KIN}|{_PAST}|{_NEAR_KIN}))"

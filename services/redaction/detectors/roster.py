@@ -124,6 +124,8 @@ class Roster:
             if form.joined or low[start - 1 : start].isalnum() or low[stop : stop + 1].isalnum():
                 found = bounded(text, low, start, stop, form)
                 start, stop = (start, found) if found else _in_handle(text, low, start, stop, form)
+            if low[stop : stop + 1] == "'" and _NEGATION.match(low, start):
+                continue  # "[Father]'t come" would say that he is called Don
             if stop and not self._says_two(low, start, stop, form):
                 standing.append((start, -stop, form.kind, len(standing), form))
         standing.sort()
@@ -265,6 +267,7 @@ def _unsaid(text: str, hits: list[Hit]) -> Iterator[Hit]:
 # "a b c d": from the first gap on; the letter before it is part of the match
 _SPACED = re.compile(r"[ \t.\-_*](?<=(?<!\w)\w.)[ \t.\-_*]{0,2}(?:\w[ \t.\-_*]{1,3}){2,}\w(?!\w)")
 _FAMILY = re.compile(r"(?i:the)\s[A-Z][A-Za-z]+[sS]")
+_NEGATION = re.compile(r"(?:can|don|won|haven|shan)'t(?![a-z])")
 _FIRST_WORD = re.compile(r"[^ ,]+")
 _BROKEN = re.compile(r"\n[ \t]*(?=[A-Za-z])")
 _HYPHENED = re.compile(r"-([a-z]{2,})(?![a-z0-9])")

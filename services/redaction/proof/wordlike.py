@@ -92,7 +92,7 @@ def plainly_a_word(folded: str, found: Sequence[Token], at: int) -> bool:
         return True
     if word in _PLACES and (before in _BEFORE_PLACE or follows in _AFTER_PLACE):
         return True
-    if word == "young" and follows in _YOUNG:
+    if (word == "young" and follows in _YOUNG) or (follows == "t" and _denies(folded, found[at])):
         return True
     return _is_a_phrase(folded, found, at) or (
         word in _ORDINARY
@@ -101,6 +101,11 @@ def plainly_a_word(folded: str, found: Sequence[Token], at: int) -> bool:
         and follows in _STARTERS
         and _opens(folded, found, at)
     )
+
+
+def _denies(folded: str, word: Token) -> bool:
+    """Whether the word is the first half of "Don't" or its like."""
+    return word.word in {"can", "don", "won", "haven"} and folded[word.end] == "'"
 
 
 def _is_a_phrase(folded: str, found: Sequence[Token], at: int) -> bool:

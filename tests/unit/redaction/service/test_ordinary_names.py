@@ -87,6 +87,8 @@ def test_such_a_name_is_still_found_as_a_value_in_the_file(edition: Path, name: 
         ("Ann Foster", "the Fosters moved"),
         ("Ann Foster", "told ann foster"),
         ("Ann Smith", "told smith about it"),
+        ("Don Okafor", "We told Don T about it."),
+        ("Don Okafor", "It is Don's turn."),
         ("Ann Page", "We told Page 4 times."),
         ("Steven Okafor", "seenSte ven today"),
         ("Steven Okafor", "told ste ven today"),
@@ -155,3 +157,12 @@ def test_a_word_that_was_kept_lets_no_mention_of_the_name_by(missed: str):
     ready = made_ready(needles, [Kept("was", "cooperative", "and")])
     assert not list(search(ready, View("page", "She was cooperative and kind.", glued=True)))
     assert list(search(ready, View("page", f"She was cooperative and {missed}.", glued=True)))
+
+
+def test_half_of_a_denial_is_nobody():
+    """A label in its place would say what the person is called."""
+    register = register_of("Can Yilmaz", "Don Haven", "Ji Won")
+    text = "Can't come. Don\u2019t ring. WON'T ANSWER. Haven't seen him, i don't know. Don's bag."
+    found = with_disputed(detect)(text, register)
+    assert [text[span.start : span.end] for span in found] == ["Don"]
+    assert found[0].start == text.rindex("Don")
