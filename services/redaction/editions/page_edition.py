@@ -32,9 +32,11 @@ from services.redaction.editions.strips import PagePainter
 from services.redaction.editions.typesetter import forget
 from services.redaction.readers.client import RenderedPage
 from shared.domain.errors import Invalid
+from shared.heap import give_back
 
 __all__ = ["Region", "build_page_edition"]
 
+_LONG = 50  # pages that are worth the time to hand memory back
 _COVER = 200
 _COVER_LABEL = 9.0
 _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
@@ -65,6 +67,8 @@ def build_page_edition(
     segmenter = Segmenter(reading, replacements, regions)
     for page in reading.pages:
         _check_page(reading, page, replacements, segmenter, reviewed)
+    if len(reading.pages) >= _LONG:
+        give_back()  # what detection held: a file that grows is not put into its gaps
     file = PagePdf(out, title=title)
     chips: dict[float, Chips] = {}
     starts = [block.start for block in reading.blocks]
