@@ -9,6 +9,7 @@ from __future__ import annotations
 import io
 import json
 from dataclasses import dataclass
+from itertools import islice
 from typing import NamedTuple
 
 from PIL import Image
@@ -57,32 +58,33 @@ class ChipKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Chip:
-    """A small picture: its shades in grey, and how much each point covers what is below."""
+    """A small picture: how much each point covers what is below, and its shades unless black."""
 
-    shades: Image.Image
     cover: Image.Image
+    shades: Image.Image | None = None
 
     @property
     def width(self) -> int:
         """In pixels."""
-        return self.shades.width
+        return self.cover.size[0]
 
     @property
     def height(self) -> int:
         """In pixels."""
-        return self.shades.height
+        return self.cover.size[1]
 
     def resized(self, size: tuple[int, int]) -> Chip:
         """The same, larger or smaller."""
-        return Chip(self.shades.resize(size), self.cover.resize(size))
+        shades = None if self.shades is None else self.shades.resize(size)
+        return Chip(self.cover.resize(size), shades)
 
     def lay_on(self, image: Image.Image, left: int, top: int) -> None:
         """Put it on a page in grey or in colour."""
-        image.paste(self.shades, (left, top), self.cover)
+        image.paste(0 if self.shades is None else self.shades, (left, top), self.cover)
 
 
 class Chips:
-    """Draws chips for one resolution; those drawn last are kept, because words come back."""
+    """Draws chips for one resolution; those used last are kept, because words come back."""
 
     def __init__(self, dpi: float) -> None:
         self._dpi = dpi
@@ -96,13 +98,14 @@ class Chips:
         """
         made = self._made
         wanted = list(dict.fromkeys(key for key in keys if key not in made))
-        drawn = {key: made[key] for key in keys if key in made}
+        drawn = {key: made.pop(key) for key in keys if key in made}
+        made.update(drawn)  # as the newest
         together = max(1, int(_SHEET / max((key.size for key in wanted), default=_SHEET)))
         for at in range(0, len(wanted), together):
             some = wanted[at : at + together]
             for key, picture in zip(some, self._render(some), strict=True):
                 drawn[key] = made[key] = picture
-        for key in list(made)[: max(len(made) - _KEPT, 0)]:
+        for key in list(islice(made, max(len(made) - _KEPT, 0))):
             del made[key]
         return drawn
 
@@ -112,7 +115,10 @@ class Chips:
         made, boxes = typeset_picture(_TEMPLATE, content, self._dpi)
         with Image.open(io.BytesIO(made), formats=("PNG",)) as sheet:
             shades, cover = sheet.getchannel("R"), sheet.getchannel("A")
-        return [Chip(shades.crop(box), cover.crop(box)) for box in boxes]
+        return [
+            Chip(cover.crop(box), shades.crop(box) if key.label else None)
+            for key, box in zip(keys, boxes, strict=True)
+        ]
 
 
 def _shown(key: ChipKey) -> str:

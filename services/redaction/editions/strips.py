@@ -178,8 +178,7 @@ class PagePainter:
         ground = ground_of(source, box, self._scale)
         shades = cut.tobytes()
         far = max(shades, default=0) if ground < DARK_GROUND else min(shades, default=0)
-        ink = Image.frombytes("L", cut.size, shades.translate(_ink_between(ground, far)))
-        return Chip(Image.new("L", cut.size), ink)
+        return Chip(Image.frombytes("L", cut.size, shades.translate(_ink_between(ground, far))))
 
     def _lay(self, strip: Strip, pictures: Sequence[Chip]) -> None:
         fit = self._fit(strip, pictures)
@@ -196,7 +195,7 @@ class PagePainter:
             if item.label and fit < _SMALLEST:
                 # No room for letters that could be read: a plain mask, its text in the layer.
                 size = max(2, min(size[0], end - at - round(rest * shrink))), size[1]
-                chip = Chip(Image.new("L", size, _LABEL_SHADE), Image.new("L", size, _WHITE))
+                chip = Chip(Image.new("L", size, _WHITE), Image.new("L", size, _LABEL_SHADE))
             cut = item.word is not None and self._cuts
             above = rise(item.text, size[1], em, self._page.source) if cut else _ON_CHIP * size[1]
             top = round(strip.base * self._scale + strip.slope * (at + size[0] / 2) - above)

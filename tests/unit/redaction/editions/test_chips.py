@@ -47,6 +47,17 @@ def test_the_oldest_pictures_make_room(monkeypatch):
     assert asked == [4, 1]
 
 
+def test_a_picture_that_is_used_again_stays(monkeypatch):
+    """Room is made by what has not been used for longest, so the commonest words are drawn once."""
+    monkeypatch.setattr(room, "_KEPT", 2)
+    asked = counted(monkeypatch)
+    chips = Chips(100)
+    common, rare, new = (ChipKey(word, label=False, size=10.0) for word in ("the", "rare", "new"))
+    for keys in ([common, rare], [common], [new], [common]):
+        chips.draw(keys)
+    assert asked == [2, 1]
+
+
 def test_a_picture_shows_nothing_of_those_drawn_beside_it():
     """Alone or among others that hang over their boxes, it has the same size and the same ink."""
     words = ["off", "jiff", "\u0301\u0361a", "\u05e9\u05dc\u05d5\u05dd", "\u2603", "W" * 60, "."]
