@@ -6,7 +6,7 @@ import io
 import zlib
 from dataclasses import dataclass
 
-from PIL import Image
+from PIL import Image, ImageChops
 
 from services.redaction.editions.pixels import tinted
 
@@ -47,19 +47,22 @@ def encode_image(image: Image.Image, *, drawn: bool = False) -> EncodedImage:
     if image.mode == "RGB" and tinted(image):
         return EncodedImage(_jpeg(image), wide, high, "/DeviceRGB", 8, "DCTDecode")
     grey = image.convert("L") if image.mode == "RGB" else image
-    counts = grey.histogram()
+    box = ImageChops.invert(grey).getbbox() or (0, 0, 1, 1)
+    inked = grey.crop(box)  # the margins are a third of a page
+    counts = inked.histogram()
     if not any(counts[level] for level in _SOFT):
         packed = zlib.compress(grey.convert("1", dither=Image.Dither.NONE).tobytes(), 6)
         return EncodedImage(packed, wide, high, "/DeviceGray", 1, "FlateDecode")
     other = sum(counts[level] for level in _SOFT if level not in _SHADES)
     if drawn and other <= _MOST_SOFT * wide * high:
         colours = f"[/Indexed /DeviceGray 3 <{bytes(_SHADES).hex().upper()}>]"
-        return EncodedImage(_four_shades(grey), wide, high, colours, 2, "FlateDecode")
+        steps = Image.new("P", grey.size, _STEPS[-1])
+        steps.paste(inked.point(_STEPS, "P"), box)
+        return EncodedImage(_four_shades(steps), wide, high, colours, 2, "FlateDecode")
     return EncodedImage(_jpeg(grey), wide, high, "/DeviceGray", 8, "DCTDecode")
 
 
-def _four_shades(grey: Image.Image) -> bytes:
-    steps = grey.point(_STEPS, "P")
+def _four_shades(steps: Image.Image) -> bytes:
     packer = zlib.compressobj(4, strategy=zlib.Z_RLE)
     return packer.compress(steps.tobytes("raw", "P;2")) + packer.flush()
 

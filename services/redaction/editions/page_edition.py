@@ -16,11 +16,11 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Collection, Iterable, Sequence
 from itertools import groupby
-from typing import BinaryIO
+from typing import BinaryIO, cast
 
 from PIL import Image, ImageDraw
 
-from services.redaction.domain.reading import Page, PageSource, Reading
+from services.redaction.domain.reading import Page, PageSource, Reading, Words
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import check_replacements
 from services.redaction.editions.chips import ChipKey, Chips
@@ -106,7 +106,7 @@ def _masked(
     lines, stops = segmenter.lines(page, rules)
     painter.paint(lines, stops, reading.text)
     own = [region for region in regions if region.page == page.number]
-    placed = [p for p in painter.placed if not any(_overlap(p, r) for r in own)]
+    placed = [p for p in painter.placed if not (own and any(_overlap(p, r) for r in own))]
     for region in own:
         placed += _cover(image, region, page.end, dpi, chips)
     return [list(group) for _, group in groupby(placed, lambda p: bisect_right(starts, p.at))]
@@ -162,8 +162,8 @@ def _check_page(
         )
     touching = segmenter.touching(page.start, page.end)
     placed = bytearray(page.end - page.start)
-    for word in page.words if touching else ():
-        start, end = max(word.start, page.start), min(word.end, page.end)
+    for first, last in cast("Words", page.words).ranges() if touching else ():
+        start, end = max(first, page.start), min(last, page.end)
         placed[start - page.start : end - page.start] = b"\x01" * (end - start)
     for index in touching:
         item = replacements[index]

@@ -9,9 +9,9 @@ say which letters a document ever held.
 from __future__ import annotations
 
 import zlib
+from codecs import utf_16_be_encode
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import BinaryIO
+from typing import BinaryIO, NamedTuple
 from xml.sax.saxutils import escape
 
 from PIL import Image
@@ -48,8 +48,7 @@ _XMP = (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Placed:
+class Placed(NamedTuple):
     """Text of the invisible layer, its box in points from the top left, its place in the text."""
 
     text: str
@@ -91,11 +90,11 @@ class PagePdf:
         number = self._file.reserve(4)
         self._image(number + 2, encode_image(image, drawn=drawn))
         for words in paragraphs:
-            for word in words:
-                self._blocks.update(_wide(word.text)[::2])  # the high byte is the block
+            said = "".join([word.text for word in words])
+            self._blocks.update(_wide(said)[::2])  # the high byte is the block
         drawing = f"/Artifact BMC\nq {_n(width)} 0 0 {_n(height)} 0 0 cm /I Do Q\nEMC\nBT 3 Tr\n"
         layer = [
-            b"/P <</MCID %d>> BDC\n" % at + b"".join(_shown(w, height) for w in words) + b"EMC\n"
+            b"/P <</MCID %d>> BDC\n%bEMC\n" % (at, b"".join([_shown(w, height) for w in words]))
             for at, words in enumerate(paragraphs)
         ]
         self._stream(number + 1, "", b"".join([drawing.encode(), *layer, b"ET\n"]))
@@ -197,18 +196,17 @@ class PagePdf:
 
 
 def _shown(word: Placed, page_height: float) -> bytes:
-    codes = _hex(word.text)
-    size = max(word.y1 - word.y0, 1.0)
+    text, x0, y0, x1, y1, _ = word
+    codes = _hex(text).encode()
+    size = max(y1 - y0, 1.0)
     natural = size * _UNIT / 1000 * (len(codes) / 4)
-    stretch = 100 * max(word.x1 - word.x0, 0.5) / natural
-    base = page_height - word.y1 + 0.2 * size
-    return (
-        f"/F {size:.2f} Tf {stretch:.2f} Tz 1 0 0 1 {word.x0:.2f} {base:.2f} Tm <{codes}> Tj\n"
-    ).encode()
+    stretch = 100 * max(x1 - x0, 0.5) / natural
+    base = page_height - y1 + 0.2 * size
+    return b"/F %.2f Tf %.2f Tz 1 0 0 1 %.2f %.2f Tm <%b> Tj\n" % (size, stretch, x0, base, codes)
 
 
 def _wide(text: str) -> bytes:
-    return text.encode("utf-16-be", errors="replace")
+    return utf_16_be_encode(text, "replace")[0]  # by its name it is looked up for every word
 
 
 def _ranges(blocks: list[int]) -> str:

@@ -17,6 +17,7 @@ _DARK, _CONTRAST = 205, 20
 _SAMPLE = 7  # every so many pixels tell the shade of the ground
 _THICKEST = 4.0  # points: anything thicker is a shaded area, not a line
 _SOLID = re.compile(b"[\x00-\x03]+")  # of 255: what rounding may leave of a solid line
+_UNBROKEN = 24  # pixels: a row with so little light in it has a longer stretch without any
 
 Box = tuple[int, int, int, int]
 
@@ -47,9 +48,9 @@ class Rules:
         upper, lower = int((top - self._around) * s), int((bottom + self._around) * s) + 1
         if upper < 0 or lower > self._image.height:
             return []
-        band = _grey(self._image.crop((0, upper, self._image.width, lower)))
-        if 0 not in band.crop((0, 0, band.width, 1)).tobytes().translate(_PAPER):
+        if 0 not in _paper(self._image.crop((0, upper, self._image.width, upper + 1))):
             return []  # nothing comes from above, as beside most lines
+        band = self._image.crop((0, upper, self._image.width, lower))
         return [(first + last + 1) / 2 / s for first, last in self._lines(band, across=True)]
 
     def floors(self, left: float, right: float) -> list[float]:
@@ -68,7 +69,7 @@ class Rules:
         found = []
         for first, last in self._lines(self._image.crop((start, top, end, bottom)), across=False):
             rows = self._image.crop((left, top + first, right, top + last + 1))
-            seen = _told_apart(rows, _INK).getbbox()
+            seen = Image.frombytes("L", rows.size, _paper(rows).translate(_INVERSE)).getbbox()
             reach = left + seen[2] - 1 if seen is not None else left
             for at in range(max(first - 1, 0), min(last + 2, bottom - top)):
                 row = self._image.crop((start, top + at, end, top + at + 1))
@@ -82,7 +83,12 @@ class Rules:
     def _lines(self, piece: Image.Image, *, across: bool) -> Iterator[tuple[int, int]]:
         """First and last column, or row, of each line that goes right through a piece."""
         grey, thickest = _grey(piece), _THICKEST * self._scale
-        for run in _SOLID.finditer(_narrowed(_told_apart(grey, _PAPER), across=across)):
+        paper = _paper(grey)
+        if not across and bytes(min(grey.width, _UNBROKEN)) not in paper:
+            return
+        for run in _SOLID.finditer(
+            _narrowed(Image.frombytes("L", grey.size, paper), across=across)
+        ):
             if run.end() - run.start() > thickest:
                 continue
             low = max(run.start() - 2 * thickest, 0)
@@ -110,10 +116,9 @@ def _narrowed(ink: Image.Image, *, across: bool) -> bytes:
     return ink.resize(size, Image.Resampling.BOX).tobytes()
 
 
-def _told_apart(image: Image.Image, table: bytes) -> Image.Image:
-    """The picture in black and white by a table; for small pieces much faster than ``point``."""
-    grey = _grey(image)
-    return Image.frombytes("L", grey.size, grey.tobytes().translate(table))
+def _paper(image: Image.Image) -> bytes:
+    """The pixels as 0 for ink and 255 for paper; for small pieces much faster than ``point``."""
+    return _grey(image).tobytes().translate(_PAPER)
 
 
 def _grey(image: Image.Image) -> Image.Image:
@@ -126,4 +131,4 @@ def _lightest(image: Image.Image) -> tuple[int, ...]:
 
 
 _PAPER = bytes(0 if level < _DARK else 255 for level in range(256))
-_INK = bytes(255 - level for level in _PAPER)
+_INVERSE = bytes(reversed(range(256)))

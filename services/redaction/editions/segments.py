@@ -14,9 +14,11 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import groupby
+from functools import cached_property
+from itertools import groupby, pairwise
 from operator import attrgetter
 from statistics import median
+from typing import NamedTuple
 
 from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word
 from services.redaction.domain.spans import Replacement
@@ -27,7 +29,8 @@ _WIDE_GAP = 1.3  # of the line height: wider than any justified space, narrower 
 _SPACE, _OFF_LINE = 0.6, 0.8  # of the line height: the widest space, the furthest from a base line
 _UNLIKE = 3.0  # times as high as its neighbour: a word that runs down the page
 _NARROW, _ON_SIDE = 3, 1.5  # letters, and height to width: no longer word stands so upright
-_LEFT, _RIGHT = attrgetter("x0"), attrgetter("x1")
+_LEFT, _RIGHT, _LINE = attrgetter("x0"), attrgetter("x1"), attrgetter("line")
+_TOP, _BOTTOM = attrgetter("y0"), attrgetter("y1")
 _SEVERAL = 3  # lines that start something at one place before touched lines may count
 _LARGE = 2.5  # times as high as a usual line
 _MARGIN = 36.0
@@ -35,8 +38,7 @@ _TOUCHING = 0.5  # points by which a word's box may reach into a drawn line
 _SAME_STOP = {PageSource.TEXT: 0.2, PageSource.OCR: 2.0, PageSource.NONE: 0.0}
 
 
-@dataclass(frozen=True, slots=True)
-class Item:
+class Item(NamedTuple):
     """One thing to set in a touched segment, in order.
 
     A ``word`` with its box when a whole word survives, a label, or a bare remnant of a word
@@ -50,7 +52,7 @@ class Item:
     word: Word | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Segment:
     """Words of one line between wide gaps; ``items`` is None when nothing in it is touched.
 
@@ -61,15 +63,20 @@ class Segment:
     items: tuple[Item, ...] | None
     walls: tuple[float | None, float | None] = (None, None)
 
-    @property
+    @cached_property
     def x0(self) -> float:
         """Left edge in points."""
-        return min(word.x0 for word in self.words)
+        return min(map(_LEFT, self.words))
 
-    @property
+    @cached_property
     def x1(self) -> float:
         """Right edge in points."""
-        return max(word.x1 for word in self.words)
+        return max(map(_RIGHT, self.words))
+
+    @cached_property
+    def height(self) -> tuple[float, float]:
+        """Top and bottom edge in points."""
+        return _height(self.words)
 
 
 class Stops:
@@ -112,10 +119,10 @@ class Segmenter:
 
     def lines(self, page: Page, rules: Rules) -> tuple[list[list[Segment]], Stops]:
         """The page's lines, each a list of segments from left to right, and its stops."""
-        ordered = sorted(page.words, key=lambda w: w.line)
+        ordered = sorted(page.words, key=_LINE)
         split = []
         walls = []
-        for words in self._whole([list(line) for _, line in groupby(ordered, lambda w: w.line)]):
+        for words in self._whole([list(line) for _, line in groupby(ordered, _LINE)]):
             touched = self._touched(words)
             walls.append(rules.walls(*_height(words)) if touched else [])
             split.append(self._split(words, walls[-1]))
@@ -124,18 +131,18 @@ class Segmenter:
             [self._segment(page, run, between) for run in self._joined(line, stops, between)]
             for line, between in zip(split, walls, strict=True)
         ]
-        return self._under_watermarks(page, lines, rules), stops
+        return self._under_watermarks(page, ordered, lines, rules), stops
 
     def _under_watermarks(
-        self, page: Page, lines: list[list[Segment]], rules: Rules
+        self, page: Page, every: Sequence[Word], lines: list[list[Segment]], rules: Rules
     ) -> list[list[Segment]]:
         """The lines, those to be set again that the mask of a touched watermark takes with it."""
-        usual = median([word.y1 - word.y0 for word in page.words] or [0.0])
+        usual = median([word.y1 - word.y0 for word in every] or [0.0])
         touched = (s.words for line in lines for s in line if s.items is not None)
         masks = [_height(words) for words in touched if climbs(words, usual)]
 
         def again(segment: Segment) -> Segment:
-            top, bottom = _height(segment.words)
+            top, bottom = segment.height
             under = any(top < y1 + usual and y0 - usual < bottom for y0, y1 in masks)
             if segment.items is not None or not under:
                 return segment
@@ -177,12 +184,12 @@ class Segmenter:
         return found
 
     def _split(self, line: list[Word], walls: Sequence[float]) -> list[list[Word]]:
-        line.sort(key=lambda w: (w.x0, w.start))
-        wide = _WIDE_GAP * median(w.y1 - w.y0 for w in line)
+        line.sort(key=attrgetter("x0", "start"))
+        wide = _WIDE_GAP * median([w.y1 - w.y0 for w in line])
+        cells = bool(walls or self._cell_starts)
         runs = [[line[0]]]
-        for word in line[1:]:
-            last = runs[-1][-1]
-            if word.x0 - last.x1 > wide or self._apart(last, word, walls):
+        for last, word in pairwise(line):
+            if word.x0 - last.x1 > wide or (cells and self._apart(last, word, walls)):
                 runs.append([])
             runs[-1].append(word)
         return runs
@@ -226,7 +233,7 @@ class Segmenter:
     def _set_anew(self, page: Page, words: list[Word], walls: Sequence[float]) -> Segment:
         items: list[Item] = []
         for word in words:
-            if not self.covered(page, word):
+            if not (self._regions and self.covered(page, word)):
                 items.extend(self._parts(word))
         right = _wall_after(walls, max(word.x1 for word in words))
         left = _wall_before(walls, min(word.x0 for word in words))
@@ -244,9 +251,9 @@ class Segmenter:
         )
 
     def _parts(self, word: Word) -> list[Item]:
-        indexes = self.touching(word.start, word.end)
-        if not indexes:
+        if not self._touches(word.start, word.end):
             return [Item(written(self._text, word), word.start, word=word)]
+        indexes = self.touching(word.start, word.end)
         parts: list[Item] = []
         at = word.start
         for index in indexes:
@@ -266,7 +273,8 @@ class Segmenter:
 def climbs(words: Sequence[Word], usual: float) -> bool:
     """Whether large words run at an angle over lines of the ``usual`` height: a watermark."""
     tops = [word.y0 for word in words]
-    return min(median(w.y1 - w.y0 for w in words), max(tops) - min(tops)) > _LARGE * usual
+    large = _LARGE * usual
+    return max(tops) - min(tops) > large and median(w.y1 - w.y0 for w in words) > large
 
 
 def _down_the_page(lines: list[list[Word]]) -> list[list[Word]]:
@@ -332,7 +340,7 @@ def _keep(parts: list[Item], text: str, at: int, *, glued: bool = False) -> None
 
 
 def _height(words: Sequence[Word]) -> tuple[float, float]:
-    return min(word.y0 for word in words), max(word.y1 for word in words)
+    return min(map(_TOP, words)), max(map(_BOTTOM, words))
 
 
 def _wall_after(walls: Sequence[float], x: float) -> float | None:

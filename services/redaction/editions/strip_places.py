@@ -103,7 +103,7 @@ def setting(line: Sequence[Segment], em: float, source: PageSource, text: str) -
     surviving = [w for s in line for w in _kept(s)]
     size = usual_size(line, em / _SIZE[source], source, text) if surviving else em
     slope = _slope(surviving, text) if source is PageSource.OCR else 0.0
-    surviving = [_levelled(word, slope) for word in surviving]
+    surviving = [_levelled(word, slope) for word in surviving] if slope else surviving
     words = surviving or [w for s in line for w in s.words]
     middle = float(round(median((w.y0 + w.y1) / 2 for w in words)))
     if source is PageSource.OCR:
@@ -171,14 +171,7 @@ class Surroundings:
     def __init__(
         self, lines: Sequence[Sequence[Segment]], stops: Stops, source: PageSource
     ) -> None:
-        self._placed = sorted(
-            (
-                (min(w.y0 for w in s.words), max(w.y1 for w in s.words), s)
-                for line in lines
-                for s in line
-            ),
-            key=lambda placed: placed[0],
-        )
+        self._placed = sorted(((*s.height, s) for line in lines for s in line), key=itemgetter(0))
         self._tallest = max((y1 - y0 for y0, y1, _ in self._placed), default=0.0)
         self.stops = stops
         self._ends = Stops([s.x1 for _, _, s in self._placed if s.items is None], _SAME_END)
@@ -219,7 +212,7 @@ class Surroundings:
         Where boxes are exact, all words of a line on its side have the same edges; so a short
         answer with other edges, under a column heading, runs across too.
         """
-        top, bottom = min(w.y0 for w in segment.words), max(w.y1 for w in segment.words)
+        top, bottom = segment.height
         middle, wide = (segment.x0 + segment.x1) / 2, segment.x1 - segment.x0
 
         def runs_across(other: Segment, high: float) -> bool:
@@ -342,8 +335,10 @@ def gone(segment: Segment) -> list[Word]:
 
 
 def _rotated(segment: Segment, usual: float) -> bool:
-    words = segment.words
-    whole = (max(w.y1 for w in words) - min(w.y0 for w in words), segment.x1 - segment.x0)
+    words, (top, bottom) = segment.words, segment.height
+    if bottom - top <= _ROTATED * usual:  # no word is higher than all of them together
+        return False
+    whole = (bottom - top, segment.x1 - segment.x0)
     # In a long line a sign or two is high where a pen has gone round a word.
     telling = [w for w in words if len(words) <= _SHORT or w.end - w.start >= _SHORT]
     sizes = [whole, *((w.y1 - w.y0, w.x1 - w.x0) for w in telling)]

@@ -17,6 +17,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from operator import attrgetter
 from statistics import median
 
 from PIL import Image, ImageDraw
@@ -75,7 +76,6 @@ class PagePainter:
         whole = [segment for line in lines for segment in line]
         em = usual_size(whole, usual, self._page.source, text)
         strips: list[Strip] = []
-        hidden: list[Word] = []
         blanks: list[Blank] = []
         beside = Surroundings(lines, stops, self._page.source)
         for line in lines:
@@ -89,22 +89,21 @@ class PagePainter:
                 if strip.segment in line
             ]
             blanks += blanks_of(line, row, beside, usual, self._page, line_at)
-            hidden += [w for s in line if s.items is not None for w in gone(s)]
-        source = self._cut_source(hidden) if self._cuts else None
+        source = self._cut_source(whole) if self._cuts else None
         for blank in blanks:
             self._fill(blank)
         self._set(strips if self._believed else [_without_remnants(s) for s in strips], source)
         for segment in untouched if self._believed else ():
-            top, bottom = min(w.y0 for w in segment.words), max(w.y1 for w in segment.words)
+            top, bottom = segment.height
             self.placed += [
                 Placed(written(text, w), w.x0, top, w.x1, bottom, w.start) for w in segment.words
             ]
-        self.placed.sort(key=lambda placed: placed.at)
+        self.placed.sort(key=attrgetter("at"))
 
-    def _cut_source(self, hidden: Sequence[Word]) -> Image.Image:
+    def _cut_source(self, segments: Sequence[Segment]) -> Image.Image:
         copy = self._image.copy()
         drawing = ImageDraw.Draw(copy)
-        for word in hidden:
+        for word in (w for s in segments if s.items is not None for w in gone(s)):
             x0, x1 = word.x0 - _FRINGE, word.x1 + _FRINGE
             box = self._box(x0, word.y0 - _FRINGE, x1, word.y1 + _FRINGE)
             drawing.rectangle(box, fill=ink(copy, _WHITE))
