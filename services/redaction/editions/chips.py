@@ -73,8 +73,9 @@ class Chip:
         """In pixels."""
         return self.cover.size[1]
 
-    def resized(self, size: tuple[int, int]) -> Chip:
+    def scaled(self, scale: float) -> Chip:
         """The same, larger or smaller."""
+        size = max(1, round(self.width * scale)), max(1, round(self.height * scale))
         shades = None if self.shades is None else self.shades.resize(size)
         return Chip(self.cover.resize(size), shades)
 

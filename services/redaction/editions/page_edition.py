@@ -5,7 +5,7 @@ Guarantees:
 * Only pixels outside the masks, surviving words and labels reach the output.
 * Every line a replacement touches is set again (see ``strips``), so no width tells what is gone.
 * A page no machine has read is refused unless a person has reviewed it.
-* One page is in memory at a time; the same input gives the same bytes; no clock is read.
+* A few pages are in memory at a time; the same input gives the same bytes; no clock is read.
 
 Refuses rather than guesses: words without a place, pages that do not match, boxes off the page.
 When it raises, what has been written to ``out`` is not a PDF and the caller throws it away.
@@ -14,8 +14,9 @@ When it raises, what has been written to ``out`` is not a PDF and the caller thr
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import groupby
+from operator import attrgetter
 from typing import BinaryIO, cast
 
 from PIL import Image, ImageDraw
@@ -37,6 +38,7 @@ from shared.heap import give_back
 __all__ = ["Region", "build_page_edition"]
 
 _LONG = 50  # pages that are worth the time to hand memory back
+_TOGETHER, _HELD = 5, 10_000_000  # pages that wait for their chips at most, and bytes of them
 _COVER = 200
 _COVER_LABEL = 9.0
 _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
@@ -70,45 +72,68 @@ def build_page_edition(
     if len(reading.pages) >= _LONG:
         give_back()  # what detection held: a file that grows is not put into its gaps
     file = PagePdf(out, title=title)
-    chips: dict[float, Chips] = {}
     starts = [block.start for block in reading.blocks]
-    rendered = iter(pages)
     try:
-        for page in reading.pages:
-            pixels = next(rendered, None)
-            if pixels is None:
-                raise _mismatch(page.number)
-            image = as_image(pixels, page)
-            drawer = chips.setdefault(pixels.dpi, Chips(pixels.dpi))
-            placed = _masked(reading, page, image, pixels.dpi, drawer, segmenter, regions, starts)
+        for painter in _with_chips(_blanked(reading, pages, segmenter)):
+            page = painter.page
+            placed = _finished(painter, regions, starts)
             drawn = page.source is PageSource.TEXT and not page.has_images
-            file.page(page.width, page.height, image, placed, drawn=drawn)
+            file.page(page.width, page.height, painter.image, placed, drawn=drawn)
     finally:
         forget()
-    if next(rendered, None) is not None:
-        raise _mismatch(len(reading.pages) + 1)
     file.finish()
 
 
-def _masked(
-    reading: Reading,
-    page: Page,
-    image: Image.Image,
-    dpi: float,
-    chips: Chips,
-    segmenter: Segmenter,
-    regions: Sequence[Region],
-    starts: Sequence[int],
+def _blanked(
+    reading: Reading, pages: Iterable[RenderedPage], segmenter: Segmenter
+) -> Iterator[PagePainter]:
+    """Every page with its touched lines blanked, still to be set."""
+    chips: dict[float, Chips] = {}
+    rendered = iter(pages)
+    for page in reading.pages:
+        pixels = next(rendered, None)
+        if pixels is None:
+            raise _mismatch(page.number)
+        image, dpi = as_image(pixels, page), pixels.dpi
+        rules = Rules(image, dpi, _AROUND[page.source])
+        painter = PagePainter(page, image, dpi, chips.setdefault(dpi, Chips(dpi)), rules)
+        painter.blank(*segmenter.lines(page, rules), reading.text)
+        yield painter
+    if next(rendered, None) is not None:
+        raise _mismatch(len(reading.pages) + 1)
+
+
+def _with_chips(painters: Iterable[PagePainter]) -> Iterator[PagePainter]:
+    """The same pages, the chips of a few drawn together.
+
+    A page has a dozen new words, and starting the typesetter costs as much as setting ten.
+    """
+    waiting: list[PagePainter] = []
+    for painter in painters:
+        waiting.append(painter)
+        if len(waiting) >= _TOGETHER or sum(one.held for one in waiting) >= _HELD:
+            yield from _drawn(waiting)
+    yield from _drawn(waiting)
+
+
+def _drawn(waiting: list[PagePainter]) -> Iterator[PagePainter]:
+    """The list is used up, so that no page is in memory longer than needed."""
+    for chips, alike in groupby(waiting, attrgetter("chips")):
+        chips.draw([key for painter in alike for key in painter.wanted])
+    while waiting:
+        yield waiting.pop(0)
+
+
+def _finished(
+    painter: PagePainter, regions: Sequence[Region], starts: Sequence[int]
 ) -> list[list[Placed]]:
-    """Masks the picture and gives the words of the text layer, a paragraph at a time."""
-    rules = Rules(image, dpi, _AROUND[page.source])
-    painter = PagePainter(page, image, dpi, chips, rules)
-    lines, stops = segmenter.lines(page, rules)
-    painter.paint(lines, stops, reading.text)
+    """Sets and covers the picture, and gives the words of the text layer by paragraph."""
+    page, placed = painter.page, painter.set()
     own = [region for region in regions if region.page == page.number]
-    placed = [p for p in painter.placed if not (own and any(_overlap(p, r) for r in own))]
+    if own:
+        placed = [p for p in placed if not any(_overlap(p, r) for r in own)]
     for region in own:
-        placed += _cover(image, region, page.end, dpi, chips)
+        placed += _cover(painter.image, region, page.end, painter.dpi, painter.chips)
     return [list(group) for _, group in groupby(placed, lambda p: bisect_right(starts, p.at))]
 
 

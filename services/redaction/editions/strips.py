@@ -54,54 +54,85 @@ _ON_CHIP = 0.784  # of a chip's height: where its base line is
 
 
 class PagePainter:
-    """Repaints one page's touched segments and places the text layer of the whole page."""
+    """Repaints one page's touched segments and places the text layer of the whole page.
+
+    In two steps, ``blank`` and then ``set``: between them the chips of several pages can be drawn.
+    """
 
     def __init__(
         self, page: Page, image: Image.Image, dpi: float, chips: Chips, rules: Rules
     ) -> None:
-        self._page = page
-        self._image = image
+        self.page = page
+        self.image = image
+        self.dpi = dpi
+        self.chips = chips
         self._scale = dpi / 72
-        self._chips = chips
         self._rules = rules
         self._cuts = page.source is not PageSource.TEXT
         self._believed = page.source is not PageSource.NONE
         self._paper = _paper(image) if self._cuts else ink(image, _WHITE)
-        self.placed: list[Placed] = []
+        self._placed: list[Placed] = []
+        self._untouched: list[Placed] = []
+        self._strips: list[tuple[Strip, list[ChipKey]]] = []
+        self._source: Image.Image | None = None
 
-    def paint(self, lines: Sequence[Sequence[Segment]], stops: Stops, text: str) -> None:
-        """Blanks, sets and places every line; afterwards no hidden pixel is left."""
+    @property
+    def wanted(self) -> list[ChipKey]:
+        """The chips that ``set`` will ask for, unless labels turn out too long."""
+        return [key for _, keys in self._strips for key in keys]
+
+    @property
+    def held(self) -> int:
+        """How many bytes its pictures take."""
+        depth = 1 if self.image.mode == "L" else 4
+        return self.image.width * self.image.height * depth * (2 if self._cuts else 1)
+
+    def blank(self, lines: Sequence[Sequence[Segment]], stops: Stops, text: str) -> None:
+        """Blanks every touched line; afterwards no hidden pixel is left."""
         untouched = [s for line in lines for s in line if s.items is None]
         usual = median([w.y1 - w.y0 for s in untouched for w in s.words] or [12.0])
         whole = [segment for line in lines for segment in line]
-        em = usual_size(whole, usual, self._page.source, text)
+        em = usual_size(whole, usual, self.page.source, text)
         strips: list[Strip] = []
         blanks: list[Blank] = []
-        beside = Surroundings(lines, stops, self._page.source)
+        beside = Surroundings(lines, stops, self.page.source)
         for line in lines:
             if all(segment.items is None for segment in line):
                 continue
-            line_at = setting(line, em, self._page.source, text)
+            line_at = setting(line, em, self.page.source, text)
             row, line_at = beside.of(line, line_at), beside.room(line_at)
             strips += [
                 strip
-                for strip in strips_of(row, stops, usual, self._page.width, line_at)
+                for strip in strips_of(row, stops, usual, self.page.width, line_at)
                 if strip.segment in line
             ]
-            blanks += blanks_of(line, row, beside, usual, self._page, line_at)
-        source = self._cut_source(whole) if self._cuts else None
+            blanks += blanks_of(line, row, beside, usual, self.page, line_at)
+        self._source = self._cut_source(whole) if self._cuts else None
         for blank in blanks:
             self._fill(blank)
-        self._set(strips if self._believed else [_without_remnants(s) for s in strips], source)
+        shown = strips if self._believed else map(_without_remnants, strips)
+        self._strips = [(strip, self._keys(strip, 0)) for strip in shown]
         for segment in untouched if self._believed else ():
             top, bottom = segment.height
-            self.placed += [
+            self._untouched += [
                 Placed(written(text, w), w.x0, top, w.x1, bottom, w.start) for w in segment.words
             ]
-        self.placed.sort(key=attrgetter("at"))
+
+    def set(self) -> list[Placed]:
+        """Sets what survives of the blanked lines; gives the page's text layer in its order."""
+        drawn = self.chips.draw(self.wanted)
+        for strip, keys in self._strips:
+            pictures = self._pictures(strip, keys, drawn)
+            for form in range(1, len(SHORTER) + 1):
+                if self._fit(strip, pictures) >= min(1.0, strip.least):
+                    break
+                shorter = self._keys(strip, form)
+                pictures = self._pictures(strip, shorter, self.chips.draw(shorter))
+            self._lay(strip, pictures)
+        return sorted([*self._placed, *self._untouched], key=attrgetter("at"))
 
     def _cut_source(self, segments: Sequence[Segment]) -> Image.Image:
-        copy = self._image.copy()
+        copy = self.image.copy()
         drawing = ImageDraw.Draw(copy)
         for word in (w for s in segments if s.items is not None for w in gone(s)):
             x0, x1 = word.x0 - _FRINGE, word.x1 + _FRINGE
@@ -111,7 +142,7 @@ class PagePainter:
 
     def _fill(self, blank: Blank) -> None:
         box = self._box(*blank.box)
-        drawing = ImageDraw.Draw(self._image)
+        drawing = ImageDraw.Draw(self.image)
         if blank.slope:  # no level rule runs through it from end to end
             left, top, right, bottom = box
             corners = ((left, top), (right, top), (right, bottom), (left, bottom))
@@ -126,31 +157,25 @@ class PagePainter:
         s = self._scale
         return int(x0 * s), int(y0 * s), int(x1 * s) + 1, int(y1 * s) + 1
 
-    def _set(self, strips: Sequence[Strip], source: Image.Image | None) -> None:
-        drawn = self._chips.draw([k for s in strips for k in self._keys(s, 0, source)])
-        for strip in strips:
-            form, chips = 0, drawn
-            pictures = self._pictures(strip, form, chips, source)
-            while form < len(SHORTER) and self._fit(strip, pictures) < min(1.0, strip.least):
-                form += 1
-                chips = self._chips.draw(self._keys(strip, form, source))
-                pictures = self._pictures(strip, form, chips, source)
-            self._lay(strip, pictures)
-
-    def _keys(self, strip: Strip, form: int, source: Image.Image | None) -> list[ChipKey]:
-        return [_key(i, strip, form) for i in strip.items if source is None or i.word is None]
+    def _keys(self, strip: Strip, form: int) -> list[ChipKey]:
+        """What is typeset of a strip, in order: all but the words that are cut out of a scan."""
+        label_size, size = (round(one * 2) / 2 for one in (strip.label_size, max(4.0, strip.size)))
+        return [
+            ChipKey(
+                SHORTER[form - 1](item.text) if form else item.text, label=True, size=label_size
+            )
+            if item.label
+            else ChipKey(item.text, label=False, size=size)
+            for item in strip.items
+            if self._source is None or item.word is None
+        ]
 
     def _pictures(
-        self,
-        strip: Strip,
-        form: int,
-        drawn: Mapping[ChipKey, Chip],
-        source: Image.Image | None,
+        self, strip: Strip, keys: Sequence[ChipKey], drawn: Mapping[ChipKey, Chip]
     ) -> list[Chip]:
+        source, typeset = self._source, (drawn[key] for key in keys)
         return [
-            self._clip(item.word, source)
-            if source is not None and item.word is not None
-            else drawn[_key(item, strip, form)]
+            next(typeset) if source is None or item.word is None else self._clip(item.word, source)
             for item in strip.items
         ]
 
@@ -188,17 +213,17 @@ class PagePainter:
         rest = sum(p.width for i, p in zip(strip.items, pictures, strict=True) if not i.label)
         for item, picture, before in zip(strip.items, pictures, self._gaps(strip), strict=True):
             scale = max(shrink, LEGIBLE / strip.label_size) if item.label else shrink
-            size = max(1, round(picture.width * scale)), max(1, round(picture.height * scale))
-            chip = picture if scale == 1.0 else picture.resized(size)
+            chip = picture if scale == 1.0 else picture.scaled(scale)
+            size = chip.cover.size
             at += round(before * shrink)
             if item.label and fit < _SMALLEST:
                 # No room for letters that could be read: a plain mask, its text in the layer.
                 size = max(2, min(size[0], end - at - round(rest * shrink))), size[1]
                 chip = Chip(Image.new("L", size, _WHITE), Image.new("L", size, _LABEL_SHADE))
             cut = item.word is not None and self._cuts
-            above = rise(item.text, size[1], em, self._page.source) if cut else _ON_CHIP * size[1]
+            above = rise(item.text, size[1], em, self.page.source) if cut else _ON_CHIP * size[1]
             top = round(strip.base * self._scale + strip.slope * (at + size[0] / 2) - above)
-            chip.lay_on(self._image, at, top)
+            chip.lay_on(self.image, at, top)
             if item.label or self._believed:
                 height = strip.label_size * scale if item.label else strip.size
                 self._place(item, strip, at, size[0], height)
@@ -209,7 +234,7 @@ class PagePainter:
         s = self._scale
         base = strip.base + strip.slope * (left + wide / 2) / s
         top, bottom = base - 0.8 * size, base + 0.2 * size
-        self.placed.append(Placed(text, left / s, top, (left + wide) / s, bottom, item.at))
+        self._placed.append(Placed(text, left / s, top, (left + wide) / s, bottom, item.at))
 
 
 def _ink_between(ground: int, far: int) -> bytes:
@@ -221,12 +246,6 @@ def _ink_between(ground: int, far: int) -> bytes:
 def _without_remnants(strip: Strip) -> Strip:
     """The strip without the bare ends of words, which only the page's text could tell."""
     return replace(strip, items=tuple(i for i in strip.items if i.label or i.word is not None))
-
-
-def _key(item: Item, strip: Strip, form: int) -> ChipKey:
-    size = strip.label_size if item.label else max(4.0, strip.size)
-    text = SHORTER[form - 1](item.text) if item.label and form else item.text
-    return ChipKey(text, item.label, round(size * 2) / 2)
 
 
 def clipped(label: str) -> str:

@@ -24,6 +24,7 @@ from services.redaction.editions.strips import clipped, initials
 from services.redaction.readers.client import RenderedPage
 from shared.domain.errors import Invalid
 from tests.unit.redaction.editions.making import line_pdf, read_pdf, render, replace_all
+from tests.unit.redaction.editions.test_chips import counted
 
 NAMES = [
     "Amelia Okafor", "Jo Li", "Wilhelmina Featherstonehaugh", "Ann Gray", "Max Mo", "Ivy Iyer",
@@ -335,6 +336,21 @@ def test_three_hundred_pages_take_the_memory_of_one():
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
     assert peak < 12_000_000
+
+
+@pytest.mark.parametrize(("dpi", "runs"), [(40, 2), (220, 4)])
+def test_the_words_of_a_few_pages_are_typeset_together(monkeypatch, dpi: int, runs: int):
+    """One run of the typesetter serves five pages, and fewer where they take much memory."""
+    made = io.BytesIO()
+    sheets = canvas.Canvas(made, pagesize=A4)
+    for number in range(10):
+        sheets.drawString(50, 700, f"Amelia came{number}")
+        sheets.showPage()
+    sheets.save()
+    asked = counted(monkeypatch)
+    shown = extract_text(io.BytesIO(edition(made.getvalue(), {"Amelia": "Child A"}, dpi=dpi)))
+    assert len(asked) == runs
+    assert re.findall(r"came(\d)", shown) == list("0123456789")
 
 
 class _Nowhere(io.RawIOBase):
