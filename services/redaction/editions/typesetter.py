@@ -78,4 +78,4 @@ def forget() -> None:
     """Make the library forget the texts of its last runs."""
     nothing = typst.Compiler(b"", font_paths=bundled_fonts(), ignore_system_fonts=True)
     for _ in range(_REMEMBERED):
-        nothing.compile(b"", format="pdf")
+        nothing.compile(b"", format="svg")  # an eighth of the work of an empty PDF
