@@ -6,7 +6,6 @@ so that neither the edition nor the register touches a disk.
 
 from __future__ import annotations
 
-import io
 import json
 import os
 import shutil
@@ -35,12 +34,14 @@ from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.readers.client import RenderedPage
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Corrupt, Unavailable
+from shared.heap import give_back
 
 DPI = 150
 _SHEETS = frozenset(("xlsx", "csv"))
 _WORK_ON = frozenset((AudienceKind.REVIEWER, AudienceKind.PARTNER))
 PROOF_SECONDS = 1800.0
 WITNESS_BYTES = 256 * 1024 * 1024
+_LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand memory back
 
 Render = Callable[[], Iterator[RenderedPage]]
 """Draws the pages of the source, in the sandbox, one at a time."""
@@ -152,17 +153,21 @@ def build(
             return build_csv(reading, made)
     if reading.edition is EditionKind.TEXT and not _by_hand(wanted):
         return build_text_edition(reading, made, title=wanted.title)
-    out = io.BytesIO()
-    build_page_edition(
-        reading,
-        made,
-        _seen(reading, render(), witness),
-        out,
-        title=wanted.title,
-        regions=wanted.regions,
-        reviewed=wanted.reviewed,
-    )
-    return out.getvalue()
+    # A buffer that grows moves through the heap and leaves half its size behind there.
+    with os.fdopen(os.memfd_create("edition", os.MFD_CLOEXEC), "w+b") as out:
+        build_page_edition(
+            reading,
+            made,
+            _seen(reading, render(), witness),
+            out,
+            title=wanted.title,
+            regions=wanted.regions,
+            reviewed=wanted.reviewed,
+        )
+        if out.tell() >= _LARGE:
+            give_back()  # what the pages and their chips held
+        out.seek(0)
+        return out.read()
 
 
 def kept(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[KeptMention]:
