@@ -11,6 +11,7 @@ from PIL import Image, ImageChops
 from services.redaction.editions.pixels import tinted
 
 _QUALITY = 82
+_EFFORT = 2  # finds the letters that come again; more takes longer and saves hardly a byte
 _SHADES = (0, 110, 218, 255)  # black, the soft edge of letters, the ground of labels, paper
 _NEARLY_BLACK, _NEARLY_WHITE = 40, 240
 _SOFT = range(_NEARLY_BLACK + 1, _NEARLY_WHITE)
@@ -58,13 +59,9 @@ def encode_image(image: Image.Image, *, drawn: bool = False) -> EncodedImage:
         colours = f"[/Indexed /DeviceGray 3 <{bytes(_SHADES).hex().upper()}>]"
         steps = Image.new("P", grey.size, _STEPS[-1])
         steps.paste(inked.point(_STEPS, "P"), box)
-        return EncodedImage(_four_shades(steps), wide, high, colours, 2, "FlateDecode")
+        packed = zlib.compress(steps.tobytes("raw", "P;2"), _EFFORT)
+        return EncodedImage(packed, wide, high, colours, 2, "FlateDecode")
     return EncodedImage(_jpeg(grey), wide, high, "/DeviceGray", 8, "DCTDecode")
-
-
-def _four_shades(steps: Image.Image) -> bytes:
-    packer = zlib.compressobj(4, strategy=zlib.Z_RLE)
-    return packer.compress(steps.tobytes("raw", "P;2")) + packer.flush()
 
 
 def _jpeg(image: Image.Image) -> bytes:
