@@ -66,12 +66,12 @@ class Segment:
     @cached_property
     def x0(self) -> float:
         """Left edge in points."""
-        return min(map(_LEFT, self.words))
+        return min([word.x0 for word in self.words])
 
     @cached_property
     def x1(self) -> float:
         """Right edge in points."""
-        return max(map(_RIGHT, self.words))
+        return max([word.x1 for word in self.words])
 
     @cached_property
     def height(self) -> tuple[float, float]:

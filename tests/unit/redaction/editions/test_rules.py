@@ -44,6 +44,14 @@ def test_a_row_dark_over_the_whole_stretch_is_a_rule():
     assert all(59 <= rule.box[1] <= 61 for rule in found)
 
 
+def test_a_rule_with_specks_of_paper_in_it_is_still_a_rule():
+    """The quick look for a dark stretch passes over nothing that the average of a row allows."""
+    image = page((0, 60, 199, 60))
+    for x in (66, 133):
+        image.putpixel((x, 60), 255)
+    assert Rules(image, 72, 1.0).floors(0, 199) == [60.5]
+
+
 def test_a_rule_is_drawn_in_one_shade_whatever_crossed_it():
     """The lightest of a rule's own pixels counts, so that a crossing letter leaves no trace."""
     image = page()
