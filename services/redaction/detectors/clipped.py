@@ -12,6 +12,7 @@ from services.redaction.detectors.wordlist import words
 _SHORTEST = 3
 _LONGEST = 6
 _PET = ("", "y", "i", "ie", "ey", "o", "s", "z", "zy", "sy", "ster")
+_PRONOUNS = words("she her hers his him they the who you this")  # "She went" is not Sheila
 _CUE = re.compile(
     r"(?i)(?<![a-z])(?:known as|called|nicknamed|aka|goes by|prefers|tell|told|asked|ask|brother|sister|mate|cousin|hi|hello|hey"
     r"|dear|love from|named|like|said|with|to|for|and|is)[ :\"'(]{1,3}$"
@@ -27,6 +28,10 @@ _TWO = re.compile(r"[\"']?([A-Z][a-z])(?![A-Za-z])")
 
 def clips(given: str) -> Iterator[str]:
     """What a name of one word may be cut to, three letters at least, with a pet name's ending."""
+    yield from (clip for clip in _cut(given) if clip not in _PRONOUNS)
+
+
+def _cut(given: str) -> Iterator[str]:
     yield from (given[:2] + "z", given[:2] + "zza", given[:2] * 2)
     for size in range(_SHORTEST, min(len(given) - 1, _LONGEST + 1)):
         stem = given[:size]

@@ -18,7 +18,7 @@ _RAGGED = 0.9  # letters of print differ in width, so full lines differ in lengt
 _PARAGRAPH = re.compile(r"^[^\n]+(?:\n[^\n]+)+", re.MULTILINE)
 _COLUMNS = re.compile(r"\t| \| |   |  [A-Z]{2,4}$")  # the last: initials that sign an entry
 _UNEVEN = ("  ", " \n", "\n ", "\n>", "\r")
-_DOUBLED = re.compile(r"  (?=\S)")
+_DOUBLED = re.compile(r"  (?=\S)(?!(?<=\d  )[A-Z])")  # but "26 Jan 27  New birth visit"
 _LINE_END = re.compile(r"[ \r](?<![ \r].)[ \r]*+\n")
 _PROSE = re.compile(r"(?<![^ ])[a-z]+,? (?:\S+ ){0,3}[a-z]+(?![^ ,.])")
 _LABEL = r"[A-Z][\w'/.()-]*(?: [\w'/.()-]+){0,3} ?:(?!\d)|[a-z][\w.]*: "

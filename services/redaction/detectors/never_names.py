@@ -28,10 +28,12 @@ _HUES = words(
 
 
 def never_name(form: str, prior: str, then: str, *, acts: bool = False) -> bool:
-    """Whether it is the day ("every Sunday") or a look ("Eyes: hazel").
+    """Whether it is the day ("every Sunday"), a look ("Eyes: hazel") or a label ("Tel 0113").
 
     ``acts``: a verb follows, so that a time before it heads an entry ("23:25 - tuesday asked").
     """
+    if form == "tel":  # what a Terry is called, and what stands before a number
+        return then[:1].isdigit() or then in {"no", "number"}
     if form not in WEEKDAYS:
         return form in _HUES and prior in _LOOKS
     beside = prior in WEEKDAYS or then in WEEKDAYS or then[:1].isdigit()

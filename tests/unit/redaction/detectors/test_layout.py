@@ -78,7 +78,14 @@ NOTE = (
 
 @pytest.mark.parametrize(
     ("plain", "habit"),
-    [(". ", ".  "), (" ", "  "), ("\n", " \n"), ("\n", "\r\n"), ("\n", "\n    "), ("\n", "\n> > ")],
+    [
+        (". ", ".  "),
+        ("e ", "e  "),
+        ("\n", " \n"),
+        ("\n", "\r\n"),
+        ("\n", "\n    "),
+        ("\n", "\n> > "),
+    ],
 )
 def test_habits_of_typing_and_quoting_change_no_proposal(plain: str, habit: str):
     """The same words are proposed, and no space or break beside them."""
@@ -92,7 +99,9 @@ def test_habits_of_typing_and_quoting_change_no_proposal(plain: str, habit: str)
     assert proposed(NOTE.replace(plain, habit)) == proposed(NOTE)
 
 
-@pytest.mark.parametrize("row", ["  Name      Joe  Bloggs", "Joe\t  Bloggs", "Rang back.  SW"])
+@pytest.mark.parametrize(
+    "row", ["  Name      Joe  Bloggs", "Joe\t  Bloggs", "Rang back.  SW", "26 Jan 27  New visit"]
+)
 def test_columns_keep_their_gaps(row: str):
     """There a gap parts two cells."""
     assert evened(row) == row

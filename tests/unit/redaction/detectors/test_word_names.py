@@ -6,7 +6,8 @@ import json
 
 import pytest
 
-from services.redaction.domain.register import load_register
+from services.redaction.detectors import detect
+from services.redaction.domain.register import Entry, EntryKind, Register, load_register
 from tests.unit.redaction.detectors.case_register import covered
 
 HOUSEHOLD = load_register(
@@ -101,3 +102,18 @@ def test_a_name_that_is_a_word_is_found(text: str, value: str) -> None:
 def test_a_word_that_is_a_name_is_left(text: str, value: str) -> None:
     """Where the sentence uses the word, it stays readable though somebody bears it as a name."""
     assert not covered(text, value, HOUSEHOLD)
+
+
+@pytest.mark.parametrize(
+    ("name", "word", "mention"),
+    [
+        ("Sheila Weston", "Mum rang. She went quiet.", "Sheil"),
+        ("Terence Cox", "Tel 0113 496 0123, Tel: 0113 496 0124, Tel no. withheld", "Tel"),
+        ("Bruce Allen", "Fallen through two centiles.", "Alllen"),
+    ],
+)
+def test_a_word_is_not_taken_for_a_pet_name_or_a_slip(name: str, word: str, mention: str):
+    """The wrong label would say who did it, or what somebody is called."""
+    register = Register("", (Entry("Relative 1", EntryKind.PERSON, "relative", (name,)),))
+    assert [span for span in detect(word, register) if span.entry] == []
+    assert [span.entry for span in detect(f"Then {mention} said no.", register)] == ["Relative 1"]
