@@ -35,6 +35,7 @@ _UNDRAWN = "Some characters could not be shown and are marked in angle brackets.
 _REMARKS = {
     "tracked-changes": "The original holds tracked changes. They are shown as accepted: what was "
     "inserted is in the text, what was deleted is not.",
+    "crossed-out-text": "Words that the original crosses out stand in brackets that say so.",
     "images-left-out": "Pictures in the original are not part of this edition.",
     "formulas-without-values": "Some formulas of the original have no stored result; their cells "
     "are empty.",

@@ -21,12 +21,19 @@ _SIGNIFICANT = 15
 _BRITISH_DATES = {14: "dd/mm/yyyy", 22: "dd/mm/yyyy hh:mm"}
 
 
+def strikes(font: Element | None) -> bool:
+    """Whether a font, of a cell or of a part of its text, has a line through it."""
+    flag = None if font is None else font.find(f"{_SHEET}strike")
+    return flag is not None and flag.get("val") not in {"0", "false"}
+
+
 class CellFormats:
     """The workbook's number formats by cell style."""
 
     def __init__(self, styles: Element | None, *, date1904: bool) -> None:
         self._epoch = CALENDAR_MAC_1904 if date1904 else CALENDAR_WINDOWS_1900
         self._codes: list[str] = []
+        self._struck: set[str] = set()
         if styles is None:
             return
         own = {
@@ -34,9 +41,17 @@ class CellFormats:
             for one in styles.iter(f"{_SHEET}numFmt")
         }
         cells = styles.find(f"{_SHEET}cellXfs")
-        for one in () if cells is None else cells:
+        fonts = enumerate(styles.iterfind(f"{_SHEET}fonts/{_SHEET}font"))
+        struck = {str(at) for at, font in fonts if strikes(font)}
+        for at, one in enumerate(() if cells is None else cells):
+            if one.get("fontId") in struck:
+                self._struck.add(str(at))
             key = one.get("numFmtId", "0")
             self._codes.append(own.get(key) or _builtin(key))
+
+    def strikes(self, style: str) -> bool:
+        """Whether cells in this style are crossed out."""
+        return style in self._struck
 
     def shown(self, value: str, style: str) -> str:
         """A stored number as it shows; a value that is no number stays as written."""

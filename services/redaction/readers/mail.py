@@ -19,6 +19,7 @@ from typing import IO, Any, cast
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly, clean, pieces_of
+from services.redaction.readers.crossed_out import is_marked
 from services.redaction.readers.pictures_inside import is_ornament
 from services.redaction.readers.plain import (
     add_paragraphs,
@@ -113,8 +114,9 @@ def _quoted(line: str) -> int:
 
 
 def _says_more(html: str, plain: str) -> bool:
-    known = set(_WORDS.findall(plain.casefold()))
-    return any(word not in known for word in _WORDS.findall(html_text(html).casefold()))
+    """Whether the web version has other words, or crosses some out, which plain text cannot."""
+    known, text = set(_WORDS.findall(plain.casefold())), html_text(html)
+    return is_marked(text) or any(word not in known for word in _WORDS.findall(text.casefold()))
 
 
 def _headers(message: Message) -> Iterator[tuple[str, str]]:

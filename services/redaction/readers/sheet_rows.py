@@ -7,7 +7,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.cell_values import CellFormats
+from services.redaction.readers.cell_values import CellFormats, strikes
+from services.redaction.readers.crossed_out import has_struck, said, struck
 from shared.ports.program import ProgramRefusal
 
 SHEET = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
@@ -25,17 +26,19 @@ class Row:
     cells: list[str] = field(default_factory=list)
     hidden_cells: list[str] = field(default_factory=list)
     lacks_value: bool = False
+    crossed_out: bool = False
 
 
 def rich_text(element: Element) -> str:
-    """All text of a string item or comment without pronunciation guides."""
+    """All text of a string item or comment without pronunciation guides, yet to be ``said``."""
     pieces = []
     for child in element:
         if child.tag == f"{SHEET}t":
             pieces.append(_unescaped(child.text or ""))
         elif child.tag != f"{SHEET}rPh":
             pieces.append(rich_text(child))
-    return "".join(pieces)
+    text = "".join(pieces)
+    return struck(text) if strikes(element.find(f"{SHEET}rPr")) else text
 
 
 def _unescaped(text: str) -> str:
@@ -53,8 +56,11 @@ def read_rows(root: Element, strings: Sequence[str], formats: CellFormats) -> It
         for cell in element.iter(f"{SHEET}c"):
             place = _column(cell.get("r"), place)
             text = _text(cell, strings, formats)
+            if formats.strikes(cell.get("s", "0")) and not has_struck(text):
+                text = struck(text)
+            row.crossed_out |= has_struck(text)
             unseen = not row.hidden and any(low <= place <= high for low, high in hidden_columns)
-            _put(row.hidden_cells if unseen else row.cells, place, text)
+            _put(row.hidden_cells if unseen else row.cells, place, said(text))
             row.lacks_value |= cell.find(f"{SHEET}f") is not None and not text
         if any(row.cells) or any(row.hidden_cells):
             yield row

@@ -8,6 +8,7 @@ from html.parser import HTMLParser
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import MAX_TEXT, Assembly, pieces_of
+from services.redaction.readers.crossed_out import has_struck, said, struck
 from services.redaction.readers.pictures_inside import hand_out
 from services.redaction.readers.plain import decode_bytes, decode_declared
 from services.redaction.readers.signs import TICKED, UNTICKED
@@ -21,6 +22,9 @@ _HIDDEN_STYLE = re.compile(
     r"|mso-hide\s*:\s*all",
     re.IGNORECASE,
 )
+_STRUCK_STYLE = re.compile(r"text-decoration(?:-line)?\s*:[^;:]*line-through", re.IGNORECASE)
+_PLAIN_SELECTOR = re.compile(r"[\w-]*(?:[.#][\w-]+)?")
+_STRUCK = ("s", "strike", "del")
 _SKIPPED = frozenset(("script", "style", "template", "object", "svg", "math", "iframe"))
 _DRAWN = frozenset(("svg", "math", "iframe", "object"))
 _VOID = frozenset(
@@ -96,11 +100,13 @@ class _Page(HTMLParser):
     def __init__(self, assembly: Assembly | None) -> None:
         super().__init__(convert_charrefs=True)
         self._assembly = assembly
-        self._open: list[tuple[str, bool]] = []
+        self._open: list[tuple[str, bool, bool]] = []
         self._text: list[str] = []
         self._hidden: list[str] = []
         self._skipping = 0
         self._hiding = 0
+        self._striking = 0
+        self._struck_by = set(_STRUCK)
         self._tables: list[int] = []
         self._cells: list[list[str]] = []
         self._taken_below: list[dict[int, int]] = []
@@ -127,16 +133,38 @@ class _Page(HTMLParser):
             self._text.append(f"{TICKED if 'selected' in values else UNTICKED} ")
         elif tag in _CELLS and self._cells:
             self._reach_free_column(values.get("rowspan", ""))
-        self._open.append((tag, hides))
+        strikes = self._strikes(tag, values)
+        self._open.append((tag, hides, strikes))
+        self._striking += strikes
         self._hiding += hides
         self._skipping += tag in _SKIPPED
         self._pre += tag == "pre"
         self._raised |= tag == "sup"
 
+    def _strikes(self, tag: str, values: dict[str, str]) -> bool:
+        names = [
+            "",
+            f"#{values.get('id')}",
+            *(f".{one}" for one in values.get("class", "").split()),
+        ]
+        named = any(name in self._struck_by or tag + name in self._struck_by for name in names)
+        return named or bool(_STRUCK_STYLE.search(values.get("style", "")))
+
+    def _note_rules(self, sheet: str) -> None:
+        """Note the tags, classes and ids that a style sheet crosses out by their name alone."""
+        for rule in sheet.replace("<!--", " ").split("}"):
+            selectors, _, style = rule.rpartition("{")
+            if _STRUCK_STYLE.search(style):
+                named = selectors.rpartition("{")[2].rpartition("*/")[2].split(",")
+                plain = (one.strip() for one in named)
+                self._struck_by.update(
+                    one for one in plain if one and _PLAIN_SELECTOR.fullmatch(one)
+                )
+
     def _end_before(self, tag: str) -> None:
         ended, around = _ENDS.get(tag, (frozenset(), _TABLE))
         furthest = ""
-        for name, _ in reversed(self._open):
+        for name, _, _ in reversed(self._open):
             if name in ended:
                 furthest = name
             elif name in around:
@@ -192,12 +220,13 @@ class _Page(HTMLParser):
             taken[len(row)] = min(int(rows[:9]), _MOST_ROWS) - 1
 
     def handle_endtag(self, tag: str) -> None:
-        if not any(name == tag for name, _ in self._open):
+        if not any(name == tag for name, _, _ in self._open):
             return
         while self._open:
-            name, hides = self._open.pop()
+            name, hides, strikes = self._open.pop()
             self._after(name)
             self._hiding -= hides
+            self._striking -= strikes
             self._skipping -= name in _SKIPPED
             self._pre -= name == "pre"
             if name == tag:
@@ -223,6 +252,8 @@ class _Page(HTMLParser):
 
     def handle_data(self, data: str) -> None:
         if self._skipping:
+            if self._open[-1][0] == "style":
+                self._note_rules(data)
             return
         if self._raised and data[:1].isdigit():
             data = f" {data}"  # the mark of a note is no figure of the year before it
@@ -230,11 +261,14 @@ class _Page(HTMLParser):
         if self._hiding:
             self._hidden.append(data)
         else:
-            self._text.append(data if self._pre else _SPACES.sub(" ", data))
+            text = data if self._pre else _SPACES.sub(" ", data)
+            self._text.append(struck(text) if self._striking else text)
 
     def _taken(self) -> str:
         text, self._text = "".join(self._text), []
-        lines = (line.strip() for line in text.split("\n"))
+        if self._assembly is not None and has_struck(text):
+            self._assembly.warn("crossed-out-text")
+        lines = (line.strip() for line in said(text).split("\n"))
         taken = "\n".join(line for line in lines if line)
         if taken:
             self.seen.append(taken)

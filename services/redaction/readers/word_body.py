@@ -2,7 +2,7 @@
 
 Tracked insertions count as written, deletions as gone (and are flagged). A text box is read once,
 though it is stored twice, and old WordArt as one. Hidden text is kept apart, under its own part
-name.
+name. What is crossed out says so.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from xml.etree.ElementTree import Element, SubElement
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly, clean
+from services.redaction.readers.crossed_out import has_struck, said, struck
 from services.redaction.readers.numbering import Numbers
 from services.redaction.readers.signs import TICKED, UNTICKED, signs_of
 from services.redaction.readers.xml_tree import WORD, value_of
@@ -32,6 +33,7 @@ _MOST_COLUMNS = 63  # of a table in Word
 
 _GONE = frozenset(f"{WORD}{name}" for name in ("del", "moveFrom"))
 _ADDED = frozenset(f"{WORD}{name}" for name in ("ins", "moveTo"))
+_STRIKES = frozenset(f"{WORD}{name}" for name in ("strike", "dstrike"))
 _SILENT = frozenset(
     f"{WORD}{name}"
     for name in ("pPr", "rPr", "tblPr", "tblGrid", "tcPr", "sdtPr", "sdtEndPr", "instrText",
@@ -48,19 +50,22 @@ _LETTERS = {
 }
 _FIELD_SIGNS = {"begin": "\x13", "separate": "\x14", "end": "\x15"}
 """Word's own signs for where a field's code begins, and where what it shows begins and ends."""
+_SHOWN = re.compile("[^\x13-\x15]+")
 _FIELD = re.compile("\x13[^\x13-\x15]*(?:\x14([^\x13-\x15]*))?\x15")
-_DEEPEST_FIELD = 20
+_DEEPEST_FIELD = _DEEPEST_STYLE = 20
 _NOTE_MARKS = frozenset(f"{WORD}{name}" for name in ("footnoteReference", "endnoteReference"))
 
 
 class Styles:
-    """What a paragraph's or run's style says about it: heading depth, list, hidden."""
+    """What a paragraph's or run's style says about it: heading depth, list, hidden, struck."""
 
     def __init__(self, styles: Element | None) -> None:
         self._levels: dict[str, int] = {}
         self._hidden: set[str] = set()
         self._lists: dict[str, int] = {}
         self._numbered: dict[str, Element] = {}
+        self._struck: dict[str, bool] = {}
+        self._bases: dict[str, str] = {}
         for style in () if styles is None else styles.iter(f"{WORD}style"):
             key = style.get(f"{WORD}styleId", "")
             name = value_of(style, "name")
@@ -70,6 +75,9 @@ class Styles:
                 self._levels[key] = 1
             if _is_on(style.find(f"{WORD}rPr/{WORD}vanish")):
                 self._hidden.add(key)
+            self._bases[key] = value_of(style, "basedOn")
+            if (strikes := _strikes(style.find(f"{WORD}rPr"))) is not None:
+                self._struck[key] = strikes
             if (numbering := style.find(f"{WORD}pPr/{WORD}numPr")) is not None:
                 self._numbered[key] = numbering
             if (depth := _numbered(style.find(f"{WORD}pPr"))) or _LIST.match(name):
@@ -93,6 +101,14 @@ class Styles:
         """Whether text in this style is hidden."""
         return style in self._hidden
 
+    def strikes(self, style: str) -> bool:
+        """Whether text in this style, or in the one it is based on, is crossed out."""
+        for _ in range(_DEEPEST_STYLE if self._struck else 0):
+            if style in self._struck:
+                return self._struck[style]
+            style = self._bases.get(style, "")
+        return False
+
 
 class BodyReader:
     """Writes the blocks of one part after another."""
@@ -105,6 +121,7 @@ class BodyReader:
         self._boxes: list[Element] = []
         self._hidden: list[str] = []
         self._notes: dict[tuple[str, str], int] = {}
+        self._all_struck = False
 
     def blocks(self, root: Element, part: str) -> None:
         """Write all block-level content below ``root`` under a part name."""
@@ -210,10 +227,15 @@ class BodyReader:
 
     def _text(self, paragraph: Element) -> str:
         hidden: list[str] = []
+        style = value_of(paragraph.find(f"{WORD}pPr"), "pStyle")
+        outer, self._all_struck = self._all_struck, self._styles.strikes(style)
         text = _shown("".join(self._pieces(paragraph, hidden)))
+        self._all_struck = outer
         if unseen := _shown("".join(hidden)).strip():
             self._hidden.append(unseen)
-        return text
+        if has_struck(text):
+            self._assembly.warn("crossed-out-text")
+        return said(text)
 
     def _pieces(self, element: Element, hidden: list[str]) -> Iterator[str]:
         for child in _children(element):
@@ -248,7 +270,19 @@ class BodyReader:
             if self._is_hidden(properties):
                 hidden.append(text)
                 return
-        yield text
+        # The signs of a field stay outside: what lies between them may be left out.
+        yield (
+            _SHOWN.sub(lambda shown: struck(shown[0]), text)
+            if self._is_struck(properties)
+            else text
+        )
+
+    def _is_struck(self, properties: Element | None) -> bool:
+        if properties is None:
+            return self._all_struck
+        if (own := _strikes(properties)) is not None:
+            return own
+        return self._all_struck or self._styles.strikes(value_of(properties, "rStyle"))
 
     def _is_hidden(self, properties: Element) -> bool:
         for name in ("vanish", "specVanish"):
@@ -334,6 +368,12 @@ def _in_columns(cells: Sequence[tuple[int, str]], widest: Sequence[tuple[int, st
 
 def _is_on(flag: Element | None) -> bool:
     return flag is not None and flag.get(f"{WORD}val", "1").casefold() not in _OFF
+
+
+def _strikes(properties: Element | None) -> bool | None:
+    """Whether a run's properties put one line or two through it; None where they do not say."""
+    flags = [flag for flag in (() if properties is None else properties) if flag.tag in _STRIKES]
+    return any(map(_is_on, flags)) if flags else None
 
 
 def _numbered(properties: Element | None) -> int:

@@ -15,6 +15,7 @@ from xml.etree.ElementTree import Element
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly
 from services.redaction.readers.cell_values import CellFormats
+from services.redaction.readers.crossed_out import said
 from services.redaction.readers.package import Package
 from services.redaction.readers.pictures_inside import hand_out_parts
 from services.redaction.readers.sheet_rows import SHEET, Row, read_rows, rich_text
@@ -99,6 +100,8 @@ class _Book:
         self._unseen("Hidden columns", unseen, "hidden-columns")
         self._header_and_footer(root)
         self._belongings(part)
+        if any(row.crossed_out for row in rows):
+            self._assembly.warn("crossed-out-text")
         if any(row.lacks_value for row in rows):
             self._assembly.warn("formulas-without-values")
 
@@ -140,7 +143,7 @@ class _Book:
         self._assembly.warn("comments")
         self._assembly.part("Comment")
         for comment in self._package.xml(name).iter(tag):
-            self._assembly.add(BlockKind.NOTE, rich_text(comment) or comment.text or "")
+            self._assembly.add(BlockKind.NOTE, said(rich_text(comment)) or comment.text or "")
 
     def _drawing(self, name: str) -> None:
         self._assembly.part("Text box")

@@ -1,0 +1,71 @@
+"""Words that their author crossed out, said in plain words, so that no edition asserts them.
+
+A mark amid a name or a number would hide it from detection. So where only a part of one is crossed
+out, it is written twice and whole: as it stands, and as it was before.
+"""
+
+from __future__ import annotations
+
+import re
+from itertools import groupby
+
+_ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a program's own use
+_STRUCK = re.compile(f"{_ON}([^{_ON}{_OFF}]*){_OFF}")
+_WHOLLY, _PARTLY = "[crossed out: ", "[before crossing out: "
+_WORD = re.compile(r"\S+")
+_PUNCTUATION = " .,;:!?()\"'\u2018\u2019\u201c\u201d"
+_SENTENCE_END = re.compile(r"\w{5}[.!?;]\Z")  # shorter ones may be "Mrs." and "Prof."
+
+
+def struck(text: str) -> str:
+    """A piece of text known as crossed out, until ``said`` is given the whole paragraph."""
+    return f"{_ON}{text.replace(_ON, '').replace(_OFF, '')}{_OFF}" if text else text
+
+
+def has_struck(text: str) -> bool:
+    """Whether any word of a text is crossed out."""
+    return _ON in text and any(piece.strip() for piece in _STRUCK.findall(text))
+
+
+def said(text: str) -> str:
+    """The text with what is crossed out in square brackets that say so."""
+    if _ON not in text:
+        return text
+    pieces = _STRUCK.split(text)
+    plain = "".join(pieces)
+    gone = b"".join(bytes([at % 2]) * len(piece) for at, piece in enumerate(pieces))
+    written, done = [], 0
+    for touched, group in groupby(_phrases(plain), key=lambda span: 1 in gone[slice(*span)]):
+        if touched:
+            spans = list(group)
+            start, end = spans[0][0], spans[-1][1]
+            written += [plain[done:start], _marked(plain[start:end], gone[start:end])]
+            done = end
+    return "".join([*written, plain[done:]])
+
+
+def is_marked(text: str) -> bool:
+    """Whether a text that was ``said`` had anything crossed out."""
+    return _WHOLLY in text or _PARTLY in text
+
+
+def _phrases(text: str) -> list[tuple[int, int]]:
+    """Each word with the names and numbers that follow it: "aunt Carol", "on 12 March 2015"."""
+    spans: list[tuple[int, int]] = []
+    before = ""
+    for word in _WORD.finditer(text):
+        first = word[0].lstrip(_PUNCTUATION)[:1]
+        if spans and (first.isupper() or first.isdigit()) and not _SENTENCE_END.search(before):
+            spans[-1] = (spans[-1][0], word.end())
+        else:
+            spans.append(word.span())
+        before = word[0]
+    return spans
+
+
+def _marked(text: str, gone: bytes) -> str:
+    stands = "".join(letter for letter, out in zip(text, gone, strict=True) if not out)
+    if stands.strip().strip(_PUNCTUATION):
+        return f"{' '.join(stands.split())} {_PARTLY}{text}]"
+    start, end = gone.index(1), gone.rindex(1) + 1
+    return f"{text[:start]}{_WHOLLY}{text[start:end]}]{text[end:]}"
