@@ -6,14 +6,15 @@ Geometry only, shared by extracted and recognised text. Coordinates are points f
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 from operator import le, sub
 from statistics import median
 
+from services.redaction.readers.leftward import as_read, kind_of, runs_leftward
+
 BULLET = re.compile(r"(?:[•◦▪‣·●○■□*\u2013-]|\(?(?:\d{1,3}|[a-z]|[ivx]{1,5})[.)])\Z")
-_LEFTWARD = re.compile("[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]")
 _COLUMN_GAP = 0.65
 _SPACED_RUN = 4
 _FRAGMENT, _MOSTLY, _BESIDE = 2, 0.6, 2
@@ -48,7 +49,7 @@ class RawWord:
 
 
 class Line:
-    """Words that stand side by side, left to right; they are not changed any more.
+    """Words that stand side by side, in the order they are read; they are not changed any more.
 
     ``box`` is the smallest box around them, ``size`` their type size, ``bold`` whether all are.
     """
@@ -77,6 +78,17 @@ class Line:
     def keep_whole(self) -> None:
         """Take every gap for a space."""
         self._segments = [self.words]
+
+    def as_read(self, *, mostly_leftward: bool) -> Line:
+        """The line in the order it is read: as both its ends run, else as most of its page does."""
+        kinds = [kind for word in self.words if (kind := kind_of(word.text)) in "RL"] or ["L"]
+        leftward = kinds[0] == "R" if kinds[0] == kinds[-1] else mostly_leftward
+        if leftward:
+            return Line(_in_order(self.words, leftward=True))
+        segments = [_in_order(segment, leftward=False) for segment in self.segments()]
+        line = Line([word for segment in segments for word in segment])
+        line._segments = segments
+        return line
 
     def part_at(self, walls: Sequence[Box]) -> None:
         """Cut the line as well where drawn lines stand between its words."""
@@ -151,7 +163,11 @@ def lines_of(words: Iterable[RawWord]) -> list[Line]:
         else:
             lines.append([word])
         before = word
-    found = [Line(_joined_letters(line)) for line in _unspaced(lines)]
+    texts = [word.text for line in lines for word in line]
+    if runs_leftward("".join(texts)):
+        found = list(_both_ways(_unspaced(lines), "".join(map(kind_of, texts))))
+    else:
+        found = [Line(_joined_letters(line)) for line in _unspaced(lines)]
     for first, second in pairwise(found):
         _take_as_justified(first, second)
     return found
@@ -184,16 +200,34 @@ def _same_line(before: RawWord, word: RawWord) -> bool:
         return False
     if word.group >= 0:
         return True
-    overlap = min(before.y1, word.y1) - max(before.y0, word.y0)
-    lower = min(before.y1 - before.y0, word.y1 - word.y0)
-    if overlap <= 0.5 * lower:
-        return False
-    return word.x0 >= before.x0 or (runs_leftward(before.text) and runs_leftward(word.text))
+    return word.x0 >= before.x0 and _side_by_side(before, word)
 
 
-def runs_leftward(text: str) -> bool:
-    """Whether a word is in a script written from right to left."""
-    return _LEFTWARD.search(text) is not None
+def _side_by_side(one: RawWord, other: RawWord) -> bool:
+    overlap = min(one.y1, other.y1) - max(one.y0, other.y0)
+    return overlap > 0.5 * min(one.y1 - one.y0, other.y1 - other.y0)
+
+
+def _both_ways(pieces: list[list[RawWord]], kinds: str) -> Iterator[Line]:
+    """The lines of a page with Arabic or Hebrew, whose words come in any order within a line."""
+    rows: list[list[list[RawWord]]] = []
+    for piece in pieces:
+        last, word = rows[-1][-1][-1] if rows else None, piece[0]
+        if last is None or max(last.group, word.group) >= 0 or not _side_by_side(last, word):
+            rows.append([])
+        rows[-1].append(piece)
+    for row in rows:
+        words = [word for piece in row for word in piece]
+        if words[0].group < 0 and any(runs_leftward(word.text) for word in words):
+            words.sort(key=lambda word: word.x0)
+            yield Line(words).as_read(mostly_leftward=kinds.count("R") > kinds.count("L"))
+        else:
+            yield from (Line(_joined_letters(piece)) for piece in row)
+
+
+def _in_order(words: list[RawWord], *, leftward: bool) -> list[RawWord]:
+    kinds = "".join([kind_of(word.text) for word in words])
+    return [words[at] for at in as_read(kinds, leftward=leftward)]
 
 
 def _unspaced(lines: list[list[RawWord]]) -> list[list[RawWord]]:

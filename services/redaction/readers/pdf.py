@@ -18,6 +18,7 @@ from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
 from services.redaction.readers import ocr as recognition
 from services.redaction.readers import sight, spots
 from services.redaction.readers.assemble import Assembly, Found
+from services.redaction.readers.drawn_marks import marks_on
 from services.redaction.readers.lines import Line, RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_order import (
@@ -62,6 +63,7 @@ _PAGE_EDITION = frozenset(
         "covered-text", "extractors-disagree", "form-fields", "hidden-layers", "hidden-text-layer",
         "invisible-text", "letters-without-meaning", "pages-are-images", "pages-not-read",
         "reading-order-unsure", "text-disagrees-with-pixels", "text-off-page", "tiny-text",
+        "drawn-tick-boxes", "lines-through-text",
     )
 )  # fmt: skip
 """Warnings after which the text alone is not what a reader of the page sees."""
@@ -222,7 +224,7 @@ class _PageReader:
     def _set_unseen_apart(self, text: PageText) -> None:
         if text.words:
             dpi = usable_dpi(self._view.width, self._view.height, sight.DPI)
-            draw = partial(draw_grey, self._page, dpi)
+            draw = partial(draw_grey, self._page, dpi, translucent=text.translucent)
             text.words, unseen = sight.split_by_sight(text.words, dpi, draw)
             if unseen:
                 text.hidden += unseen
@@ -250,9 +252,11 @@ class _PageReader:
             self._warnings.add("text-disagrees-with-pixels")
             return self._scanned(text)
         self._shared.hidden += _as_text(text.hidden)
+        self._warnings |= marks_on(text.words, self._drawn.shapes)
         lines = margins_in_place(answered(lines_of(text.words), self._fields))
-        for line in lines if self._drawn.walls else ():
-            line.part_at(self._drawn.walls)
+        walls = self._drawn.walls + text.walls
+        for line in lines if walls else ():
+            line.part_at(walls)
         if not in_order(lines):
             self._warnings.add("reading-order-unsure")
             lines = sorted_down(lines)

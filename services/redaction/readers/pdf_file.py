@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import ctypes
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Any
 
 import pypdfium2
 import pypdfium2.raw as pdfium
+from PIL import Image
 
 from services.redaction.readers.ocr import GreyImage
+from services.redaction.readers.pdf_shapes import Shapes, ToView
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 MAX_PAGES = 5_000
@@ -27,8 +29,6 @@ _MOST_FIELDS = 500  # on a page; no form has so many
 _DEEPEST = 8  # forms in forms; what lies deeper counts as a picture, to be safe
 
 Box = tuple[float, float, float, float]
-ToView = Callable[[float, float, float, float], Box]
-"""From left, bottom, right and top to the box as it is seen."""
 
 
 def open_pdf(source: ProgramSource) -> Any:
@@ -56,14 +56,24 @@ def open_page(document: Any, index: int) -> Any:
     if not (0 < width <= _MAX_POINTS and 0 < height <= _MAX_POINTS):
         raise ProgramRefusal("file-damaged")
     if pdfium.FPDFPage_GetAnnotCount(page) > 0:
-        if pdfium.FPDF_GetFormType(document) != pdfium.FORMTYPE_NONE:
-            # a form may leave it to its reader to draw the answers, which pdfium does on a drawing
+        if pdfium.FPDF_GetFormType(document) != pdfium.FORMTYPE_NONE or _strikes_out(page):
+            # a file may leave it to its reader to draw answers and lines; pdfium does on a drawing
             page.render(scale=1 / max(width, height), draw_annots=True).close()
         if pdfium.FPDFPage_Flatten(page, pdfium.FLAT_NORMALDISPLAY) == pdfium.FLATTEN_FAIL:
             raise ProgramRefusal("file-damaged")
         page.close()
         page = document[index]
     return page
+
+
+def _strikes_out(page: Any) -> bool:
+    for at in range(pdfium.FPDFPage_GetAnnotCount(page)):
+        note = pdfium.FPDFPage_GetAnnot(page, at)
+        kind = pdfium.FPDFAnnot_GetSubtype(note)
+        pdfium.FPDFPage_CloseAnnot(note)
+        if kind == pdfium.FPDF_ANNOT_STRIKEOUT:
+            return True
+    return False
 
 
 def fields_on(document: Any, index: int) -> list[Box]:
@@ -113,12 +123,20 @@ def draw(page: Any, dpi: float, *, grey: bool) -> tuple[int, int, bytes]:
         bitmap.close()
 
 
-def draw_grey(page: Any, dpi: float, without: Iterable[int] = ()) -> GreyImage:
-    """The page in grey, ``without`` some of its objects, which are known by their addresses."""
+def draw_grey(
+    page: Any, dpi: float, without: Iterable[int] = (), *, translucent: bool = False
+) -> GreyImage:
+    """The page in grey, ``without`` some of its objects, which are known by their addresses.
+
+    ``translucent`` letters are drawn in colour first: in grey pdfium makes them far too pale.
+    """
     items = [ctypes.cast(address, pdfium.FPDF_PAGEOBJECT) for address in without]
     try:
         for item in items:
             pdfium.FPDFPageObj_SetIsActive(item, 0)
+        if translucent:
+            width, height, pixels = draw(page, dpi, grey=False)
+            return GreyImage.of(Image.frombytes("RGB", (width, height), pixels).convert("L"))
         return GreyImage(*draw(page, dpi, grey=True))
     finally:
         for item in items:
@@ -138,6 +156,7 @@ class Drawn:
     curves: list[Box] = field(default_factory=list)
     outlines: list[Box] = field(default_factory=list)
     walls: list[Box] = field(default_factory=list)
+    shapes: Shapes = field(default_factory=Shapes)
     count: int = 0
     covering: bool = False
 
@@ -162,17 +181,38 @@ def _look_at(items: Iterable[Any], drawn: Drawn, to_view: ToView, depth: int = 0
         thin = kind == pdfium.FPDF_PAGEOBJ_PATH and min(right - left, top - bottom) <= _THIN
         drawn.covering |= not (bounded and thin)
         if kind == pdfium.FPDF_PAGEOBJ_FORM and depth < _DEEPEST:
-            inside = range(pdfium.FPDFFormObj_CountObjects(item))
-            parts = (pdfium.FPDFFormObj_GetObject(item, index) for index in inside)
-            _look_at(parts, drawn, _through(item, to_view), depth + 1)
+            _look_at(_inside(item), drawn, _through(item, to_view), depth + 1)
         elif bounded and kind in {pdfium.FPDF_PAGEOBJ_IMAGE, pdfium.FPDF_PAGEOBJ_FORM}:
             drawn.images.append(to_view(left, bottom, right, top))
-        elif bounded and not thin and kind == pdfium.FPDF_PAGEOBJ_PATH:
-            _sort_shape(item, to_view(left, bottom, right, top), drawn)
-        elif bounded and thin and max(right - left, top - bottom) > _LEAST_WALL:
+        elif bounded and kind == pdfium.FPDF_PAGEOBJ_PATH:
             box = to_view(left, bottom, right, top)
-            if box[3] - box[1] > _LEAST_WALL and len(drawn.walls) < _MOST_WALLS:
+            drawn.shapes.add(item, box, to_view)
+            if not thin:
+                _sort_shape(item, box, drawn)
+            elif box[3] - box[1] > _LEAST_WALL and len(drawn.walls) < _MOST_WALLS:
                 drawn.walls.append(box)
+
+
+def text_boxes(page: Any, to_view: ToView) -> Iterator[tuple[int, Box]]:
+    """The address and the seen box of every text object, in the order they are drawn."""
+    count = pdfium.FPDFPage_CountObjects(page)
+    return _texts((pdfium.FPDFPage_GetObject(page, index) for index in range(count)), to_view)
+
+
+def _texts(items: Iterable[Any], to_view: ToView, depth: int = 0) -> Iterator[tuple[int, Box]]:
+    edges = [ctypes.c_float() for _ in range(4)]
+    refs = [ctypes.byref(edge) for edge in edges]
+    for item in items:
+        kind = pdfium.FPDFPageObj_GetType(item)
+        if kind == pdfium.FPDF_PAGEOBJ_FORM and depth < _DEEPEST:
+            yield from _texts(_inside(item), _through(item, to_view), depth + 1)
+        elif kind == pdfium.FPDF_PAGEOBJ_TEXT and pdfium.FPDFPageObj_GetBounds(item, *refs):
+            yield ctypes.addressof(item.contents), to_view(*(edge.value for edge in edges))
+
+
+def _inside(form: Any) -> Iterator[Any]:
+    count = pdfium.FPDFFormObj_CountObjects(form)
+    return (pdfium.FPDFFormObj_GetObject(form, index) for index in range(count))
 
 
 def _sort_shape(path: Any, box: Box, drawn: Drawn) -> None:

@@ -18,15 +18,25 @@ from typing import Any, NamedTuple
 import pypdfium2.raw as pdfium
 
 from services.redaction.readers.assemble import clean
+from services.redaction.readers.leftward import runs_leftward, spelled
 from services.redaction.readers.lines import RawWord
+from services.redaction.readers.pdf_calls import bare
+from services.redaction.readers.pdf_clips import SLACK, Clips, part_cells
+from services.redaction.readers.pdf_file import text_boxes
 from services.redaction.readers.signs import signs_of
-from services.redaction.readers.slanted import Crumb, quarters_askew, way_of, with_slanted
+from services.redaction.readers.slanted import (
+    Crumb,
+    quarters_askew,
+    way_of,
+    with_doubles,
+    with_slanted,
+)
 
 _INVISIBLE_MODES = frozenset((3, 7))
 _FILLED = frozenset((0, 2))
 _DARK = 160
 _NEARLY_WHITE = 245
-_FAINT = 26
+_FAINT, _OPAQUE = 10, 255  # a watermark of a twentieth can be read
 _TINY = 2.5
 _TALL = 4.0
 _SHORT, _BELOW, _ABOVE = 0.85, 0.22, 0.75
@@ -55,7 +65,8 @@ class PageText:
 
     A font is known by its address, which is its own as long as a page that uses it is open.
     ``plain``: all text is solid, dark and whole, so that only something above it can hide it.
-    ``askew``: the quarter turns that would set most of it upright.
+    ``askew``: the quarter turns that would set most of it upright. ``translucent``: the paper shows
+    through some of it. ``walls`` stand between cells that cut their text off.
     """
 
     words: list[RawWord] = field(default_factory=list)
@@ -64,6 +75,8 @@ class PageText:
     fonts: set[int] = field(default_factory=set)
     plain: bool = True
     askew: int = 0
+    translucent: bool = False
+    walls: list[Box] = field(default_factory=list)
 
 
 class _Style(NamedTuple):
@@ -71,7 +84,8 @@ class _Style(NamedTuple):
 
     ``low`` and ``high`` say how far its line reaches where it runs level; else they are equal.
     ``signs`` are letters that show something else than they say. ``way`` is its direction where
-    that is not level. ``moved`` is its box where pdfium tells wrong ones for its letters.
+    that is not level. ``moved`` is its box where pdfium tells wrong ones for its letters. ``edge``
+    is where it is cut off at the right.
     """
 
     items: frozenset[int]
@@ -84,6 +98,7 @@ class _Style(NamedTuple):
     signs: Mapping[int, str] = MappingProxyType({})
     way: int = 0
     moved: Box | None = None
+    edge: float = math.inf
 
 
 _Stretch = tuple[str, int, int, float, float, float, float]
@@ -145,32 +160,21 @@ class ViewMatrix:
         return (x0, y0, x1, y1) if y0 <= y1 else (x0, y1, x1, y0)
 
 
-def _bare(function: Any, result: Any = ctypes.c_int) -> Any:
-    """A pdfium function that knows nothing of its arguments: half the cost of each call.
-
-    Numbers are passed as they are, addresses as ``c_void_p`` or by reference, never as numbers.
-    """
-    address = ctypes.cast(function, ctypes.c_void_p).value or 0
-    return ctypes.PYFUNCTYPE(result)(address)
-
-
-_text_object = _bare(pdfium.FPDFText_GetTextObject, ctypes.c_void_p)
-_count_rects = _bare(pdfium.FPDFText_CountRects)
-_char_box = _bare(pdfium.FPDFText_GetCharBox)
-_get_rect = _bare(pdfium.FPDFText_GetRect)
-_unicode = _bare(pdfium.FPDFText_GetUnicode, ctypes.c_uint)
-_font_size = _bare(pdfium.FPDFText_GetFontSize, ctypes.c_double)
-_font_weight = _bare(pdfium.FPDFText_GetFontWeight)
-_char_angle = _bare(pdfium.FPDFText_GetCharAngle, ctypes.c_float)
-_char_matrix = _bare(pdfium.FPDFText_GetMatrix)
-_object_matrix = _bare(pdfium.FPDFPageObj_GetMatrix)
-_loose_box = _bare(pdfium.FPDFText_GetLooseCharBox)
-_font_of = _bare(pdfium.FPDFTextObj_GetFont, ctypes.c_void_p)
-_render_mode = _bare(pdfium.FPDFTextObj_GetTextRenderMode)
-_has_transparency = _bare(pdfium.FPDFPageObj_HasTransparency)
-_clip_path = _bare(pdfium.FPDFPageObj_GetClipPath, ctypes.c_void_p)
-_count_clips = _bare(pdfium.FPDFClipPath_CountPaths)
-_fill_color = _bare(pdfium.FPDFPageObj_GetFillColor)
+_text_object = bare(pdfium.FPDFText_GetTextObject, ctypes.c_void_p)
+_count_rects = bare(pdfium.FPDFText_CountRects)
+_char_box = bare(pdfium.FPDFText_GetCharBox)
+_get_rect = bare(pdfium.FPDFText_GetRect)
+_unicode = bare(pdfium.FPDFText_GetUnicode, ctypes.c_uint)
+_font_size = bare(pdfium.FPDFText_GetFontSize, ctypes.c_double)
+_font_weight = bare(pdfium.FPDFText_GetFontWeight)
+_char_angle = bare(pdfium.FPDFText_GetCharAngle, ctypes.c_float)
+_char_matrix = bare(pdfium.FPDFText_GetMatrix)
+_object_matrix = bare(pdfium.FPDFPageObj_GetMatrix)
+_loose_box = bare(pdfium.FPDFText_GetLooseCharBox)
+_font_of = bare(pdfium.FPDFTextObj_GetFont, ctypes.c_void_p)
+_render_mode = bare(pdfium.FPDFTextObj_GetTextRenderMode)
+_has_transparency = bare(pdfium.FPDFPageObj_HasTransparency)
+_fill_color = bare(pdfium.FPDFPageObj_GetFillColor)
 
 _four_edges = struct.Struct("4d").unpack_from
 _four_shades = struct.Struct("4I").unpack_from
@@ -189,7 +193,7 @@ def read_words(page: Any, view: ViewMatrix) -> PageText:
     """All words of a page in the order they are drawn."""
     text_page = page.get_textpage()
     try:
-        return _Reader(text_page.raw, view).read()
+        return _Reader(text_page.raw, view).read(page)
     finally:
         text_page.close()
 
@@ -219,10 +223,12 @@ class _Reader:
         self._handle = ctypes.c_void_p(ctypes.addressof(text_page.contents))
         self._view = view
         self._found = PageText()
+        self._both_ways = False  # of the line that is being read
         self._crumbs: list[Crumb] = []
         self._hidden_crumbs: list[Crumb] = []
         self._styles: dict[int, _Style] = {}
         self._known: dict[int, set[str]] = {}
+        self._clips = Clips()
         self._unknown: set[tuple[int, str]] = set()
         self._signs: dict[int, Mapping[int, str]] = {}
         self._edges = (ctypes.c_double * 4)()
@@ -236,7 +242,7 @@ class _Reader:
         self._shades = (ctypes.c_uint * 4)()
         self._shade_places = [ctypes.byref(self._shades, 4 * at) for at in range(4)]
 
-    def read(self) -> PageText:
+    def read(self, page: Any) -> PageText:
         """All words of the page."""
         letters = self._letters(min(pdfium.FPDFText_CountChars(self._page), MAX_CHARS))
         solid = "".join(letters.split()).replace(_HYPHEN, "")
@@ -246,14 +252,21 @@ class _Reader:
         for line in zip(*lines, strict=True):
             last = bisect_left(words.starts, line[1] + len(line[0]), first)
             inside = words.between(first, last)
-            if unclean or not self._line(line, inside):
+            self._both_ways = runs_leftward(line[0])
+            if unclean or self._both_ways or not self._line(line, inside):
                 for word in zip(*inside, strict=True):
-                    self._take(word, unclean=unclean)
+                    self._take(word, unclean=unclean or self._both_ways)
             first = last
         found = self._found
+        if self._crumbs:
+            self._crumbs = with_doubles(self._crumbs, text_boxes(page, self._view.box))
         found.askew = quarters_askew(found.words, self._crumbs)
         found.words = with_slanted(found.words, self._crumbs)
         found.hidden = with_slanted(found.hidden, self._hidden_crumbs)
+        if self._view.upright and len({style.edge for style in self._styles.values()}) > 1:
+            scale, _, shift = self._view.across
+            edges = {item: scale * style.edge + shift for item, style in self._styles.items()}
+            found.walls = part_cells(found.words, edges)
         return found
 
     def _stretches(self, pattern: re.Pattern[str], letters: str) -> _Stretches:
@@ -353,6 +366,7 @@ class _Reader:
                 apart = style is not before
             else:
                 apart = style.hidden != before.hidden or _is_apart(ink, left, bottom)
+                apart |= style.edge > before.edge and left >= before.edge - SLACK  # the next cell
             raised = style is not before and _is_note_mark(letters[index - first], style, before)
             if index > begin and (apart or raised):
                 self._end(letters[begin - first : index - first], before, ink, begin)
@@ -411,7 +425,15 @@ class _Reader:
             shown.append(letter if sign is None else sign)
         if unknown > 1 or within:  # a single one is a bullet from a symbol font
             self._found.warnings.add("letters-without-meaning")
+        if self._both_ways and not self._style(first).way:
+            return spelled(shown, [self._middle(first + at) for at in range(len(shown))])
         return "".join(shown)
+
+    def _middle(self, index: int) -> float:
+        _char_box(self._handle, index, *self._edge_places)
+        left, right, bottom, top = _four_edges(self._edges)
+        x0, _, x1, _ = self._view.box(*self._style(index).moved or (left, bottom, right, top))
+        return (x0 + x1) / 2
 
     def _has_meaning(self, letters: str, style: _Style, first: int) -> bool:
         """Whether the font says what its letters are; each letter of a font is asked for once."""
@@ -457,14 +479,16 @@ class _Reader:
         item = ctypes.c_void_p(address)
         font = _font_of(item) or 0
         self._found.fonts.add(font)
-        if _has_transparency(item) or _count_clips(ctypes.c_void_p(_clip_path(item))) > 0:
+        edge = self._clips.edge(item)
+        if edge is not None or _has_transparency(item):
             self._found.plain = False
         _char_matrix(page, index, self._matrix_place)
         way = self._view.way(size * self._matrix.a, size * self._matrix.b)
         moved = self._moved(index, item)
         low, high = (0.0, 0.0) if way or moved else self._reach(index, size)
         hidden, signs = self._hides(item), self._signs_of(font)
-        return _Style(frozenset((address,)), font, hidden, size, bold, low, high, signs, way, moved)
+        items, edge = frozenset((address,)), math.inf if edge is None else edge
+        return _Style(items, font, hidden, size, bold, low, high, signs, way, moved, edge)
 
     def _moved(self, index: int, item: ctypes.c_void_p) -> Box | None:
         """The box on the page of an object whose letters are told in the coordinates of its form.
@@ -533,6 +557,7 @@ class _Reader:
         red, green, blue, alpha = _four_shades(self._shades)
         if mode not in _FILLED or red > _DARK or green > _DARK or blue > _DARK:
             self._found.plain = False
+        self._found.translucent |= alpha < _OPAQUE
         if alpha < _FAINT:
             self._found.warnings.add("invisible-text")
         elif min(red, green, blue) >= _NEARLY_WHITE:

@@ -8,17 +8,20 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import count, groupby
+from itertools import count, groupby, pairwise
+from statistics import median
 from typing import NamedTuple
 
-from services.redaction.readers.lines import RawWord, around
+from services.redaction.readers.lines import Box, RawWord, around
 
 _LEVEL = 10  # degrees: a text layer behind a scan may be as far askew
 _SAME_BASE, _SPACE, _WIDEST_SPACE, _APART = 0.3, 0.15, 0.7, 2.0  # of the type size
 _LEAST_LETTERS = 100
 _QUARTER = 90
+_ALIKE = 0.02  # points
+_SPACED = 4  # crumbs in a line
 
 
 class Crumb(NamedTuple):
@@ -57,6 +60,39 @@ def quarters_askew(level: Sequence[RawWord], crumbs: Sequence[Crumb]) -> int:
         if way % _QUARTER == 0 and most > max(rest, _LEAST_LETTERS):
             return way // _QUARTER
     return 0
+
+
+def with_doubles(crumbs: Sequence[Crumb], drawn: Iterable[tuple[int, Box]]) -> list[Crumb]:
+    """The crumbs with the second of two narrow letters, as in "Jill", put back.
+
+    At an angle their boxes overlap, and pdfium takes them for one letter printed twice to look
+    bold. ``drawn`` are all text objects of the page, by their addresses.
+    """
+    known = {item: crumb for crumb in crumbs for item in crumb.word.items}
+    lost: dict[int, list[Crumb]] = {}
+    last: tuple[Crumb, Box] | None = None
+    after = 0
+    for item, box in drawn:
+        if item in known:
+            last, after = (known[item], box), id(known[item])
+        elif last and (double := _double(*last, item, box)):
+            lost.setdefault(after, []).append(double)
+            last = double, box
+    return [one for crumb in crumbs for one in (crumb, *lost.get(id(crumb), ()))]
+
+
+def _double(crumb: Crumb, box: Box, item: int, other: Box) -> Crumb | None:
+    """A crumb once more, if another box is its own moved on by a letter's width."""
+    across, down = other[0] - box[0], other[1] - box[1]
+    if math.dist((across, down), (other[2] - box[2], other[3] - box[3])) > _ALIKE:
+        return None
+    word, (x, y) = crumb.word, crumb.start
+    moved = replace(
+        word, x0=word.x0 + across, y0=word.y0 + down, x1=word.x1 + across, y1=word.y1 + down,
+        items=frozenset((item,)),
+    )  # fmt: skip
+    double = crumb._replace(word=moved, start=(x + across, y + down))
+    return double if _goes_on(crumb, double) and _gap(crumb, double) > -_SPACE else None
 
 
 def with_slanted(level: list[RawWord], crumbs: Sequence[Crumb]) -> list[RawWord]:
@@ -123,7 +159,11 @@ def _gap(before: Crumb, crumb: Crumb) -> float:
 
 
 def _words(line: Sequence[Crumb], group: int) -> Iterator[RawWord]:
-    begins = [at for at in range(len(line)) if not at or _gap(line[at - 1], line[at]) > _SPACE]
+    gaps = [_gap(before, crumb) for before, crumb in pairwise(line)]
+    # In a watermark the letters often stand apart: a space is what is wider than that.
+    letters = len(line) >= _SPACED and median(len(one.word.text) for one in line) == 1
+    space = _SPACE + (max(median(gaps), 0.0) if letters else 0.0)
+    begins = [0, *(at for at, gap in enumerate(gaps, start=1) if gap > space)]
     for first, last in zip(begins, [*begins[1:], len(line)], strict=True):
         parts = [crumb.word for crumb in line[first:last]]
         x0, y0, x1, y1 = around((part.x0, part.y0, part.x1, part.y1) for part in parts)

@@ -88,3 +88,40 @@ def test_joined_letters_in_a_form_stay_in_their_word(read):
     name = reading.pages[0].words[1]
     assert 245 < name.x0 < name.x1 < 320
     assert name.y1 - name.y0 < 25
+
+
+def watermark(text: str, *, spacing: float = 0.0, again: float = 0.0) -> bytes:
+    """Letters drawn one by one at 45 degrees and scaled down, as a browser prints them."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, invariant=1)
+    page.translate(150, 300)
+    page.rotate(45)
+    page.scale(0.5, 0.5)
+    page.setFont("Helvetica", 48)
+    for at, letter in enumerate(text):
+        for shift in sorted({0.0, again}):
+            page.drawString(page.stringWidth(text[:at]) + at * spacing + shift, 0, letter.strip())
+    page.save()
+    return out.getvalue()
+
+
+@pytest.mark.parametrize("how", [{}, {"spacing": 10}, {"again": 0.5}], ids=str)
+def test_a_watermark_keeps_each_letter_once_and_its_words_whole(read, how):
+    """Narrow double letters are two, a letter printed twice is one, and spacing parts no word."""
+    assert read(watermark("Jill Whittall", **how)).reading.text.split("\n")[0] == "Jill Whittall"
+
+
+@pytest.mark.parametrize(("alpha", "seen"), [(0.1, True), (0.07, True), (0.01, False)])
+def test_a_pale_watermark_is_a_word_of_the_page(read, alpha, seen):
+    """Taken for hidden text it would get no mask, and stay on the picture of the page."""
+    out = io.BytesIO()
+    page = canvas.Canvas(out, invariant=1)
+    page.drawString(50, 780, LEVEL)
+    page.translate(300, 400)
+    page.rotate(45)
+    page.setFillAlpha(alpha)
+    page.setFont("Helvetica", 24)
+    page.drawString(0, 0, "Okafor")
+    page.save()
+    reading = read(out.getvalue()).reading
+    assert ("Okafor" in [reading.text[w.start : w.end] for w in reading.pages[0].words]) == seen

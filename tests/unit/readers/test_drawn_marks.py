@@ -1,0 +1,94 @@
+"""Lines through words and drawn boxes to tick ask for the page edition; decoration does not."""
+
+from __future__ import annotations
+
+import io
+
+import pikepdf
+import pytest
+
+from services.redaction.domain.reading import EditionKind
+from services.redaction.readers.client import render_pages
+from shared.ports.source import BytesSource
+from tests.builders import files
+from tests.builders.typeset import typeset
+
+BOX = "#box(width: 9pt, height: 9pt, stroke: 0.5pt)"
+TICK = "curve(stroke: {}, curve.move((1pt, 5pt)), curve.line((3pt, 8pt)), curve.line((8pt, 1pt)))"
+CROSS = "#place(line(end: (8pt, 8pt)))#place(line(start: (8pt, 0pt), end: (0pt, 8pt)))"
+STRUCK = {
+    "words": "He #strike[was not] was there.",
+    "part of a word": "She is #strike[un]able to cope.",
+    "one figure": "Sibling #strike[1] 2 came.",
+    "heading": "#text(40pt, strike[Closed])\n\n#lorem(30)",
+    "askew": "#place(line(start: (0pt, 2pt), end: (70pt, 7pt)))He was not there.",
+    "corner to corner": "#place(line(end: (100%, 80pt)))#lorem(90)",
+}
+ANSWERS = {
+    "crossed": f"Consent {BOX}[{CROSS}] Yes",
+    "empty": f"{BOX} Child seen alone",
+    "letter in a box": f"Consent {BOX}[#align(center + horizon, text(8pt)[X])] Yes",
+    "white tick on blue": f"#box(width: 9pt, height: 9pt, fill: blue, {TICK.format('white')}) Yes",
+    "tick alone": f"#table(columns: 2)[Seen alone][#{TICK.format('black')}]",
+    "outline of a tick": "Seen #box(polygon(fill: black, (3pt, 6pt), (1pt, 4pt), (0pt, 5pt), "
+    "(3pt, 8pt), (10pt, 1pt), (9pt, 0pt)))",
+    "radio": "Risk #box(circle(radius: 5pt, inset: 0pt, circle(radius: 2pt, fill: black))) High",
+    "ringed": "Yes / #box(circle(inset: 1pt)[No])",
+}
+DECORATION = {
+    "underlines": "#set par(leading: 0.3em)\n#underline(lorem(40)) #overline[over] #highlight[lit]",
+    "table": "#table(columns: 3, table.cell(rowspan: 2)[Merged], [a], [X], [b], [])",
+    "empty squares of a grid": "#table(columns: (60pt, 18pt, 18pt), rows: 18pt)[Week][][]",
+    "border behind a caption": "#place(dy: 4pt, line(length: 100%))#h(9pt)#box(fill: white)[Child]",
+    "watermark over rules": "#place(dx: 99pt, dy: 40pt, text(90pt, luma(220))[DRAFT])"
+    "#table(columns: 1fr, ..range(12).map(_ => lorem(6)))",
+    "line to write on": "Name #box(width: 90pt, line(length: 100%)) Date",
+    "solid bullets": "#list(marker: square(size: 7pt, fill: black))[one][two]",
+    "hollow bullets": "#list(marker: square(size: 4pt, stroke: 0.5pt))[one][two]",
+    "key to colours": "#box(square(size: 9pt, fill: red, stroke: black)) High",
+    "number in a ring": "#box(circle(inset: 1pt)[1]) First step",
+    "arrow": "More #box(curve(curve.line((4pt, 6pt)), curve.line((8pt, 0pt))))",
+}
+
+
+@pytest.mark.parametrize("markup", STRUCK.values(), ids=STRUCK)
+def test_a_line_through_words_asks_for_the_page_edition(read, markup):
+    """The text alone would assert what was crossed out."""
+    reading = read(typeset(markup)).reading
+    assert "lines-through-text" in reading.warnings
+    assert reading.edition is EditionKind.PAGE
+
+
+@pytest.mark.parametrize("markup", ANSWERS.values(), ids=ANSWERS)
+def test_a_drawn_answer_asks_for_the_page_edition(read, markup):
+    """The text alone would not say what was ticked."""
+    reading = read(typeset(markup)).reading
+    assert "drawn-tick-boxes" in reading.warnings
+    assert reading.edition is EditionKind.PAGE
+
+
+@pytest.mark.parametrize("markup", DECORATION.values(), ids=DECORATION)
+def test_rules_and_bullets_leave_the_text_edition(read, markup):
+    """They say nothing that the words do not."""
+    assert read(typeset(markup)).reading.edition is EditionKind.TEXT
+
+
+def test_words_struck_out_by_a_comment_are_struck_on_the_page_too(read, sandbox):
+    """The file may leave the drawing of that line to whoever shows it."""
+    plain, out = files.pdf_text([["He was not there."]]), io.BytesIO()
+    (page,) = read(plain).reading.pages
+    word = page.words[2]
+    left, top, right, bottom = word.x0, page.height - word.y0, word.x1, page.height - word.y1
+    with pikepdf.open(io.BytesIO(plain)) as document:
+        note = pikepdf.Dictionary(
+            Subtype=pikepdf.Name.StrikeOut,
+            Rect=[left, bottom, right, top],
+            QuadPoints=[left, top, right, top, left, bottom, right, bottom],
+        )
+        document.pages[0].Annots = [document.make_indirect(note)]
+        document.save(out)
+    assert "lines-through-text" in read(out.getvalue()).reading.warnings
+    (before,), (after,) = (
+        render_pages(sandbox, BytesSource(data), 72) for data in (plain, out.getvalue())
+    )
+    assert before.pixels != after.pixels
