@@ -6,10 +6,12 @@ cell, each with as many lines as it needs.
 
 from __future__ import annotations
 
+import math
+import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from services.redaction.readers.lines import Box, Line, RawWord
 
@@ -19,6 +21,8 @@ _LINE_PITCH = 1.6
 _LONGEST_CELL = 60
 _NEAR = 3.0
 _LEAST_CELLS = 2
+_ROOMY = 1.25  # of the pitch of lines within a row
+_A_SENTENCE = 3  # words
 
 Words = list[RawWord]
 
@@ -42,9 +46,9 @@ class Table:
     rows: list[Row] = field(default_factory=list)
     taken: int = 0
 
-    def add(self, line: Line, columns: Sequence[int], width: int) -> None:
-        """Add a line: a new row when it has a first cell, else more lines of the last row."""
-        if columns[0] == 0 or not self.rows:
+    def add(self, line: Line, columns: Sequence[int], width: int, *, anew: bool) -> None:
+        """Add a line as a new row, or as more lines of the last row."""
+        if anew or not self.rows:
             self.rows.append(Row([[] for _ in range(width)]))
         for segment, column in zip(line.segments(), columns, strict=True):
             self.rows[-1].cells[column].append(segment)
@@ -68,6 +72,32 @@ class Tables:
             return _by_known_cells(self._lines[start:])
         if not self._asides:
             return None
+        return self._found(start) or self._under_headings(start)
+
+    def _under_headings(self, start: int) -> Table | None:
+        """A table whose first line is centred over columns that are not, as browsers set it."""
+        line = self._lines[start]
+        headings = line.segments()
+        table = (
+            self._found(start + 1) if len(headings) > 1 and start + 1 < len(self._lines) else None
+        )
+        if table is None or len(table.rows[0].cells) != len(headings):
+            return None
+        columns = [
+            [word for row in table.rows for words in row.cells[at] for word in words]
+            for at in range(len(headings))
+        ]
+        lefts = [min((word.x0 for word in column), default=math.inf) for column in columns]
+        gap = min(word.y0 for column in columns for word in column) - line.box[3]
+        fits = all(
+            left - _NEAR <= words[0].x0 and words[-1].x1 <= right
+            for words, (left, right) in zip(headings, pairwise([*lefts, math.inf]), strict=True)
+        )
+        if not fits or not -_NEAR < gap < (_ROW_PITCH - 1) * line.size:
+            return None
+        return Table([Row([[words] for words in headings]), *table.rows], table.taken + 1)
+
+    def _found(self, start: int) -> Table | None:
         by_lines = _by_lines(self._lines, start)
         by_cells = self._by_cells(start)
         if by_lines is None or (by_cells is not None and by_cells.taken > by_lines.taken):
@@ -129,14 +159,40 @@ def _row_at(lines: Sequence[Line], at: int) -> tuple[list[_Cell], int]:
     cells: list[_Cell] = []
     while at < len(lines):
         for number, (words, box) in enumerate(_pieces(lines[at])):
-            if not cells or _is_beside(cells, box):
+            if not cells or _is_beside(cells, box) or _comes_beside(cells, box, lines, at):
                 cells.append(_Cell([words], box, box))
             elif _goes_on(cells[-1].last, box):
                 cells[-1].add(words, box)
-            else:
+            elif not _take_as_justified(cells, words, box, lines[at + 1 : at + _LONGEST_CELL]):
                 return ([], at) if number else (cells, at)
         at += 1
     return cells, at
+
+
+def _take_as_justified(cells: list[_Cell], words: Words, box: Box, rest: Sequence[Line]) -> bool:
+    """Add words to a narrow cell whose spaces are so wide that they were taken to part cells.
+
+    That shows where the row goes on to the right of it, at its top again.
+    """
+    last = cells[-1]
+    if abs(box[1] - last.last[1]) < 1.0 and last.last[2] <= box[0] < box[2] <= last.box[2] + 1.0:
+        last.lines[-1] = [*last.lines[-1], *words]
+        return True
+    torn = list(takewhile(lambda cell: abs(cell.box[1] - last.last[1]) < 1.0, reversed(cells)))
+    while torn and not (_goes_on(torn[-1].last, box) and abs(torn[-1].box[0] - box[0]) < 1.0):
+        torn.pop()
+    aside = next((line for line in rest if not box[0] - 1.0 < line.box[0] < last.box[2]), None)
+    if not torn or aside is None or aside.box[0] < last.box[2] or aside.box[1] > box[1] - 1.0:
+        return False
+    first, *others = reversed(torn)
+    del cells[len(cells) - len(others) :]
+    first.lines[-1] = [
+        *first.lines[-1],
+        *(word for cell in others for line in cell.lines for word in line),
+    ]
+    first.box = _around(first.box, last.box)
+    first.add(words, box)
+    return True
 
 
 def _pieces(line: Line) -> Iterator[tuple[Words, Box]]:
@@ -169,6 +225,20 @@ def _is_beside(cells: Sequence[_Cell], box: Box) -> bool:
     """Whether a line begins one more cell: to the right of the row's last, at the same height."""
     top, bottom = min(cell.box[1] for cell in cells), max(cell.box[3] for cell in cells)
     return box[0] >= cells[-1].box[2] - 1.0 and box[1] < bottom and box[3] > top
+
+
+def _comes_beside(cells: Sequence[_Cell], box: Box, lines: Sequence[Line], at: int) -> bool:
+    """Whether a cell that begins above its row runs down to it: short ones may be centred."""
+    if box[0] < cells[-1].box[2] - 1.0:
+        return False
+    for line in lines[at + 1 : at + _LONGEST_CELL]:
+        _, following = next(_pieces(line))
+        if not _goes_on(box, following):
+            break
+        if _is_beside(cells, following):
+            return True
+        box = following
+    return False
 
 
 def _is_aside(before: Line, line: Line) -> bool:
@@ -252,16 +322,49 @@ def _by_lines(lines: Sequence[Line], at: int) -> Table | None:
     if at + 1 >= len(lines) or not _aligned(lines[at], lines[at + 1]):
         return None
     columns = [segment[0].x0 for segment in lines[at].segments()]
-    table = Table()
-    before: Line | None = None
+    held: list[tuple[Line, list[int]]] = []
     for line in lines[at:]:
         places = [_column(segment[0].x0, columns) for segment in line.segments()]
-        alone = places == [0]  # text at the margin: the table is over
-        if alone or None in places or (before is not None and not _follows(before, line)):
+        across = places == [0] and line.box[2] > columns[1]
+        if across or None in places or (held and not _follows(held[-1][0], line)):
             break
-        table.add(line, [place for place in places if place is not None], len(columns))
-        before = line
+        held.append((line, [place for place in places if place is not None]))
+    starts = _parted_by_room(held) or [places[0] == 0 for _, places in held]
+    table = Table()
+    for (line, taken), anew in zip(held, starts, strict=True):
+        if anew and taken == [0]:  # text at the margin: the table is over
+            break
+        table.add(line, taken, len(columns), anew=anew)
     return table
+
+
+def _parted_by_room(held: Sequence[tuple[Line, list[int]]]) -> list[bool]:
+    """For each line whether it begins a row, if rows stand further apart than a cell's lines.
+
+    Nothing where the room may as well part groups of rows: no sentence goes on in a close line,
+    or the first column begins one just as it began the line before.
+    """
+    pitches = [line.box[1] - before.box[1] for (before, _), (line, _) in pairwise(held)]
+    close = _ROOMY * min(pitches, default=0.0)
+    starts, goes_on = [True], False
+    for pitch, ((before, above), (line, places)) in zip(pitches, pairwise(held), strict=True):
+        over = dict(zip(above, before.segments(), strict=True))
+        cells = dict(zip(places, line.segments(), strict=True))
+        if pitch <= close:
+            if 0 in over and 0 in cells and _form(over[0]) == _form(cells[0]):
+                return []
+            goes_on |= any(
+                words[0].text[0].islower() and len(over.get(place, ())) >= _A_SENTENCE
+                for place, words in cells.items()
+            )
+        starts.append(pitch > close and (places[0] == 0 or len(places) > 1))
+    return starts if goes_on and sum(starts) > _LEAST_CELLS else []
+
+
+def _form(words: Words) -> str:
+    """What is left of a cell when all numbers are alike and all words."""
+    text = " ".join(word.text for word in words)
+    return re.sub(r"\d+", "9", re.sub(r"[^\W\d]+", "a", text))
 
 
 def _follows(before: Line, line: Line) -> bool:
