@@ -227,6 +227,7 @@ class _Reader:
         self._crumbs: list[Crumb] = []
         self._hidden_crumbs: list[Crumb] = []
         self._styles: dict[int, _Style] = {}
+        self._style_at: dict[int, _Style] = {}
         self._known: dict[int, set[str]] = {}
         self._clips = Clips()
         self._unknown: set[tuple[int, str]] = set()
@@ -464,10 +465,12 @@ class _Reader:
         return self._view.box(ink.left, ink.bottom, ink.right, ink.top)
 
     def _style(self, index: int) -> _Style:
-        address = _text_object(self._handle, index)
-        style = self._styles.get(address)
+        style = self._style_at.get(index)  # a word in pieces asks four times for each letter
         if style is None:
-            style = self._styles[address] = self._new_style(index, address)
+            address = _text_object(self._handle, index)
+            if address not in self._styles:
+                self._styles[address] = self._new_style(index, address)
+            style = self._style_at[index] = self._styles[address]
         return style
 
     def _new_style(self, index: int, address: int | None) -> _Style:
