@@ -11,10 +11,12 @@ from itertools import groupby
 
 _ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a program's own use
 _STRUCK = re.compile(f"{_ON}([^{_ON}{_OFF}]*){_OFF}")
-_WHOLLY, _PARTLY = "[crossed out: ", "[before crossing out: "
+WHOLLY, _PARTLY = "[crossed out: ", "[before crossing out: "
+PARTLY_DRAWN = "[partly crossed out: "
+"""On a page, where each word has its place and cannot be written twice."""
 _WORD = re.compile(r"\S+")
 _PUNCTUATION = " .,;:!?()\"'\u2018\u2019\u201c\u201d"
-_SENTENCE_END = re.compile(r"\w{5}[.!?;]\Z")  # shorter ones may be "Mrs." and "Prof."
+_SENTENCE_END = re.compile(r"(?:\w{5}|[a-z]{4})[.!?;]\Z")  # shorter ones may be "Mrs." and "Prof."
 
 
 def struck(text: str) -> str:
@@ -35,7 +37,12 @@ def said(text: str) -> str:
     plain = "".join(pieces)
     gone = b"".join(bytes([at % 2]) * len(piece) for at, piece in enumerate(pieces))
     written, done = [], 0
-    for touched, group in groupby(_phrases(plain), key=lambda span: 1 in gone[slice(*span)]):
+
+    def share(span: tuple[int, int]) -> tuple[bool, bool]:
+        start, end = span
+        return 1 in gone[start:end], bool(_standing(plain[start:end], gone[start:end]))
+
+    for (touched, _), group in groupby(_phrases(plain), share):
         if touched:
             spans = list(group)
             start, end = spans[0][0], spans[-1][1]
@@ -46,7 +53,13 @@ def said(text: str) -> str:
 
 def is_marked(text: str) -> bool:
     """Whether a text that was ``said`` had anything crossed out."""
-    return _WHOLLY in text or _PARTLY in text
+    return WHOLLY in text or _PARTLY in text
+
+
+def goes_on(before: str, word: str) -> bool:
+    """Whether a word may be part of a name or a number, which the word before it may announce."""
+    first = word.lstrip(_PUNCTUATION)[:1]
+    return first.isalnum() and not first.islower() and not _SENTENCE_END.search(before)
 
 
 def _phrases(text: str) -> list[tuple[int, int]]:
@@ -54,8 +67,7 @@ def _phrases(text: str) -> list[tuple[int, int]]:
     spans: list[tuple[int, int]] = []
     before = ""
     for word in _WORD.finditer(text):
-        first = word[0].lstrip(_PUNCTUATION)[:1]
-        if spans and (first.isupper() or first.isdigit()) and not _SENTENCE_END.search(before):
+        if spans and goes_on(before, word[0]):
             spans[-1] = (spans[-1][0], word.end())
         else:
             spans.append(word.span())
@@ -63,9 +75,14 @@ def _phrases(text: str) -> list[tuple[int, int]]:
     return spans
 
 
+def _standing(text: str, gone: bytes) -> str:
+    """What is not crossed out, if that is more than punctuation."""
+    stands = " ".join("".join(c for c, out in zip(text, gone, strict=True) if not out).split())
+    return stands if stands.strip(_PUNCTUATION) else ""
+
+
 def _marked(text: str, gone: bytes) -> str:
-    stands = "".join(letter for letter, out in zip(text, gone, strict=True) if not out)
-    if stands.strip().strip(_PUNCTUATION):
-        return f"{' '.join(stands.split())} {_PARTLY}{text}]"
+    if stands := _standing(text, gone):
+        return f"{stands} {_PARTLY}{text}]"
     start, end = gone.index(1), gone.rindex(1) + 1
-    return f"{text[:start]}{_WHOLLY}{text[start:end]}]{text[end:]}"
+    return f"{text[:start]}{WHOLLY}{text[start:end]}]{text[end:]}"

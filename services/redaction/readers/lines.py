@@ -6,7 +6,7 @@ Geometry only, shared by extracted and recognised text. Coordinates are points f
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 from operator import le, sub
@@ -85,7 +85,14 @@ class Line:
         leftward = kinds[0] == "R" if kinds[0] == kinds[-1] else mostly_leftward
         if leftward:
             return Line(_in_order(self.words, leftward=True))
-        segments = [_in_order(segment, leftward=False) for segment in self.segments()]
+        return Line._of([_in_order(segment, leftward=False) for segment in self.segments()])
+
+    def rewritten(self, change: Callable[[RawWord], list[RawWord]]) -> Line:
+        """The line with some words in the place of each, cut where it was."""
+        return Line._of([[new for word in old for new in change(word)] for old in self.segments()])
+
+    @staticmethod
+    def _of(segments: list[list[RawWord]]) -> Line:
         line = Line([word for segment in segments for word in segment])
         line._segments = segments
         return line

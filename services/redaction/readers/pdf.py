@@ -18,7 +18,6 @@ from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
 from services.redaction.readers import ocr as recognition
 from services.redaction.readers import sight, spots
 from services.redaction.readers.assemble import Assembly, Found
-from services.redaction.readers.drawn_marks import marks_on
 from services.redaction.readers.lines import Line, RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_order import (
@@ -44,6 +43,8 @@ from services.redaction.readers.pdf_file import (
 from services.redaction.readers.pdf_words import PageText, ViewMatrix, read_words
 from services.redaction.readers.scans import read_scan
 from services.redaction.readers.second_opinion import SecondOpinion
+from services.redaction.readers.struck_lines import with_strikes
+from services.redaction.readers.tick_boxes import with_ticks
 from services.redaction.readers.turned_words import with_turned
 from services.redaction.readers.turning import Turn
 from shared.ports.program import ProgramSource
@@ -252,7 +253,9 @@ class _PageReader:
             self._warnings.add("text-disagrees-with-pixels")
             return self._scanned(text)
         self._shared.hidden += _as_text(text.hidden)
-        self._warnings |= marks_on(text.words, self._drawn.shapes)
+        if ticked := with_ticks(text.words, self._drawn.shapes.small):
+            self._warnings.add("drawn-tick-boxes")
+            text.words = ticked
         lines = margins_in_place(answered(lines_of(text.words), self._fields))
         walls = self._drawn.walls + text.walls
         for line in lines if walls else ():
@@ -260,6 +263,9 @@ class _PageReader:
         if not in_order(lines):
             self._warnings.add("reading-order-unsure")
             lines = sorted_down(lines)
+        if struck := with_strikes(lines, self._drawn.shapes.strokes):
+            self._warnings.add("lines-through-text")
+            lines = struck
         return lines + self._words_drawn(text.words, share)
 
     def _is_contradicted(self, text: PageText) -> bool:

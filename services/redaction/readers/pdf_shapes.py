@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import ctypes
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from itertools import chain
+from statistics import median
 from typing import Any, NamedTuple
 
 import pypdfium2.raw as pdfium
 
-from services.redaction.readers.lines import Box, around
+from services.redaction.readers.lines import Box, RawWord, around
 
 _LARGEST_BOX = 30.0  # points: nothing larger is a box to tick
 _THICKEST = 4.0  # points of a line through a heading
@@ -58,6 +60,22 @@ class Shapes:
         self.strokes += filter(None, map(_as_stroke, parts))
         if small:
             self.small.append(Shape(box_of(chain(*parts)), parts, *_paint(path)))
+
+
+class WordsByHeight:
+    """The level words of a page by their height on it, because a table has hundreds of rules."""
+
+    def __init__(self, words: Iterable[RawWord]) -> None:
+        level = (word for word in words if word.group < 0)  # a slanted word's box is mostly paper
+        self._words = sorted(level, key=lambda word: word.y0)
+        self._tops = [word.y0 for word in self._words]
+        heights = [word.y1 - word.y0 for word in self._words] or [0.0]
+        self.usual, self._tallest = median(heights), max(heights)
+
+    def between(self, top: float, bottom: float) -> list[RawWord]:
+        """Those that reach between two heights."""
+        first, last = bisect_left(self._tops, top - self._tallest), bisect_right(self._tops, bottom)
+        return [word for word in self._words[first:last] if word.y1 > top]
 
 
 def _parts(path: Any, to_view: ToView) -> list[list[Point]]:

@@ -13,8 +13,8 @@ WARNINGS = MappingProxyType(
         "is listed as hidden text and is not part of the page.",
         "crossed-out-text": "Some words are crossed out. They stand in brackets that say so.",
         "data-model": "The workbook holds a data model beside its sheets. It is left behind.",
-        "drawn-tick-boxes": "A page has ticks or boxes to tick that are drawn, not written. The "
-        "text does not say which are ticked, so the pages are shown as they look.",
+        "drawn-tick-boxes": "A page has ticks or boxes to tick that are drawn, not written. "
+        "Compare the signs in the text with the picture of the page.",
         "embedded-files": "The file has other files inside it. They are handled as documents of "
         "their own.",
         "external-data": "The file refers to data stored elsewhere. It is not fetched.",
@@ -40,8 +40,8 @@ WARNINGS = MappingProxyType(
         "invisible-text": "Some text is drawn invisibly. It is listed as hidden text.",
         "letters-without-meaning": "Some letters have no meaning stored with them, so the text may "
         "be wrong. Compare it with the picture of the page.",
-        "lines-through-text": "A line is drawn through some words. The text does not say which are "
-        "crossed out, so the pages are shown as they look.",
+        "lines-through-text": "A line is drawn through some words. They stand in brackets that say "
+        "so; compare them with the picture of the page.",
         "mail-incomplete": "The message ends before it should; a part may be missing.",
         "mail-malformed": "The message breaks the rules for email in places. Check that it reads "
         "as expected.",

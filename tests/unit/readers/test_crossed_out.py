@@ -47,6 +47,7 @@ def word_file(runs: str) -> bytes:
         ),
         ("his aunt ~Carol~ Sue", "his aunt Sue [before crossing out: aunt Carol Sue]"),
         ("It closed. ~Nobody came.~", "It closed. [crossed out: Nobody came.]"),
+        ("محمد ~عبد~ الله", "محمد الله [before crossing out: محمد عبد الله]"),
         ("only~ ~a space", "only a space"),
     ],
 )

@@ -1,4 +1,4 @@
-"""Lines through words and drawn boxes to tick ask for the page edition; decoration does not."""
+"""Lines through words and drawn boxes to tick keep their sense; decoration says nothing."""
 
 from __future__ import annotations
 
@@ -17,23 +17,45 @@ BOX = "#box(width: 9pt, height: 9pt, stroke: 0.5pt)"
 TICK = "curve(stroke: {}, curve.move((1pt, 5pt)), curve.line((3pt, 8pt)), curve.line((8pt, 1pt)))"
 CROSS = "#place(line(end: (8pt, 8pt)))#place(line(start: (8pt, 0pt), end: (0pt, 8pt)))"
 STRUCK = {
-    "words": "He #strike[was not] was there.",
-    "part of a word": "She is #strike[un]able to cope.",
-    "one figure": "Sibling #strike[1] 2 came.",
-    "heading": "#text(40pt, strike[Closed])\n\n#lorem(30)",
-    "askew": "#place(line(start: (0pt, 2pt), end: (70pt, 7pt)))He was not there.",
-    "corner to corner": "#place(line(end: (100%, 80pt)))#lorem(90)",
+    "words": ("He #strike[was not] was there.", "He [crossed out: was not] was there."),
+    "part of a word": ("She is #strike[un]able to", "She is [partly crossed out: unable] to"),
+    "part of a number": ("07700 #strike[900417] rang", "[partly crossed out: 07700 900417] rang"),
+    "heading": ("#text(40pt, strike[Closed])", "[crossed out: Closed]"),
+    "name that wraps": ("#strike[by Amelia \\ Okafor]", "[crossed out: by Amelia Okafor]"),
+    "askew": (
+        "#place(line(start: (0pt, 2pt), end: (50pt, 6pt)))He was not",
+        "[crossed out: He was not]",
+    ),
+    "corner to corner": (
+        "#place(line(end: (62pt, 36pt)))he was not in \\ he was not in \\ he was not in",
+        " ".join(["[crossed out: he was not in]"] * 3),
+    ),
 }
 ANSWERS = {
-    "crossed": f"Consent {BOX}[{CROSS}] Yes",
-    "empty": f"{BOX} Child seen alone",
-    "letter in a box": f"Consent {BOX}[#align(center + horizon, text(8pt)[X])] Yes",
-    "white tick on blue": f"#box(width: 9pt, height: 9pt, fill: blue, {TICK.format('white')}) Yes",
-    "tick alone": f"#table(columns: 2)[Seen alone][#{TICK.format('black')}]",
-    "outline of a tick": "Seen #box(polygon(fill: black, (3pt, 6pt), (1pt, 4pt), (0pt, 5pt), "
-    "(3pt, 8pt), (10pt, 1pt), (9pt, 0pt)))",
-    "radio": "Risk #box(circle(radius: 5pt, inset: 0pt, circle(radius: 2pt, fill: black))) High",
-    "ringed": "Yes / #box(circle(inset: 1pt)[No])",
+    "crossed": (f"Consent {BOX}[{CROSS}] Yes {BOX} No", "Consent ☒ Yes ☐ No"),
+    "empty": (f"{BOX} Child seen alone", "☐ Child seen alone"),
+    "filled": (f"{BOX} Yes #box(width: 9pt, height: 9pt, fill: black) No", "☐ Yes ☒ No"),
+    "letter in a box": (f"{BOX}[#align(center + horizon, text(8pt)[X])] Yes", "X Yes"),
+    "white on blue": (
+        f"#box(width: 9pt, height: 9pt, fill: blue, {TICK.format('white')}) Yes",
+        "☒ Yes",
+    ),
+    "tick alone": (f"#table(columns: 2)[Seen alone][#{TICK.format('black')}]", "Seen alone ✓"),
+    "outline of a tick": (
+        (
+            "Seen #box(polygon(fill: black, (3pt, 6pt), (1pt, 4pt), (0pt, 5pt), (3pt, 8pt), "
+            "(10pt, 1pt), (9pt, 0pt)))"
+        ),
+        "Seen ✓",
+    ),
+    "radio": (
+        (
+            "#box(circle(radius: 5pt)) Low "
+            "#box(circle(radius: 5pt, inset: 0pt, circle(radius: 2pt, fill: black))) High"
+        ),
+        "☐ Low ☒ High",
+    ),
+    "ringed": ("Yes / #box(circle(inset: 1pt)[No])", "Yes / No [ringed]"),
 }
 DECORATION = {
     "underlines": "#set par(leading: 0.3em)\n#underline(lorem(40)) #overline[over] #highlight[lit]",
@@ -51,19 +73,21 @@ DECORATION = {
 }
 
 
-@pytest.mark.parametrize("markup", STRUCK.values(), ids=STRUCK)
-def test_a_line_through_words_asks_for_the_page_edition(read, markup):
-    """The text alone would assert what was crossed out."""
+@pytest.mark.parametrize(("markup", "told"), STRUCK.values(), ids=STRUCK)
+def test_a_line_through_words_is_told_and_shown(read, markup, told):
+    """In the text too, from which a page edition sets every line that has a label."""
     reading = read(typeset(markup)).reading
     assert "lines-through-text" in reading.warnings
+    assert " ".join(reading.text.split()) == told
     assert reading.edition is EditionKind.PAGE
 
 
-@pytest.mark.parametrize("markup", ANSWERS.values(), ids=ANSWERS)
-def test_a_drawn_answer_asks_for_the_page_edition(read, markup):
-    """The text alone would not say what was ticked."""
+@pytest.mark.parametrize(("markup", "told"), ANSWERS.values(), ids=ANSWERS)
+def test_a_drawn_answer_is_told_and_shown(read, markup, told):
+    """A sign stands where the box does, so that a line set afresh keeps its answer."""
     reading = read(typeset(markup)).reading
     assert "drawn-tick-boxes" in reading.warnings
+    assert " ".join(reading.text.split()) == told
     assert reading.edition is EditionKind.PAGE
 
 
