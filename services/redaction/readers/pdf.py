@@ -43,6 +43,8 @@ from services.redaction.readers.pdf_file import (
 from services.redaction.readers.pdf_words import PageText, ViewMatrix, read_words
 from services.redaction.readers.scans import read_scan
 from services.redaction.readers.second_opinion import SecondOpinion
+from services.redaction.readers.struck_lines import with_strikes
+from services.redaction.readers.tick_boxes import with_ticks
 from services.redaction.readers.turned_words import with_turned
 from services.redaction.readers.turning import Turn
 from shared.ports.program import ProgramSource
@@ -62,6 +64,7 @@ _PAGE_EDITION = frozenset(
         "covered-text", "extractors-disagree", "form-fields", "hidden-layers", "hidden-text-layer",
         "invisible-text", "letters-without-meaning", "pages-are-images", "pages-not-read",
         "reading-order-unsure", "text-disagrees-with-pixels", "text-off-page", "tiny-text",
+        "drawn-tick-boxes", "lines-through-text",
     )
 )  # fmt: skip
 """Warnings after which the text alone is not what a reader of the page sees."""
@@ -222,7 +225,7 @@ class _PageReader:
     def _set_unseen_apart(self, text: PageText) -> None:
         if text.words:
             dpi = usable_dpi(self._view.width, self._view.height, sight.DPI)
-            draw = partial(draw_grey, self._page, dpi)
+            draw = partial(draw_grey, self._page, dpi, translucent=text.translucent)
             text.words, unseen = sight.split_by_sight(text.words, dpi, draw)
             if unseen:
                 text.hidden += unseen
@@ -250,12 +253,19 @@ class _PageReader:
             self._warnings.add("text-disagrees-with-pixels")
             return self._scanned(text)
         self._shared.hidden += _as_text(text.hidden)
+        if ticked := with_ticks(text.words, self._drawn.shapes.small):
+            self._warnings.add("drawn-tick-boxes")
+            text.words = ticked
         lines = margins_in_place(answered(lines_of(text.words), self._fields))
-        for line in lines if self._drawn.walls else ():
-            line.part_at(self._drawn.walls)
+        walls = self._drawn.walls + text.walls
+        for line in lines if walls else ():
+            line.part_at(walls)
         if not in_order(lines):
             self._warnings.add("reading-order-unsure")
             lines = sorted_down(lines)
+        if struck := with_strikes(lines, self._drawn.shapes.strokes):
+            self._warnings.add("lines-through-text")
+            lines = struck
         return lines + self._words_drawn(text.words, share)
 
     def _is_contradicted(self, text: PageText) -> bool:
