@@ -13,7 +13,9 @@ _ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a progra
 _STRUCK = re.compile(f"{_ON}([^{_ON}{_OFF}]*){_OFF}")
 WHOLLY, _PARTLY = "[crossed out: ", "[before crossing out: "
 PARTLY_DRAWN = "[partly crossed out: "
-"""On a page, where each word has its place and cannot be written twice."""
+"""For a word that is written once: on a page, where each has its place, or cut in two."""
+_VALUE = re.compile(r"\w(?:\S*\w)?")
+_PLAIN_WORD = re.compile(r"[a-z'\u2019-]+")
 _WORD = re.compile(r"\S+")
 _PUNCTUATION = " .,;:!?()\"'\u2018\u2019\u201c\u201d"
 _SENTENCE_END = re.compile(r"(?:\w{5}|[a-z]{4})[.!?;]\Z")  # shorter ones may be "Mrs." and "Prof."
@@ -53,7 +55,7 @@ def said(text: str) -> str:
 
 def is_marked(text: str) -> bool:
     """Whether a text that was ``said`` had anything crossed out."""
-    return WHOLLY in text or _PARTLY in text
+    return any(mark in text for mark in (WHOLLY, _PARTLY, PARTLY_DRAWN))
 
 
 def goes_on(before: str, word: str) -> bool:
@@ -81,7 +83,15 @@ def _standing(text: str, gone: bytes) -> str:
     return stands if stands.strip(_PUNCTUATION) else ""
 
 
+def _cuts_a_value(text: str, gone: bytes) -> bool:
+    """Whether a line ends amid a name or a number: nothing would know the piece that stands."""
+    values = (word for word in _VALUE.finditer(text) if not _PLAIN_WORD.fullmatch(word[0]))
+    return any(len(set(gone[slice(*value.span())])) > 1 for value in values)
+
+
 def _marked(text: str, gone: bytes) -> str:
+    if _cuts_a_value(text, gone):
+        return f"{PARTLY_DRAWN}{text}]"
     if stands := _standing(text, gone):
         return f"{stands} {_PARTLY}{text}]"
     start, end = gone.index(1), gone.rindex(1) + 1

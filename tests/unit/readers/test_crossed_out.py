@@ -48,6 +48,8 @@ def word_file(runs: str) -> bytes:
         ("his aunt ~Carol~ Sue", "his aunt Sue [before crossing out: aunt Carol Sue]"),
         ("It closed. ~Nobody came.~", "It closed. [crossed out: Nobody came.]"),
         ("محمد ~عبد~ الله", "محمد الله [before crossing out: محمد عبد الله]"),
+        ("saw Oka~for~ today", "[partly crossed out: saw Okafor] today"),
+        ("born 14/03/~2019~", "[partly crossed out: born 14/03/2019]"),
         ("only~ ~a space", "only a space"),
     ],
 )
