@@ -13,7 +13,7 @@ from services.redaction.proof import planting
 from services.redaction.proof.looking import look
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.needles import derive
-from services.redaction.proof.ocr import ocr_views
+from services.redaction.proof.ocr import DPI, ocr_views, read_astray, text_views
 from services.redaction.proof.pdf_pages import by_others
 from services.redaction.proof.register import read_values
 from services.redaction.proof.search import View, search
@@ -51,13 +51,19 @@ _EXPECTED: dict[str, tuple[Callable[[], bytes], frozenset[str]]] = {
 
 
 def run_control(
-    kinds: Iterable[str], engine: str | None, *, others: bool = False, shared: bool = False
+    kinds: Iterable[str],
+    engine: str | None,
+    *,
+    others: bool = False,
+    shared: bool = False,
+    astray: bool = False,
 ) -> None:
     """Plants and looks, for every kind of file that was verified and for bytes of any kind.
 
     ``others``: the further extractors were asked about some page, so they are tested as well.
     ``shared``: pages were compared with their source, so a page of which the evidence leaves out
     the name is compared as well, with a source that has it and with one that is blank.
+    ``astray``: pages were searched for writing that is turned or pale, so some is planted.
 
     Raises:
         Corrupt: ``verifier-control-failed`` with the kind and the number of silent places.
@@ -76,6 +82,17 @@ def run_control(
         sheets = ocr_views(planting.sheets_with(shown, cuts), "image", engine)
         seen = {view.page for view in _hits(sheets, needles)}
         _require("ocr", frozenset(range(1, len(cuts) + 2)) - seen)
+        if astray:
+            _astray(engine, needles)
+
+
+def _astray(engine: str, needles: Matcher) -> None:
+    pages = planting.pages_astray()
+    seen = set()
+    for number, page in enumerate(pages):
+        views = text_views(read_astray(page, engine, DPI) or [], number)
+        seen |= {view.page for view in _hits(views, needles)}
+    _require("ocr-astray", frozenset(range(len(pages))) - seen)
 
 
 def _places(found: Iterable[Found], needles: Matcher) -> set[str]:

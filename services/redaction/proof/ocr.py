@@ -6,6 +6,7 @@ a start for each page is in the way. What is read of a text file is explained in
 The engine reads a page that lies upside down as other words, of most of which it is unsure. Such a
 page, and one of a few letters, is read in every position, and a name found in any of them is found.
 On any other whole page the same is done with each stretch of a line that the engine is unsure of.
+What it passes over altogether is found by ``astray``, and read by itself.
 """
 
 from __future__ import annotations
@@ -19,13 +20,14 @@ import subprocess
 from collections import deque
 from collections.abc import Hashable, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any
 
 import pypdfium2
-from PIL import Image
+from PIL import Image, ImageOps
 
+from services.redaction.proof.astray import cuts_astray
 from services.redaction.proof.pdf_bytes import PdfBytes, pdf_bytes
 from services.redaction.proof.pdf_pages import own_reader
 from services.redaction.proof.pdf_raw import names
@@ -48,6 +50,8 @@ SURE = 60.0  # of a hundred; upside down, most words of a page are read at less
 _SURE_OF_FEW, FEW = 90.0, 100
 _SURE_OF_STRETCH = 80.0
 _TOO_FEW = 20  # letters: a word or two may be read upside down beyond any doubt, as another
+_AS_GOOD, _LEAST_ASTRAY = 5.0, 3  # less sure than the other way up; letters of the shortest word
+_AS_PAGE, _AS_LINES = "3", "6"  # looking for columns first, the engine drops a word by itself
 _FROM_OUTSIDE = frozenset({-signal.SIGKILL, -signal.SIGTERM})
 _CONFUSED = {"0": "o", "1": "l", "5": "s", "8": "b", "|": "l", "$": "s"}
 _MISREAD = re.compile(r"(?<=[A-Za-z])[0158|$]|[0158|$](?=[A-Za-z])")
@@ -78,11 +82,15 @@ class Stretch:
 
 @dataclass(slots=True)
 class Read:
-    """The words of a picture, line by line, and how sure the engine was of how many letters."""
+    """The words of a picture, line by line, and how sure the engine was of how many letters.
+
+    In what is ``doubtful`` only long values count, spelt exactly.
+    """
 
     lines: list[list[str]] = field(default_factory=list)
     sure: list[tuple[float, int]] = field(default_factory=list)
     stretches: list[Stretch] = field(default_factory=list)
+    doubtful: bool = False
 
     def add(self, level: str, sure: str, text: str, place: Sequence[str]) -> None:
         """Take in a row of the engine's table; ``place`` is left, top, width and height."""
@@ -111,6 +119,16 @@ class Read:
     def is_sure(self, least: float) -> bool:
         """Whether most letters are at least so sure."""
         return 2 * sum(size for sure, size in self.sure if sure >= least) > self.letters
+
+    @property
+    def mean(self) -> float:
+        """How sure the average letter is."""
+        return sum(sure * size for sure, size in self.sure) / max(self.letters, 1)
+
+    def surely(self, letters: int = 0) -> Read:
+        """Only the stretches that are sure, of at least so many letters and figures."""
+        sure = (one.text for one in self.stretches if one.sure >= SURE)
+        return Read([[text] for text in sure if sum(map(str.isalnum, text)) >= letters])
 
 
 def available() -> str | None:
@@ -185,10 +203,10 @@ def _views(found: Iterator[list[Read] | None], place: str = "file/ocr") -> Itera
 def text_views(reads: Sequence[Read], number: int, place: str = "file/ocr") -> Iterator[View]:
     """What was read, as it was read, and with digits between letters as the letters they may be."""
     for read in reads:
-        yield View(place, read.text, page=number)
+        yield View(place, read.text, page=number, raw=read.doubtful)
         plain = unconfused(read.text)
         if plain != read.text:
-            yield View(place, plain, page=number)
+            yield View(place, plain, page=number, raw=read.doubtful)
 
 
 def read_all(
@@ -274,20 +292,39 @@ def stacked(lines: Sequence[Image.Image]) -> Image.Image:
     return sheet
 
 
+def read_astray(page: Image.Image, engine: str, dpi: int) -> list[Read] | None:
+    """What is written on a page sideways, aslant or pale; None when the engine fails."""
+    cuts, found = cuts_astray(page), []
+    while batch := list(islice(cuts, _CUTS)):
+        framed = (ImageOps.expand(cut, _MARGIN // 2, 255) for cut in batch)
+        ways = [way for cut in framed for way in (cut, cut.rotate(180))]
+        answer = _ask(ways, engine, dpi, _AS_LINES)
+        if answer is None:
+            return None
+        for both in zip(answer[::2], answer[1::2], strict=True):
+            least = max(way.mean for way in both) - _AS_GOOD
+            # The wrong way up is nonsense, in which a short name would turn up by chance.
+            found += [way.surely(_LEAST_ASTRAY) for way in both if way.mean >= least]
+            found += [replace(way, doubtful=True) for way in both]
+    return found
+
+
 def _read(
     pictures: Sequence[Image.Image], engine: str, dpi: int, *, whole: bool
 ) -> list[list[Read] | None]:
     """What each picture says; None for all of them when the engine fails on one."""
     inked = [at for at, picture in enumerate(pictures) if _has_ink(picture)]
     found: list[list[Read] | None] = [[Read()] for _ in pictures]
-    if not inked:
-        return found
-    answer = _ask([pictures[at] for at in inked], engine, dpi)
+    answer = _ask([pictures[at] for at in inked], engine, dpi) if inked else []
     for at, index in enumerate(inked):
         found[index] = None if answer is None else [answer[at]]
         if answer is not None and whole:
             more = _turned(pictures[index], answer[at], engine, dpi)
             found[index] = None if more is None else [answer[at], *more]
+    for at, reads in enumerate(found):
+        if whole and reads is not None:  # also where nothing is dark enough to count as ink
+            more = read_astray(pictures[at], engine, dpi)
+            found[at] = None if more is None else [*reads, *more]
     return found
 
 
@@ -302,7 +339,7 @@ def _turned(picture: Image.Image, read: Read, engine: str, dpi: int) -> list[Rea
     sheets = [stacked(cuts[at : at + _CUTS]) for at in range(0, len(cuts), _CUTS)]
     more = _ask(sheets, engine, dpi)
     # What was upright is nonsense now, and a short name would turn up in it by chance.
-    return more and [Read([[s.text] for s in one.stretches if s.sure >= SURE]) for one in more]
+    return more and [one.surely() for one in more]
 
 
 def _other_ways(picture: Image.Image, stretch: Stretch) -> list[Image.Image]:
@@ -329,21 +366,32 @@ def _has_ink(picture: Image.Image) -> bool:
     return not isinstance(darkest, float | int) or lightest - darkest > _INK  # type: ignore[operator]
 
 
-def _ask(pictures: Sequence[Image.Image], engine: str, dpi: int) -> list[Read] | None:
+def _ask(
+    pictures: Sequence[Image.Image], engine: str, dpi: int, layout: str = _AS_PAGE
+) -> list[Read] | None:
     """What is read on each picture; the same pixels are read once."""
     wanted = [_portable(picture) for picture in pictures]
     different = {page: at for at, page in enumerate(dict.fromkeys(wanted))}
-    found = _answer(list(different), engine, dpi)
+    found = _answer(list(different), engine, dpi, layout)
     return None if found is None else [found[different[page]] for page in wanted]
 
 
-def _answer(pages: Sequence[bytes], engine: str, dpi: int) -> list[Read] | None:
+def _answer(pages: Sequence[bytes], engine: str, dpi: int, layout: str) -> list[Read] | None:
     handles = [_in_memory(page) for page in pages]
     try:
         listed = "".join(f"/proc/self/fd/{handle}\n" for handle in handles).encode()
         handles.append(_in_memory(listed))
         done = subprocess.run(  # noqa: S603 - fixed arguments, the pictures go in by descriptor
-            [engine, f"/proc/self/fd/{handles[-1]}", "-", "--dpi", str(dpi), "tsv"],
+            [
+                engine,
+                f"/proc/self/fd/{handles[-1]}",
+                "-",
+                "--dpi",
+                str(dpi),
+                "--psm",
+                layout,
+                "tsv",
+            ],
             stdin=subprocess.DEVNULL,
             capture_output=True,
             timeout=_SECONDS * len(pages),

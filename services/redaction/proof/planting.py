@@ -75,6 +75,17 @@ def picture_of_the_name() -> bytes:
     return made.getvalue()
 
 
+def pages_astray() -> list[Image.Image]:
+    """The name dark on its side, and pale at a slant."""
+    with Image.open(io.BytesIO(picture_of_the_name())) as picture:
+        dark = picture.crop((0, 30, 600, 130)).reduce(2)
+    pale = dark.point([204 + level // 5 for level in range(256)])
+    return [
+        dark.rotate(90, expand=True),
+        pale.rotate(40, Image.Resampling.BILINEAR, expand=True, fillcolor=255),
+    ]
+
+
 def sheets_with(first: bytes, more: Sequence[Image.Image]) -> bytes:
     """A picture and more of them in one file, which costs one start of an engine."""
     made = io.BytesIO()

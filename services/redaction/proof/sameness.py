@@ -17,13 +17,11 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 from services.redaction.proof.evidence import Seen
-
-Box = tuple[int, int, int, int]
+from services.redaction.proof.shapes import Box, spans
 
 _FEW_SHADES = 8  # a page kept in so few is compared exactly, after the source is put in them
 _CODED = 80  # levels: what a lossy coding may change at a point
@@ -202,24 +200,11 @@ def _cuts(ink: Image.Image) -> Iterator[Box]:
     if ink.getbbox() is None:
         return
     _, rows = ink.getprojection()
-    for top, bottom in _runs(rows, _GAP):
+    for top, bottom in spans(rows, _GAP):
         columns, _ = ink.crop((0, top, ink.width, bottom)).getprojection()
-        for left, right in _runs(columns, _BESIDE):
+        for left, right in spans(columns, _BESIDE):
             if bottom - top > _THIN and right - left > _THIN:
                 yield _inside((left - _EDGE, top - _EDGE, right + _EDGE, bottom + _EDGE), ink.size)
-
-
-def _runs(profile: Sequence[int], gap: int) -> Iterator[tuple[int, int]]:
-    """Stretches with ink, those nearer than the gap as one."""
-    inked = [at for at, level in enumerate(profile) if level]
-    if not inked:
-        return
-    start = inked[0]
-    for last, at in pairwise(inked):
-        if at - last > gap:
-            yield start, last + 1
-            start = at
-    yield start, inked[-1] + 1
 
 
 def _inside(box: Box, size: tuple[int, int]) -> Box:

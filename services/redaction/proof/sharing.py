@@ -4,7 +4,8 @@ A page of which the source's pixels are known is compared with them (``sameness`
 not the source's is read, with a sample of what is. Every other page is read whole. A sample that
 does not read as the evidence says, or not surely, has its page read whole; one that plainly says
 something else has every page read. So has a page of a few words: the source may have been read
-upside down, and the sample would be too.
+upside down, and the sample would be too. Writing that is sideways, aslant or pale (``astray``) is
+read on every page, whatever the evidence says.
 """
 
 from __future__ import annotations
@@ -22,7 +23,6 @@ from PIL import Image, ImageChops
 from services.redaction.proof import ocr
 from services.redaction.proof.evidence import Evidence, Seen
 from services.redaction.proof.sameness import (
-    Box,
     compare,
     cut_of,
     lines_of,
@@ -31,6 +31,7 @@ from services.redaction.proof.sameness import (
     sample,
 )
 from services.redaction.proof.search import View
+from services.redaction.proof.shapes import Box
 from services.redaction.proof.specimen import likeness
 from services.redaction.proof.views import Found, Unreadable
 from shared.domain.errors import Unavailable
@@ -97,7 +98,7 @@ class _Sharing:
         self._engine, self._evidence, self._key = engine, evidence, key
         self._account = account
         self._asked: list[_Asked] = []
-        self._said: list[View] = []
+        self._said: list[Found] = []
 
     def views(self) -> Iterator[Found]:
         try:
@@ -146,7 +147,16 @@ class _Sharing:
                 self._account.whole.add(number)
                 continue
             self._account.same.add(number)
+            self._astray(number, shown)
             yield from self._parts(number, shown, found.same, found.cuts)
+
+    def _astray(self, number: int, shown: Image.Image) -> None:
+        """Reads what the source's reader may have passed over, or boxed with other words."""
+        reads = ocr.read_astray(shown, self._engine, ocr.DPI)
+        if reads is None:
+            self._said.append(Unreadable(ocr.READ, "ocr-failed", number))
+        else:
+            self._said += ocr.text_views(reads, number)
 
     def _parts(
         self, number: int, shown: Image.Image, same: Sequence[Seen], cuts: Sequence[Box]

@@ -90,7 +90,9 @@ def verify_files(
     more = {
         "structure": edition, "kept": bool(kept), "ocr": engine is not None, "same-pixels": shared,
     }  # fmt: skip
-    run_control({report.kind for report in reports}, engine, others=looked.others, shared=shared)
+    astray = shared or any(report.pages_read for report in reports)
+    kinds = {report.kind for report in reports}
+    run_control(kinds, engine, others=looked.others, shared=shared, astray=astray)
     return Report(
         VERIFIER,
         audience or "",
@@ -186,7 +188,7 @@ def _findings(
             yield Finding(index, view.place, view.reason, view.page or 0)
             continue
         looked.specimen |= view.place == eyes.SPECIMEN
-        if view.place == eyes.READ:
+        if view.place == eyes.READ and not view.raw:
             for needle in needles.near.fragments(looked.unsaid(view)):
                 yield Finding(
                     index, view.place, "fragment", view.page or 0, needle.entry, needle.kind
