@@ -8,6 +8,7 @@ was found, 2 the request or the register cannot be used, 3 the positive control 
 
 from __future__ import annotations
 
+import gc
 import json
 import mmap
 import os
@@ -22,6 +23,7 @@ from shared.domain.errors import Corrupt, Invalid, LockgateError
 
 _OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show"})
 _CLEAN, _FOUND, _UNUSABLE, _BROKEN = range(4)
+_NEW_OBJECTS = 50_000  # between two searches for rubbish
 
 
 def main(requests: TextIO, answers: TextIO) -> int:
@@ -86,4 +88,7 @@ def _unreadable() -> Invalid:
 
 
 if __name__ == "__main__":
+    # Modules stay to the end, and a page leaves thousands of objects without a cycle among them.
+    gc.freeze()
+    gc.set_threshold(_NEW_OBJECTS)
     sys.exit(main(sys.stdin, sys.stdout))

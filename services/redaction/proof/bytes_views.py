@@ -20,7 +20,8 @@ _SURE = re.compile(rb"(?:" + _CHARACTER + rb"|[\r\n]){24,}")
 _LATIN = re.compile(rb"[\t\x20-\x7e\xa0-\xff]{6,}")
 # In pixels a run counts that has as many letters and digits as the shortest value looked for there.
 _LETTERS, _SIGNS = rb"[A-Za-z0-9\xc0-\xd6\xd8-\xf6\xf8-\xfe]", rb"[\t\x20-/:-@[-`{-~\xa0-\xbf]"
-_DENSE_LATIN = re.compile(rb"(?:" + _LETTERS + _SIGNS + rb"{0,8}+){6,}+")
+_LETTER = _LETTERS + _SIGNS + rb"{0,8}+"
+_DENSE_LATIN = re.compile(_LETTER + rb"(?:" + _LETTER + rb"){5,}+")
 # Runs of one shade are most of a page and no value. Each is looked for by itself: a beginning that
 # is always the same is found many times faster than one of several.
 _ONE_SHADE = [re.compile(shade * 4 + shade + b"*") for shade in (b"\xff", b"\0", b"\x55", b"\xaa")]
@@ -28,9 +29,6 @@ _UTF16LE = re.compile(rb"(?:[\x20-\xff][\x00-\x02]){5,}")
 _UTF16BE = re.compile(rb"(?:[\x00-\x02][\x20-\xff]){5,}")
 _HEX = re.compile(rb"(?:[0-9A-Fa-f]{2}\s{0,2}){6,}")
 _BASE64 = re.compile(rb"(?:[A-Za-z0-9+/_-]{4,}[\r\n]{0,2}){3,}")
-
-
-_OFTEN = 6  # characters: shorter stretches stand everywhere in pictures
 
 
 class _Stretches:
@@ -41,15 +39,11 @@ class _Stretches:
 
     def __init__(self, characters: bytes, least: int) -> None:
         self._kinds = bytes(code in characters for code in range(256))
-        self._kept = bytes(code if code in characters else 0 for code in range(256))
-        self._seldom = least > _OFTEN
-        self._run = re.compile(b"\1" * least + b"\1*" if self._seldom else b"[^\0]{%d,}+" % least)
+        self._run = re.compile(b"\1" * least + b"\1*")  # a literal beginning is found quickest
 
     def of(self, data: bytes) -> bytes:
         """All of them, with a character between that none of them has."""
-        if not self._seldom:
-            return b"\0".join(self._run.findall(data.translate(self._kept)))
-        found = self._run.finditer(data.translate(self._kinds))  # quick where there are few
+        found = self._run.finditer(data.translate(self._kinds))
         return b"\0".join([data[hit.start() : hit.end()] for hit in found])
 
 

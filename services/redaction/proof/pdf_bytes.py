@@ -38,6 +38,7 @@ class PdfBytes:
         self.objects = objects(data)
         self._decoded: dict[int, Decoded] = {}
         self._whole: set[int] = set()
+        self._ordinary: set[int] = set()
         self._kept = 0
         self._values: dict[int, Any] = {}
         self.by_number = {item.number: item for item in self.objects}
@@ -56,10 +57,18 @@ class PdfBytes:
             known = decode(item, self.by_number)
             if known.whole:
                 self._whole.add(item.start)
-            self._kept += 0 if known.image else len(known.data)
+            if known.image:
+                return known
+            if b"begincmap" not in known.data:
+                self._ordinary.add(item.start)
+            self._kept += len(known.data)
             if self._kept < _KEPT_BYTES:
                 self._decoded[item.start] = known
         return known
+
+    def known_ordinary(self, item: RawObject) -> bool:
+        """Whether the stream was decoded before, and is no coded picture and no font's map."""
+        return item.start in self._ordinary
 
     def value(self, reference: Any) -> Any:
         """What a value is, references followed."""
@@ -112,7 +121,8 @@ class PdfBytes:
 
         Rows of a cross-reference table are left out: ten digits each, of which no one is text.
         """
-        left, at = [], 0
+        left: list[bytes | memoryview] = []
+        at = 0
         for item in self.objects:
             left.append(self.data[at : item.start])
             at = item.end

@@ -33,7 +33,7 @@ class RawObject:
     start: int
     end: int
     body: bytes
-    stream: bytes | None
+    stream: memoryview | None  # no copy: the streams are nearly all of a long file
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +69,7 @@ def decode(item: RawObject, everything: dict[int, RawObject]) -> Decoded:
     Raises:
         Undecodable: when a filter is unknown or the data do not fit it.
     """
-    data = item.stream or b""
+    data = bytes(item.stream or b"")
     filters = _filters(item.body, everything)
     parameters = _parameters(item.body, everything, len(filters))
     if filters == [b"FlateDecode"] and not any(parameters):
@@ -126,7 +126,7 @@ def _object(data: bytes, hit: re.Match[bytes]) -> RawObject:
     stop = _stream_end(data, body, begins.end())
     after = data.find(b"endobj", stop)
     close = len(data) if after < 0 else after + 6
-    return RawObject(number, start, close, body, data[begins.end() : stop])
+    return RawObject(number, start, close, body, memoryview(data)[begins.end() : stop])
 
 
 def _stream_end(data: bytes, body: bytes, start: int) -> int:

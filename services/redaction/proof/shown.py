@@ -258,8 +258,7 @@ class _Follower:
             self._array(shown)
             return
         scale, across, up, high = upright[0], float(x), float(y), upright[3]
-        value = _unhex(shown[1:-1])
-        codes, text, advance = now.font.read(value)
+        value, codes, text, advance = _word(now.font, shown)
         end = across + advance / 1000 * now.size * now.stretch * scale
         self._line = (scale, 0.0, 0.0, high, across, up)
         self._pen = (scale, 0.0, 0.0, high, end, up)
@@ -477,6 +476,13 @@ def _unescaped(quoted: bytes) -> bytes:
         return quoted
     plain, _ = codecs.escape_decode(quoted)
     return bytes(plain)
+
+
+@lru_cache(maxsize=4096)
+def _word(font: Font, shown: bytes) -> tuple[bytes, str, str, float]:
+    """A hexadecimal string and what the font reads in it: most words of a file come again."""
+    value = _unhex(shown[1:-1])
+    return value, *font.read(value)
 
 
 def _unhex(digits: bytes) -> bytes:

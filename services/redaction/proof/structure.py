@@ -95,7 +95,7 @@ def _between(data: bytes, everything: list[RawObject]) -> bool:
 def _streams(file: PdfBytes, shown: frozenset[str]) -> Iterator[str]:
     claimed: set[str] = set()
     for item in file.objects:
-        if item.stream is None:
+        if item.stream is None or file.known_ordinary(item):
             continue
         try:
             content = file.content(item)
