@@ -29,7 +29,7 @@ from services.redaction.proof.shapes import (
     worn,
 )
 
-_INK, _PALE, _PRINT = 56, 7, 130  # levels darker than the ground
+_INK, _PALE, _PRINT, _GREY = 56, 7, 130, 160  # levels darker than the ground
 _PLAIN = 80  # levels: so dark, level print is read with the rest of its page
 _GAPS = (1, 2)  # half of what lies between letters, small and large, on the page at half its size
 _SHORTEST, _THINNEST, _THICKEST = 26, 8, 90  # of a word that does not lie level
@@ -126,6 +126,9 @@ def _pale(page: Image.Image, half: Image.Image) -> Iterator[Image.Image]:
     grain = _level_of(depth.histogram(), 0.5)
     beside_print = grown(above(depth, _PRINT), 2, 2)
     clear = solid(ImageChops.subtract(above(depth, _PALE + 2 * grain), beside_print), 1, 0)
+    # Small print is grey at this size as well, but its strokes are not broad.
+    grey = ImageChops.subtract(above(depth, _PRINT - 10), above(depth, _GREY))
+    clear = ImageChops.lighter(clear, solid(grey, 1, 1))
     for group in _groups(clear, _CELL // 2):
         box = _times(group, _CELL // 2, edge=6)
         counts = depth.crop(box).histogram(clear.crop(box))

@@ -5,11 +5,12 @@ from __future__ import annotations
 import io
 import json
 import zlib
+from itertools import pairwise
 
 import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFont
 
-from services.redaction.proof import astray, ocr, shapes, verify_files
+from services.redaction.proof import astray, ocr, shapes, sharing, verify_files
 from services.redaction.proof.control import run_control
 from services.redaction.proof.evidence import Evidence, Seen, SourcePage
 from services.redaction.proof.report import Report
@@ -44,15 +45,16 @@ def stamped(page: Image.Image, text: str, at, size: int, degrees: int, shade=0) 
 
 
 def in_a_cell(text: str, degrees: int) -> tuple[Image.Image, list[Seen]]:
-    """A table below print, with headings on their side close between its rules."""
-    page, words = printed(5)
-    pen = ImageDraw.Draw(page)
-    for left in (300, 330, 360):
-        for top, bottom in ((260, 430), (430, 470), (470, 510)):
-            pen.rectangle((left, top, left + 30, bottom), outline=0, width=2)
-    for column, heading in enumerate(("Seen", text, "Date")):
-        page = stamped(page, heading, (315 + 30 * column, 345), 20, degrees)
-    return page, words
+    """A table between lines of print, with a heading on its side close between its rules."""
+    page, words = printed(20)
+    pen, font = ImageDraw.Draw(page), ImageFont.load_default(22)
+    pen.rectangle((0, 235, 900, 575), fill=255)
+    for top, bottom in pairwise((260, 430, 470, 510, 550)):
+        for left, right in pairwise((90, 300, 330, 360, 390, 820)):
+            pen.rectangle((left, top, right, bottom), outline=0, width=2)
+            pen.text((left + 8, top + 8), "x" if top > 260 else "", fill=0, font=font)
+    page = stamped(page, text, (345, 345), 20, degrees)
+    return page, [word for word in words if not 235 < word.y0 < 575]
 
 
 def marked(text: str, lines: int, *how: int) -> tuple[Image.Image, list[Seen]]:
@@ -94,8 +96,9 @@ def test_a_name_astray_is_found(kind):
 
 
 @pytest.mark.parametrize("kind", ["upwards in a cell", "a watermark under print"])
-def test_evidence_does_not_vouch_for_a_name_astray(kind):
-    """The source's reader missed it, or took the headings for a level word: it is read anyway."""
+def test_evidence_does_not_vouch_for_a_name_astray(monkeypatch, kind):
+    """The source's reader missed it, or took the heading for a level word: it is read anyway."""
+    monkeypatch.setattr(sharing, "sample", lambda lines, *_: lines[-1:])  # not that word's line
     page, words = PAGES[kind](NAME)
     report = proved(page, [*words, *(Seen("ESE", 298, y, 392, y + 60, 0) for y in (255, 315, 375))])
     assert report.files[0].pages_same == "1"
