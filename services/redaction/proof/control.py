@@ -87,12 +87,9 @@ def run_control(
 
 
 def _astray(engine: str, needles: Matcher) -> None:
-    pages = planting.pages_astray()
-    seen = set()
-    for number, page in enumerate(pages):
-        views = text_views(read_astray(page, engine, DPI) or [], number)
-        seen |= {view.page for view in _hits(views, needles)}
-    _require("ocr-astray", frozenset(range(len(pages))) - seen)
+    views = text_views(read_astray(planting.page_astray(), engine, DPI) or [], 1)
+    seen = {needle.form for view in views for needle in search(needles, view)}
+    _require("ocr-astray", frozenset(planting.NAME.lower().split()) - seen)
 
 
 def _places(found: Iterable[Found], needles: Matcher) -> set[str]:

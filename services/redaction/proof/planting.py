@@ -75,15 +75,16 @@ def picture_of_the_name() -> bytes:
     return made.getvalue()
 
 
-def pages_astray() -> list[Image.Image]:
-    """The name dark on its side, and pale at a slant."""
-    with Image.open(io.BytesIO(picture_of_the_name())) as picture:
-        dark = picture.crop((0, 30, 600, 130)).reduce(2)
-    pale = dark.point([204 + level // 5 for level in range(256)])
-    return [
-        dark.rotate(90, expand=True),
-        pale.rotate(40, Image.Resampling.BILINEAR, expand=True, fillcolor=255),
-    ]
+def page_astray() -> Image.Image:
+    """One part of the name dark on its side, the other pale at a slant."""
+    from PIL import ImageDraw, ImageFont  # noqa: PLC0415 - seldom needed, and slow to load
+
+    page = Image.new("L", (500, 250), 255)
+    for part, shade, degrees, left in zip(NAME.split(), (0, 204), (90, 40), (0, 250), strict=True):
+        half = Image.new("L", (250, 250), 255)
+        ImageDraw.Draw(half).text((125, 125), part, shade, ImageFont.load_default(32), anchor="mm")
+        page.paste(half.rotate(degrees, Image.Resampling.BILINEAR, fillcolor=255), (left, 0))
+    return page
 
 
 def sheets_with(first: bytes, more: Sequence[Image.Image]) -> bytes:
