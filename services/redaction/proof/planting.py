@@ -75,6 +75,18 @@ def picture_of_the_name() -> bytes:
     return made.getvalue()
 
 
+def page_astray() -> Image.Image:
+    """One part of the name dark on its side, the other pale at a slant."""
+    from PIL import ImageDraw, ImageFont  # noqa: PLC0415 - seldom needed, and slow to load
+
+    page = Image.new("L", (500, 250), 255)
+    for part, shade, degrees, left in zip(NAME.split(), (0, 204), (90, 40), (0, 250), strict=True):
+        half = Image.new("L", (250, 250), 255)
+        ImageDraw.Draw(half).text((125, 125), part, shade, ImageFont.load_default(32), anchor="mm")
+        page.paste(half.rotate(degrees, Image.Resampling.BILINEAR, fillcolor=255), (left, 0))
+    return page
+
+
 def sheets_with(first: bytes, more: Sequence[Image.Image]) -> bytes:
     """A picture and more of them in one file, which costs one start of an engine."""
     made = io.BytesIO()
