@@ -38,6 +38,7 @@ _BETWEEN = re.compile(
     rb"|\btrailer\s*<<(?:[^<>()]|\([^()]*\)|<[0-9A-Fa-f]*>)*>>"
     rb"|\bstartxref\s+\d+|%%EOF"
 )
+_TAIL = 64  # bytes in which a file ends; stripping the whole would copy it
 _JPEG_ALLOWED = frozenset({0xE0, 0xDB, 0xC0, 0xC2, 0xC4, 0xDA, 0xDD})
 
 
@@ -48,7 +49,7 @@ def edition_faults(data: bytes, shown: frozenset[str]) -> Iterator[str]:
     """
     if data.count(b"%%EOF") != 1 or data.count(b"startxref") != 1:
         yield "not-one-revision"
-    if not data.startswith(b"%PDF-") or not data.rstrip(b"\r\n").endswith(b"%%EOF"):
+    if not data.startswith(b"%PDF-") or not data[-_TAIL:].rstrip(b"\r\n").endswith(b"%%EOF"):
         yield "bytes-around-file"
     trailers = _TRAILER.findall(data)
     if len(trailers) != 1 or b"/Prev" in trailers[0] or b"/XRefStm" in trailers[0]:
