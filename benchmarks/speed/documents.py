@@ -13,7 +13,7 @@ from benchmarks.speed import material
 from benchmarks.speed.cost import cost_of, peak_bytes, spent
 from benchmarks.speed.detection import Result
 from services.redaction import offline, pipeline
-from services.redaction.detectors import detect
+from services.redaction.disputed import DETECT
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.readers.client import RenderedPage, read_document, render_pages
@@ -40,7 +40,7 @@ def born_digital(file: str, pages: int, edition: str, *, engine: bool) -> Result
     reading = result.reading
     if edition == "page":
         reading = replace(reading, edition=EditionKind.PAGE)
-    spans, detect_cost = cost_of(lambda: detect(reading.text, register))
+    spans, detect_cost = cost_of(lambda: DETECT(reading.text, register))
     wanted = pipeline.Wanted(PANEL, register, spans, "Document 1")
 
     def render() -> Iterator[RenderedPage]:
@@ -70,7 +70,7 @@ def scanned(file: str, pages: int) -> Result:
     result, reading_cost = cost_of(lambda: read_document(sandbox, source, ocr=True))
     reading: Reading = result.reading
     before = spent()
-    wanted = pipeline.Wanted(PANEL, register, detect(reading.text, register), "Document 1")
+    wanted = pipeline.Wanted(PANEL, register, DETECT(reading.text, register), "Document 1")
     with pipeline.Witness() as witness:
         made = pipeline.build(
             reading,
