@@ -268,7 +268,7 @@ def test_a_table_drawn_cell_by_cell_is_a_table():
     )  # fmt: skip
     assert rows(reading) == [
         ["Date", "Agency", "Event"],
-        ["03/05/ 2015", "Police", "They came to the house twice and Smith-Jones let them in"],
+        ["03/05/2015", "Police", "They came to the house twice and Smith-Jones let them in"],
         ["2 May", "Primary School", "Absent"],
     ]
     assert texts(reading, BlockKind.PARAGRAPH) == ["Afterwards nothing more was heard of it."]
