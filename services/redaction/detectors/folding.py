@@ -127,14 +127,17 @@ class Folded:
         return stop
 
     def mapped(self, spans: list[Span]) -> list[Span]:
-        """The spans over the same places of the original text."""
+        """The list, each span put over the same place of the original text.
+
+        It is changed and not copied: a long text has tens of thousands.
+        """
         if self.origin is None or self.breaks is None:
             return spans
         first = self.breaks[1]  # up to here nothing has moved
-        return [
-            span if span.end < first else moved(span, self.start(span.start), self.end(span.end))
-            for span in spans
-        ]
+        for at, span in enumerate(spans):
+            if span.end >= first:
+                spans[at] = moved(span, self.start(span.start), self.end(span.end))
+        return spans
 
 
 _ODD = re.compile(r"[^\x00-\x7f]")

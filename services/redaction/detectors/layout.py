@@ -18,6 +18,7 @@ _RAGGED = 0.9  # letters of print differ in width, so full lines differ in lengt
 _PARAGRAPH = re.compile(r"^[^\n]+(?:\n[^\n]+)+", re.MULTILINE)
 _COLUMNS = re.compile(r"\t| \| |   |  [A-Z]{2,4}$")  # the last: initials that sign an entry
 _UNEVEN = ("  ", " \n", "\n ", "\n>", "\r")
+_SPACIOUS = re.compile(r"^(?:[ >]|.*  ).*", re.MULTILINE)
 _DOUBLED = re.compile(r"  (?=\S)(?!(?<=\d  )[A-Z])")  # but "26 Jan 27  New birth visit"
 _LINE_END = re.compile(r"[ \r](?<![ \r].)[ \r]*+\n")
 _PROSE = re.compile(r"(?<![^ ])[a-z]+,? (?:\S+ ){0,3}[a-z]+(?![^ ,.])")
@@ -37,7 +38,7 @@ def evened(text: str) -> str:
     """The text without margins, marks of quotation and spaces too many; columns keep theirs."""
     if not any(sign in text for sign in _UNEVEN) and not text.startswith((" ", ">")):
         return text
-    even = "\n".join(map(_evened, text.split("\n")))
+    even = _SPACIOUS.sub(lambda line: _evened(line[0]), text)
     return _LINE_END.sub(lambda end: "\n".ljust(len(end[0]), NOTHING), even)
 
 
