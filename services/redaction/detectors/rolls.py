@@ -27,13 +27,13 @@ from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 
 # How a label ends that people follow.
-_LED = words(
+_LED = heads.ROLE_NOUNS | words(
     """present attending attendees attendance apologies invited absent shift duty staff sleep-in sleep nights night days late early
     supervisor supervisee chair chaired minutes minuted author interviewer interviewee signed sgd chaperone referrer coordinator facilitator witness
     witnesses by with to cc bcc owner action actions lead worker workers keyworker participants members member friends siblings visitors crew
     driver escort caller informant carer carers names name seen came there involved who maker taker buddy escorts staffing panel initials
     responsible kids children sons daughters grandchildren twins brothers sisters cousins nephews nieces occupants tenants contributors observers students cover covering professionals people family agreed discussed"""
-) | {role.rpartition(" ")[2] for role in heads.ROLES}
+)
 _POSTS = heads.ROLE_NOUNS | heads.RELATIONS
 _WHOSE = words("staff who people witnesses professionals")
 _NOT_LED = words(
