@@ -26,6 +26,8 @@ _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
 _MOST_YEARS = 150
 _PAGE_DPI = (150, 300)
+_WEB_THREADS = 32
+_WEB_THREADS_RANGE = range(4, 513)
 _USUAL_PORTS = {"http": ":80", "https": ":443"}
 _FACTORY = re.compile(r"[A-Za-z_][\w.]*:[A-Za-z_]\w*")
 
@@ -120,6 +122,15 @@ class Settings:
     """Where an OpenTelemetry collector takes spans, OTLP over HTTP; empty: they go nowhere."""
     log_json: bool
     """One JSON object a line instead of text for people."""
+    # Later settings stand last and have defaults: programs make a ``Settings`` without them.
+    mail_token_file: Path | None = None
+    """OAuth access token of the mail user, read anew for each message; instead of a password."""
+    blobs_use_role: bool = False
+    """Whether buckets are reached with the temporary credentials of the machine's or pod's role."""
+    web_threads: int = _WEB_THREADS
+    """Requests that one process answers at once; uploads and downloads get only some of them."""
+    require_landlock: bool = False
+    """Whether no file is read on a kernel that has no Landlock."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -268,6 +279,17 @@ def _scrub_rate(env: Env, name: str) -> int:
     return rate
 
 
+def _web_threads(env: Env, name: str) -> int:
+    threads: int = env.int(name, _WEB_THREADS)
+    if threads not in _WEB_THREADS_RANGE:
+        raise ValueError(name)
+    return threads
+
+
+def _flag(*, default: bool) -> Callable[[Env, str], bool]:
+    return lambda env, name: bool(env.bool(name, default))
+
+
 def _kept(default: int, most: int) -> Callable[[Env, str], int]:
     def read(env: Env, name: str) -> int:
         time: int = env.int(name, default)
@@ -325,11 +347,15 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "pdf_certificate_file": _file,
     "pdf_certificate_password_file": _file,
     "log_witnesses": _listed,
-    "log_entries_public": lambda env, name: bool(env.bool(name, True)),
+    "log_entries_public": _flag(default=True),
     "scrub_mib_a_second": _scrub_rate,
     "sources_from_months": _kept(6, _MOST_YEARS * 12),
     "sources_due_months": _kept(12, _MOST_YEARS * 12),
     "case_record_years": _kept(35, _MOST_YEARS),
     "otlp_url": _url("", required_host=True),
-    "log_json": lambda env, name: bool(env.bool(name, False)),
+    "log_json": _flag(default=False),
+    "mail_token_file": _file,
+    "blobs_use_role": _flag(default=False),
+    "web_threads": _web_threads,
+    "require_landlock": _flag(default=False),
 }

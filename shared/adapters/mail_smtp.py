@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from email.message import EmailMessage
+from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from shared.adapters.mail_message import compose
@@ -33,15 +34,17 @@ class SmtpPlace:
     tls: str
     user: str = ""
     password: str = field(default="", repr=False)
+    token_file: Path | None = None
 
 
-def smtp_place(url: str, password: str = "") -> SmtpPlace:
+def smtp_place(url: str, password: str = "", token_file: Path | None = None) -> SmtpPlace:
     """The next hop of a URL; raises Invalid ``mail-url``."""
     parts = urlsplit(url)
     if parts.scheme not in _PORTS or not parts.hostname or parts.password:
         raise Invalid("mail-url", "Use smtps://, smtp+starttls:// or smtp:// and a host name.")
     port = parts.port or _PORTS[parts.scheme]
-    return SmtpPlace(parts.hostname, port, parts.scheme, unquote(parts.username or ""), password)
+    user = unquote(parts.username or "")
+    return SmtpPlace(parts.hostname, port, parts.scheme, user, password, token_file)
 
 
 class SmtpMail:

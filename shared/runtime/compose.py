@@ -265,7 +265,8 @@ def open_mail(settings: Settings, clock: Clock) -> MailSender:
         folder = _path(settings.mail_url, settings.under_data("mail"))
         return FolderMail(folder, settings.mail_from, clock)
     if scheme in ("smtp", "smtps", "smtp+starttls"):
-        place = smtp_place(settings.mail_url, read_secret(settings.mail_password_file))
+        password = read_secret(settings.mail_password_file)
+        place = smtp_place(settings.mail_url, password, settings.mail_token_file)
         return SmtpMail(place, settings.mail_from, clock)
     raise _unknown("mail_url")
 
