@@ -10,13 +10,13 @@ from email.utils import parsedate_to_datetime
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
-import requests
 from cryptography import x509
 from sqlalchemy import text
 
 from services.doctor.check import ATTENTION, BROKEN, OK, Check
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.db import reading
+from shared.adapters.http_client import open_session
 from shared.runtime import compose
 from shared.settings import Settings, variable
 
@@ -58,10 +58,11 @@ def _clocks(settings: Settings, service: str) -> Iterator[tuple[str, datetime]]:
 
 
 def _dated(address: str, name: str, settings: Settings) -> Iterator[tuple[str, datetime]]:
-    verify = str(settings.inner_ca_file) if settings.inner_ca_file else True
+    ca = str(settings.inner_ca_file) if settings.inner_ca_file else None
     try:
-        answer = requests.head(address, timeout=_SECONDS, allow_redirects=False, verify=verify)
-    except requests.RequestException:
+        with open_session(ca) as session:
+            answer = session.head(address, timeout=_SECONDS, allow_redirects=False)
+    except OSError:
         return  # whether it answers is looked at elsewhere
     if date := answer.headers.get("Date"):
         yield name, parsedate_to_datetime(date).replace(tzinfo=UTC)

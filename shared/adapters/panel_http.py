@@ -7,6 +7,7 @@ from collections.abc import Iterator
 import requests
 from urllib3.exceptions import HTTPError
 
+from shared.adapters.http_client import open_session, unreachable
 from shared.domain.errors import Refused, Unavailable
 from shared.ports.source import Source
 
@@ -24,18 +25,24 @@ class HttpPanelGateway:
     def deliver(self, pack: str, package: Source) -> bytes:
         """Hand a package over and return the receipt; see the port for what it raises."""
         try:
-            with requests.put(
-                f"{self._url}/packs/{pack}",
-                data=_Sized(package),
-                headers={"Content-Type": "application/octet-stream"},
-                timeout=_TIMEOUT,
-                allow_redirects=False,
-                stream=True,
-            ) as response:
+            with (
+                open_session() as session,
+                session.put(
+                    f"{self._url}/packs/{pack}",
+                    data=_Sized(package),
+                    headers={"Content-Type": "application/octet-stream"},
+                    timeout=_TIMEOUT,
+                    allow_redirects=False,
+                    stream=True,
+                ) as response,
+            ):
                 return self._receipt(response)
-        except (requests.RequestException, HTTPError) as error:
-            raise Unavailable(
-                "panel-unreachable", "The Panel's gateway does not answer."
+        except (OSError, HTTPError) as error:
+            raise unreachable(
+                error,
+                "panel-unreachable",
+                "The Panel's gateway",
+                certificate_code="panel-certificate",
             ) from error
 
     def _receipt(self, response: requests.Response) -> bytes:

@@ -14,6 +14,7 @@ from typing import Any
 
 import requests
 
+from shared.adapters.http_client import open_session, unreachable
 from shared.contracts.vault_wire import error_from_json, unframed
 from shared.domain.errors import Unavailable
 from shared.observe.trace import current
@@ -72,9 +73,7 @@ class ServiceClient:
         try:
             return self._try(method, path, again=not isinstance(how.get("data"), Iterator), **how)
         except (requests.RequestException, OSError) as error:
-            raise Unavailable(
-                f"{self._asked}-unavailable", f"The {self._asked} does not answer."
-            ) from error
+            raise unreachable(error, f"{self._asked}-unavailable", f"The {self._asked}") from error
 
     def _try(self, method: str, path: str, *, again: bool, **how: Any) -> requests.Response:
         """Ask, and once more when a connection that was kept turns out to be gone.
@@ -106,9 +105,7 @@ class ServiceClient:
     def _session(self) -> requests.Session:
         found: requests.Session | None = getattr(self._local, "session", None)
         if found is None:
-            found = requests.Session()
-            found.trust_env = False
-            found.verify = self._ca or True
+            found = open_session(self._ca, direct=True)
             self._local.session = found
         return found
 

@@ -13,8 +13,7 @@ import threading
 from collections import deque
 from collections.abc import Mapping, Sequence
 
-import requests
-
+from shared.adapters.http_client import open_session, unreachable
 from shared.observe.metrics import METRICS
 from shared.observe.trace import Span
 
@@ -36,9 +35,7 @@ class OtlpSpans:
         self._waiting: deque[Span] = deque()
         self._news = threading.Condition()
         self._ending = False
-        self._session = requests.Session()
-        self._session.trust_env = False
-        self._session.verify = ca or True
+        self._session = open_session(ca, direct=True)
         self._thread = threading.Thread(target=self._run, name="spans", daemon=True)
         self._thread.start()
 
@@ -65,6 +62,7 @@ class OtlpSpans:
                 self._news.wait_for(self._due, timeout=_PAUSE)
             self._send_all()
         self._send_all()
+        self._session.close()
 
     def _due(self) -> bool:
         return self._ending or len(self._waiting) >= _BATCH
@@ -80,7 +78,7 @@ class OtlpSpans:
                         _dropped("queue-full", 1)
                 return
             if reason:
-                _dropped("collector", len(batch))
+                _dropped("certificate" if reason == "certificate" else "collector", len(batch))
 
     def _next(self) -> list[Span]:
         with self._news:
@@ -96,8 +94,9 @@ class OtlpSpans:
                 timeout=_TIMEOUT,
                 allow_redirects=False,
             )
-        except (requests.RequestException, OSError):  # plain where the CA file is missing
-            return "again"
+        except OSError as error:  # those of requests are such, and a CA file may be missing
+            facts = unreachable(error, "collector-away", "The collector").facts
+            return "certificate" if "certificate" in facts else "again"
         if answer.ok:
             return ""
         return "again" if answer.status_code in _AGAIN else "refused"
