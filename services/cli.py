@@ -19,8 +19,10 @@ from services.keys_cli import keys
 from services.packages.cli import open_, recipient_key
 from shared.domain.errors import Invalid, LockgateError
 from shared.heap import share_heaps
+from shared.version import __version__
 
 _FILE = click.Path(path_type=Path, exists=True, dir_okay=False)
+_WITHOUT_OCR = "Install tesseract-ocr to have scans read by machine; now each waits for a person."
 
 
 class _Group(click.Group):
@@ -37,13 +39,13 @@ class _Group(click.Group):
 
 
 @click.group(cls=_Group, context_settings={"help_option_names": ["-h", "--help"]})
-@click.version_option("0.1.0", prog_name="lockgate")
+@click.version_option(__version__, prog_name="lockgate")
 def cli() -> None:
     """Secure document exchange for Child Safeguarding Practice Reviews."""
 
 
 def main() -> int:
-    """What the launcher calls; returns the exit status."""
+    """What the ``lockgate`` command calls; returns the exit status."""
     share_heaps()
     return int(cli.main(prog_name="lockgate", standalone_mode=True) or 0)
 
@@ -53,15 +55,25 @@ def main() -> int:
 @click.option("--no-demo-people", is_flag=True, help="Add nobody; there must be people already.")
 def run(*, no_demo_people: bool) -> None:
     """Start Lockgate: all four services, their workers and pages, in this process."""
+    import shutil
+    from urllib.parse import urlsplit
+
+    from services.demo.free_port import free_port
     from services.demo.people import demo_people, sign_in_lines
     from services.embedded import serve
     from shared.settings import load_settings
 
     settings = load_settings()
+    if not settings.port:  # chosen before the start: the site's address stands in emails
+        settings = load_settings(port=free_port())
 
-    def ready(site: Any) -> None:
-        click.echo(f"\nLockgate answers on {site.settings.base_url}")
-        click.echo(f"Data lies in {site.settings.data_dir.resolve()}\n")
+    def ready(_site: Any) -> None:
+        click.echo(f"\nLockgate answers on {settings.base_url}")
+        if urlsplit(settings.base_url).port != settings.port:
+            click.echo(f"It listens on {settings.host}:{settings.port}")
+        click.echo(f"Data lies in {settings.data_dir.resolve()}\n")
+        if shutil.which("tesseract") is None:
+            click.echo(f"{_WITHOUT_OCR}\n")
         if not no_demo_people:
             click.echo(sign_in_lines(settings))
         click.echo("Press Ctrl-C to stop. Your data stays.")

@@ -22,6 +22,7 @@ from shared.domain.errors import Invalid
 PREFIX = "LOCKGATE_"
 TEST_PREFIX = "LOCKGATE_TEST_"
 BENCH_PREFIX = "LOCKGATE_BENCH_"
+_PORT = 8080
 _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
 _MOST_YEARS = 150
@@ -142,8 +143,8 @@ def variable(name: str) -> str:
     return PREFIX + name.upper()
 
 
-def load_settings() -> Settings:
-    """The settings of this process.
+def load_settings(*, port: int | None = None) -> Settings:
+    """The settings of this process; with ``port``, as if LOCKGATE_PORT named that one.
 
     Raises Invalid ``setting-unknown`` for a variable nobody reads, ``setting-invalid`` for a value
     that cannot be used, ``setting-secret`` for a URL with a password in it. The message names the
@@ -152,6 +153,11 @@ def load_settings() -> Settings:
     _refuse_unknown()
     env = Env(prefix=PREFIX)
     given = {name: _read(env, name, read) for name, read in _READERS.items()}
+    given["port"] = port or given["port"]
+    if not given["base_url"]:
+        # The port of one service apart is not the site's: a proxy stands in front of them all.
+        apart = given["vault_url"] or given["front_desk_url"]
+        given["base_url"] = f"http://127.0.0.1:{_PORT if apart else given['port'] or _PORT}"
     return Settings(**given)
 
 
@@ -302,8 +308,9 @@ def _kept(default: int, most: int) -> Callable[[Env, str], int]:
 
 def _base_url(env: Env, name: str) -> str:
     """The address as browsers write it in ``Origin``: small letters, no port that is the usual."""
-    read = _url("http://127.0.0.1:8080", required_host=True)
-    parts = urlsplit(read(env, name).rstrip("/"))
+    if env.str(name, None) is None:
+        return ""
+    parts = urlsplit(_url("", required_host=True)(env, name).rstrip("/"))
     if parts.scheme not in _USUAL_PORTS:
         raise ValueError(name)
     host = parts.netloc.lower().removesuffix(_USUAL_PORTS[parts.scheme])
@@ -336,7 +343,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "panel_key_file": _file,
     "base_url": _base_url,
     "host": _text("127.0.0.1"),
-    "port": _port(8080),
+    "port": _port(_PORT),
     "manage_port": _port(0),
     "vault_url": _url("", required_host=True),
     "front_desk_url": _url("", required_host=True),

@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
+from typing import NoReturn
 from urllib.parse import unquote, urlsplit
 
 import pytest
@@ -70,11 +71,16 @@ def preferred(
     return (contained,) if os.environ.get(variable) else (installed, contained)
 
 
-def absent(what: str) -> None:
-    """Skip for want of a server; fail where CI is set."""
+def absent(what: str) -> NoReturn:
+    """Skip for want of a server or program; fail where CI is set."""
     if os.environ.get("CI"):
-        pytest.fail(f"CI must have a server for this test: {what}")
-    pytest.skip(f"no server on this machine: {what}")
+        pytest.fail(f"CI must have this for the test: {what}")
+    pytest.skip(f"not on this machine: {what}")
+
+
+def program(name: str) -> str:
+    """The path of an outside program that the test needs; without it the test is ``absent``."""
+    return shutil.which(name) or absent(name)
 
 
 @pytest.fixture(scope="session")

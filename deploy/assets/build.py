@@ -43,10 +43,14 @@ def is_current() -> bool:
     return mark.is_file() and mark.read_text() == stamp()
 
 
+def own_npm() -> str | None:
+    """The npm on PATH, if there is a Node.js for it."""
+    return shutil.which("npm") if shutil.which("node") else None
+
+
 def npm_command() -> str:
     """Where npm is here, installed beside this Python when there is none; exits with advice."""
-    found = shutil.which("npm")
-    if found and shutil.which("node"):
+    if found := own_npm():
         return found
     beside = Path(sys.executable).parent / "npm"
     if not beside.is_file():
@@ -120,12 +124,10 @@ def replace_target(built: Path) -> None:
         shutil.rmtree(old, ignore_errors=True)
 
 
-def main() -> int:
-    """Build when due; 0 when the assets are current afterwards."""
+def build() -> None:
+    """Build when due; exits with advice when that fails."""
     if is_current():
-        return 0
-    if "--check" in sys.argv[1:]:
-        return 1
+        return
     WORK.mkdir(exist_ok=True)  # the same file system as the target, so that the swap is one rename
     with tempfile.TemporaryDirectory(prefix="assets-", dir=WORK) as work:
         npm = Path(work) / "npm"
@@ -134,7 +136,13 @@ def main() -> int:
         built.mkdir(mode=0o755)
         assemble(install(npm), built)
         replace_target(built)
-    return 0
+
+
+def main() -> int:
+    """Build when due; 0 when the assets are current afterwards."""
+    if "--check" not in sys.argv[1:]:
+        build()
+    return 0 if is_current() else 1
 
 
 if __name__ == "__main__":

@@ -73,9 +73,8 @@ def players(settings: Settings) -> dict[str, Player]:
 @contextmanager
 def _site(url: str, data: Path | None, settings: Settings, console: Console) -> Iterator[Settings]:
     """The running site that was named or is found at the usual place, or one of our own."""
-    usual = replace(
-        settings, base_url=url.rstrip("/") or settings.base_url, data_dir=data or settings.data_dir
-    )
+    at_hand = data.resolve() if data else settings.data_dir
+    usual = replace(settings, base_url=url.rstrip("/") or settings.base_url, data_dir=at_hand)
     has_people = usual.under_data("keys", "demo-sign-ins.json").exists()
     if has_people and answers(usual.base_url):
         console.print(f"Playing on the Lockgate that runs at {usual.base_url}", highlight=False)

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import json
 import secrets
+import sys
 from dataclasses import dataclass
+from pathlib import Path
 
 import pyotp
 
@@ -105,7 +107,9 @@ def present_code(settings: Settings, email: str) -> str:
 def sign_in_lines(settings: Settings) -> str:
     """The sign-ins as a table for the terminal."""
     known = sign_ins(settings)
-    lines = ["Demo sign-ins (the six-digit code: .venv/bin/lockgate code <address>)"]
+    started = Path(sys.argv[0])
+    command = started if started.name == "lockgate" else "lockgate"
+    lines = [f"Demo sign-ins (the six-digit code: {command} code <address>)"]
     for player in PLAYERS:
         password = known[player.key]["password"]
         lines.append(f"  {player.email:32} {password:18} {player.job}")

@@ -46,6 +46,22 @@ def test_defaults_need_nothing(settings, tmp_path):
     assert settings.database_url == settings.bus_url == settings.blobs_url == ""
 
 
+@pytest.mark.parametrize(
+    ("given", "site"),
+    [
+        ({"PORT": "50339"}, "http://127.0.0.1:50339"),
+        ({"PORT": "50339", "BASE_URL": "https://reviews.example"}, "https://reviews.example"),
+        ({"PORT": "8110", "VAULT_URL": "http://storage:8100/library"}, "http://127.0.0.1:8080"),
+        ({"PORT": "8100", "FRONT_DESK_URL": "http://intake:8080"}, "http://127.0.0.1:8080"),
+    ],
+)
+def test_the_site_is_on_the_port_of_one_machine(monkeypatch, given, site):
+    """Without an address of its own the site is where it listens, but no service apart is it."""
+    for name, value in given.items():
+        monkeypatch.setenv(f"LOCKGATE_{name}", value)
+    assert load_settings().base_url == site
+
+
 def test_every_setting_has_a_reader_and_a_variable(settings):
     """What is described is exactly what there is."""
     assert set(describe(settings)) == {variable(field.name) for field in fields(Settings)}

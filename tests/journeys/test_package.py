@@ -1,0 +1,144 @@
+"""The package: what a wheel holds, and that an installed Lockgate needs no checkout."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import zipfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from email import message_from_bytes
+from pathlib import Path
+
+import pytest
+import requests
+from packaging.requirements import Requirement
+
+from services.demo import cast, files
+from services.demo.free_port import free_port
+from shared.contracts.events import SERVICES
+from shared.version import __version__
+from shared.web import assets
+from tests.installations import PROJECT
+from tests.servers import program
+
+PACKAGES = ("services", "shared")
+OUTSIDE = {k: v for k, v in os.environ.items() if not k.startswith(("LOCKGATE_", "PYTHONPATH"))}
+
+
+def run(*words: str | Path, cwd: Path, **variables: str) -> str:
+    """What a command prints; it must end well."""
+    done = subprocess.run(
+        words, cwd=cwd, env=OUTSIDE | variables, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
+    return done.stdout
+
+
+def test_the_wheel_holds_every_file_the_command_and_the_version(tmp_path: Path) -> None:
+    """Templates, weights and assets too, and nothing else; what it needs has a lowest version."""
+    run(sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", tmp_path, cwd=PROJECT)
+    about = f"lockgate-{__version__}.dist-info/"
+    with zipfile.ZipFile(tmp_path / f"lockgate-{__version__}-py3-none-any.whl") as wheel:
+        held = {name for name in wheel.namelist() if not name.startswith(about)}
+        scripts = wheel.read(f"{about}entry_points.txt").decode()
+        needs = message_from_bytes(wheel.read(f"{about}METADATA")).get_all("Requires-Dist")
+    assert held == {
+        str(path.relative_to(PROJECT))
+        for package in PACKAGES
+        for path in (PROJECT / package).rglob("*")
+        if path.is_file() and "__pycache__" not in path.parts
+    }
+    assert {f"shared/web/static/{name}" for name in assets.NEEDED} <= held
+    assert "lockgate = services.cli:main" in scripts
+    asked = (PROJECT / "requirements" / "base.in").read_text().splitlines()
+    assert len(needs) == sum(not line.startswith("#") for line in asked)
+    assert all(">=" in str(Requirement(one).specifier) for one in needs)
+
+
+@pytest.fixture
+def source(tmp_path: Path) -> Path:
+    """A repository of the project's files as they are now, in which nothing was built."""
+    git, copy = program("git"), tmp_path / "source"
+    for name in run(git, "ls-files", "-co", "--exclude-standard", cwd=PROJECT).splitlines():
+        if (PROJECT / name).is_file():
+            (copy / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(PROJECT / name, copy / name)
+    assert not (copy / "shared" / "web" / "static" / "govuk").exists()
+    run(git, "init", "-q", cwd=copy)
+    run(git, "add", ".", cwd=copy)
+    run(
+        git, "-c", "user.name=T", "-c", "user.email=t@example.org", "commit", "-qm", "all", cwd=copy
+    )
+    return copy
+
+
+@contextmanager
+def serving(*words: str | Path, cwd: Path, **variables: str) -> Iterator[str]:
+    """Where a command says that it answers, while it does."""
+    with subprocess.Popen(
+        words, cwd=cwd, env=OUTSIDE | variables, stdout=subprocess.PIPE, text=True
+    ) as process:
+        try:
+            said = next((line for line in process.stdout if " answers on " in line), "")
+            assert said, f"{words} ended with {process.wait()}"
+            yield "http://" + said.split()[-1].removeprefix("http://")
+        finally:
+            process.terminate()
+            process.communicate()
+
+
+def assert_styled(site: str) -> None:
+    """The sign-in page is served, and so is each style sheet and script that it names."""
+    page = requests.get(f"{site}/sign-in", timeout=60)
+    named = re.findall(r'"(/assets/[^"]+)"', page.text)
+    assert any(one.endswith("govuk-frontend.min.css") for one in named), page.text
+    assert all(requests.get(site + one, timeout=60).ok for one in named)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("way", ["wheel", "git"])
+def test_an_installed_lockgate_needs_no_checkout(way: str, source: Path, tmp_path: Path) -> None:
+    """In a new environment and an empty folder: demo, redact, run, and each service apart."""
+    home, elsewhere = tmp_path / "environment", tmp_path / "elsewhere"
+    elsewhere.mkdir()
+    run(sys.executable, "-m", "venv", home, cwd=tmp_path)
+    pip, lockgate = home / "bin" / "pip", home / "bin" / "lockgate"
+    if way == "wheel":
+        run(pip, "wheel", "--no-deps", "--wheel-dir", tmp_path, source, cwd=tmp_path)
+        run(pip, "install", *tmp_path.glob("lockgate-*.whl"), cwd=tmp_path)
+    else:
+        run(pip, "install", f"git+{source.as_uri()}", cwd=tmp_path)
+    shutil.rmtree(source)
+
+    assert run(lockgate, "--version", cwd=elsewhere).split()[-1] == __version__
+    run(lockgate, "demo", cwd=elsewhere)
+    assert list((elsewhere / "demo-output" / "reviewer").rglob("*.pdf"))
+
+    (elsewhere / "register.json").write_text(cast.register_json())
+    (elsewhere / "report.pdf").write_bytes(files.police_report())
+    asked = ("--register", "register.json", "--audience", "REVIEWER", "--out", "redacted")
+    run(lockgate, "redact", *asked, "report.pdf", cwd=elsewhere)
+    assert list((elsewhere / "redacted").glob("*.pdf"))
+
+    with serving(lockgate, "run", cwd=elsewhere, LOCKGATE_PORT="0") as site:
+        assert_styled(site)
+
+    run(lockgate, "issue", "issued", cwd=elsewhere)
+    for service in SERVICES:
+        shutil.copytree(elsewhere / "issued" / service, elsewhere / service / "keys")
+        apart = {
+            "LOCKGATE_DATA_DIR": service,
+            "LOCKGATE_PORT": "0",
+            "LOCKGATE_VAULT_URL": f"http://127.0.0.1:{free_port()}/library",
+            "LOCKGATE_FRONT_DESK_URL": f"http://127.0.0.1:{free_port()}",
+            "LOCKGATE_PANEL_KEY_FILE": "lockgate-data/panel-gateway/public-keys.json",
+            "LOCKGATE_MANAGE_PORT": str(manage := free_port()),
+        }
+        with serving(lockgate, "serve", service, cwd=elsewhere, **apart) as site:
+            assert requests.get(f"http://127.0.0.1:{manage}/live", timeout=60).ok
+            if service == "intake":
+                assert_styled(site)
