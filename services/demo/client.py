@@ -97,6 +97,11 @@ class Player:
         self.token()
         return self._web
 
+    def submit(self, page: str, action: str, **sent: str) -> None:
+        """Open a page and send one of its forms; the caller looks whether it had its effect."""
+        self.token()
+        self._page("POST", action, self._page("GET", page), sent)
+
     @property
     def _cookie(self) -> str:
         return access_cookie(https=self.base.startswith("https://"))

@@ -309,12 +309,15 @@ class Story:
                 if state() == "proposed":
                     officer.api("POST", f"{place}/decisions/rest")
                     self._cover_spots(officer, place)
+                    self._withhold_unread(officer, place)
                     officer.attempt("POST", f"{place}/submission")
                 return state() == "submitted"
 
             wait_for(f"document {number} to be read and decided", work)
             seen = officer.api("GET", place)
             self.told(f"Document {number}: {len(seen['proposals'])} proposals decided")
+            if any(item["unread_pages"] for item in seen["items"]):
+                self.told(f"Document {number}: no machine could read the scan, so it is withheld")
 
     @staticmethod
     def _cover_spots(officer: Player, place: str) -> None:
@@ -323,6 +326,17 @@ class Story:
         waiting = [spot["id"] for spot in seen["spots"] if spot["state"] == "open"]
         if waiting:
             officer.api("POST", f"{place}/spots", json={"spots": waiting, "state": "covered"})
+
+    @staticmethod
+    def _withhold_unread(officer: Player, place: str) -> None:
+        """Withhold every page that no machine could read: without tesseract, the scan."""
+        seen = officer.api("GET", place)
+        page = f"/redaction/documents/{seen['review']['id']}"
+        for item in seen["items"]:
+            for number in item["unread_pages"]:
+                officer.submit(
+                    page, f"{page}/items/{item['id']}/pages/{number}/checked", withhold="yes"
+                )
 
     def try_own_approval(self) -> None:
         """Nobody approves their own work, and nothing is shared before approval."""

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from shared.domain import errors
+from tests.servers import absent, program
 
 PROJECT = Path(__file__).resolve().parents[2]
 CODE = sorted([*(PROJECT / "services").rglob("*.py"), *(PROJECT / "shared").rglob("*.py")])
@@ -28,8 +29,10 @@ UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 
 def tracked() -> list[Path]:
     """Every file that git keeps."""
+    if not (PROJECT / ".git").exists():
+        absent("the repository")
     listed = subprocess.run(
-        ["git", "ls-files", "-z"], cwd=PROJECT, capture_output=True, check=True
+        [program("git"), "ls-files", "-z"], cwd=PROJECT, capture_output=True, check=True
     ).stdout
     return [PROJECT / name for name in listed.decode().split("\0") if name]
 

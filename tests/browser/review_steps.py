@@ -80,9 +80,8 @@ def _finish(officer: Visitor) -> None:
     if rest.count():
         officer.press("Take out all")
         officer.reads("accepted")
-    look_closer = officer.page.get_by_role("button", name="I have looked at this page")
-    if look_closer.count():
-        officer.press("I have looked at this page")
+    if officer.page.get_by_role("button", name="Withhold the whole page").count():
+        officer.press("Withhold the whole page")  # the scan, on a machine without tesseract
     cover = officer.page.get_by_role("button", name="Cover every region that waits")
     if cover.count():
         officer.look("regions that wait")

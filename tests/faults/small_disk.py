@@ -31,6 +31,7 @@ def found_in_namespace(module: str, folder: Path, *words: str) -> dict[str, Any]
     probe = [*_NAMESPACE, "mount", "-t", "tmpfs", "none", "/mnt"]
     able = (
         shutil.which("unshare")
+        and shutil.which("mount")
         and not subprocess.run(probe, capture_output=True, check=False).returncode
     )
     if not able:

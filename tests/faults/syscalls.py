@@ -11,7 +11,7 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.server_processes.process import need
+from tests.servers import program
 
 GROUPS: dict[str, tuple[str, ...]] = {
     "write": ("write", "pwrite64", "writev"),
@@ -45,7 +45,7 @@ class Strace:
     def __init__(self, pid: int, words: list[str], log: Path) -> None:
         self.log = log
         self._child = subprocess.Popen(
-            [need("strace"), "-f", "-o", str(log), *words, "-p", str(pid)],
+            [program("strace"), "-f", "-o", str(log), *words, "-p", str(pid)],
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True,
         )  # fmt: skip
         assert self._child.stderr is not None

@@ -17,6 +17,7 @@ from shared.adapters.routes import DELIVERY_LIMIT
 from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.syscalls import GROUPS, Injection, Strace
 from tests.faults.world import World
+from tests.servers import program
 
 pytestmark = pytest.mark.slow
 
@@ -34,6 +35,12 @@ ERRORS = (
     ("receive", "delay_enter=300000"),
 )
 _GIVEN_UP = 3  # times in a row
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _strace() -> None:
+    """Without it no test here begins its traffic."""
+    program("strace")
 
 
 class Traffic(threading.Thread):

@@ -8,9 +8,12 @@ from __future__ import annotations
 
 import os
 import secrets
+import shutil
+import subprocess
 import time
 from collections.abc import Callable
 from contextlib import closing
+from functools import cache
 from pathlib import Path
 
 import pika
@@ -24,10 +27,20 @@ _PUBLIC = {POSTGRES: "postgres:17", RABBITMQ: "rabbitmq:4.0-management"}
 _PATIENCE = 90.0
 
 
+@cache
+def _docker_answers() -> bool:
+    docker = shutil.which("docker")
+    return bool(docker) and not (
+        subprocess.run([docker, "version"], capture_output=True, check=False).returncode
+    )
+
+
 class _Contained:
     """One container on a loopback port of its own, ended by ``close``."""
 
     def __init__(self, chosen: str, port: int, environment: dict[str, str]) -> None:
+        if not _docker_answers():  # asked by its command: the library leaves sockets open
+            raise NotInstalled("Docker")
         try:
             from docker.errors import DockerException
             from testcontainers.core.config import testcontainers_config

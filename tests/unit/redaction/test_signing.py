@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import shutil
 import subprocess
 from datetime import UTC, datetime, timedelta
 from functools import cache
@@ -40,6 +39,7 @@ from services.redaction.proof.views import Budget, Part
 from services.redaction.signing import signed_pdf
 from shared.crypto.document_keys import DocumentKey, operator_document_key, own_document_key
 from shared.domain.errors import Corrupt, Invalid
+from tests.servers import program
 from tests.unit.redaction.editions.making import ReadingBuilder
 
 AT = datetime(2026, 2, 4, 10, 30, tzinfo=UTC)
@@ -90,11 +90,10 @@ def _asn1(certificate: x509.Certificate):
 
 def pdfsig(data: bytes, folder: Path) -> str:
     """What poppler's pdfsig says of a file."""
-    assert shutil.which("pdfsig"), "pdfsig of poppler-utils is needed"
     path = folder / "signed.pdf"
     path.write_bytes(data)
     done = subprocess.run(
-        ["pdfsig", "-nocert", str(path)], capture_output=True, text=True, check=False
+        [program("pdfsig"), "-nocert", str(path)], capture_output=True, text=True, check=False
     )
     return done.stdout + done.stderr
 
