@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import partial
 
-from services.doctor import bus, database, machine, outside, store, time
+from services.doctor import bus, database, key_server, machine, outside, store, time
 from services.doctor.check import Check, tried
 from shared.contracts.events import QUEUES, SERVICES
 from shared.domain.errors import Invalid
@@ -86,6 +86,8 @@ def _of_storage(settings: Settings, service: str) -> Iterator[Check]:
     do = "start the object store, and check its address, key and bucket"
     yield tried("objects", partial(store.objects, settings), do)
     yield tried("object lock", partial(store.lock, settings), do)
+    if key_server.is_used(settings):
+        yield tried(key_server.NAME, partial(key_server.token, settings), key_server.MEND)
     do = "docs/runbooks/lost-root-key.md"
     yield tried("root key", partial(store.root_key, settings), do)
     do = "docs/runbooks/key-rotation.md"

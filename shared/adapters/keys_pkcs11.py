@@ -14,12 +14,14 @@ from __future__ import annotations
 import importlib
 import secrets
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any, TypeVar
 from urllib.parse import parse_qs, unquote
 
+from shared.adapters.refused_pins import FILE, RefusedPins
 from shared.crypto.framing import encode_context
 from shared.crypto.wrap import unwrap_key, wrap_key, wrapping_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
@@ -29,6 +31,16 @@ _SCHEME = "pkcs11:"
 _COUNT = 4
 _RANDOM = 12
 _BITS = 256
+_WRONG_PIN = (
+    "The module refused the PIN, which is not tried again. Correct the file that"
+    f" LOCKGATE_KEYS_SECRET_FILE names. If the PIN is right by now, remove {FILE} beside that file"
+    " and in the data folder, and restart."
+)
+_LOCKED = "The module's PIN is locked or has expired. Set it anew with the module's own tool."
+_FINAL_TRY = (
+    "One more wrong PIN would lock the module, so none is tried. Check the PIN, and log in once"
+    " with the module's own tool."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,11 +79,16 @@ class ModulePlace:
 class ModuleKeys:
     """The keys port over one token. ``pin`` is asked when a session is opened.
 
+    A PIN that the module refuses is not tried again, by later processes either where one of
+    ``folders`` keeps a note of it; Unavailable then has the fact ``reason``, ``pin-refused``.
     Raises Invalid ``pkcs11-missing`` when the library for PKCS #11 is not installed.
     """
 
-    def __init__(self, place: ModulePlace, pin: Callable[[], str]) -> None:
+    def __init__(
+        self, place: ModulePlace, pin: Callable[[], str], folders: Sequence[Path] = ()
+    ) -> None:
         self._place, self._pin = place, pin
+        self._refused = RefusedPins(folders)
         self._lock = threading.Lock()
         self._session: Any = None
         try:
@@ -193,11 +210,25 @@ class ModuleKeys:
             return work(self._session)
 
     def _opened(self) -> Any:
-        token = self._p11.lib(self._place.module).get_token(token_label=self._place.token)
+        p11, pin = self._p11, self._pin()
+        if pin in self._refused:
+            raise _pin_refused(_WRONG_PIN, "PinIncorrect")
+        token = p11.lib(self._place.module).get_token(token_label=self._place.token)
+        if token.flags & p11.TokenFlag.USER_PIN_LOCKED:
+            raise _pin_refused(_LOCKED, "PinLocked")
+        if token.flags & p11.TokenFlag.USER_PIN_FINAL_TRY:
+            raise _pin_refused(_FINAL_TRY, "PinFinalTry")
         try:
-            return token.open(rw=True, user_pin=self._pin())
-        except self._p11.UserAlreadyLoggedIn:  # a process logs in once for all its sessions
+            session = token.open(rw=True, user_pin=pin)
+        except p11.UserAlreadyLoggedIn:  # a process logs in once for all its sessions
             return token.open(rw=True)
+        except (p11.PinIncorrect, p11.PinInvalid, p11.PinLenRange) as error:
+            self._refused.add(pin)
+            raise _pin_refused(_WRONG_PIN, type(error).__name__) from error
+        except (p11.PinLocked, p11.PinExpired) as error:
+            raise _pin_refused(_LOCKED, type(error).__name__) from error
+        self._refused.clear()
+        return session
 
     @contextmanager
     def _errors(self) -> Iterator[None]:
@@ -216,6 +247,10 @@ def _id(root: Any) -> str:
 
 def _count(root: Any) -> int:
     return int.from_bytes(bytes(root.id)[:_COUNT], "big")
+
+
+def _pin_refused(message: str, kind: str) -> Unavailable:
+    return Unavailable("keys-unavailable", message, kind=kind, reason="pin-refused")
 
 
 def _key_corrupt() -> Corrupt:

@@ -5,7 +5,7 @@ A case key is encrypted there under the named key, with its context as associate
 makes a new version, retiring makes the older ones unusable and then deletes them.
 
 Nothing is followed elsewhere, and nothing is kept of the token: it is read anew for each request,
-since an agent beside Lockgate renews it.
+so that it can be replaced while Lockgate runs. ``keep_token`` renews it, also while idle.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from __future__ import annotations
 import base64
 import binascii
 import re
-import ssl
 import threading
+import weakref
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -22,17 +22,23 @@ from urllib.parse import parse_qs, urlsplit
 
 import requests
 
+from shared.adapters.http_client import open_session, unreachable
 from shared.crypto.framing import KEY_SIZE, check_key
-from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
+from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError, Unavailable
+from shared.observe.log import logger
 
 SECONDS = (3.05, 10.0)
 """How long to wait for a connection, and for an answer."""
+
+TOKEN_REFUSED = "keys-token-refused"  # noqa: S105 - a code
+_SOONEST, _RETRY, _LATEST = 0.25, 60.0, 600.0
+"""Seconds between renewals: at least, at most after a failure, and at most."""
 
 _PATH = re.compile(r"/(?P<mount>[\w/-]+)/keys/(?P<name>[A-Za-z0-9][\w.-]*)")
 _RECORD = re.compile(rb"vault:v(?P<version>[1-9][0-9]{0,8}):[A-Za-z0-9+/]+={0,2}")
 _TYPES = frozenset({"aes256-gcm96", "chacha20-poly1305", "xchacha20-poly1305"})
 _LOOPBACK = frozenset({"127.0.0.1", "::1", "localhost"})
-_BAD_REQUEST = 400
+_BAD_REQUEST, _FORBIDDEN = 400, 403
 _SUCCESS = range(200, 300)
 
 
@@ -63,6 +69,15 @@ class TransitPlace:
             )
         namespace = parse_qs(parts.query).get("namespace", [""])[0]
         return cls(f"{scheme}://{parts.netloc}", found["mount"], found["name"], namespace)
+
+
+@dataclass(frozen=True, slots=True)
+class TokenLife:
+    """``seconds`` are left, None for ever. Only a ``periodic`` token is renewed without an end."""
+
+    seconds: int | None
+    renewable: bool
+    periodic: bool
 
 
 class TransitKeys:
@@ -133,6 +148,36 @@ class TransitKeys:
         self._call("POST", f"keys/{self._place.name}/config", least)
         self._call("POST", f"keys/{self._place.name}/trim", {"min_available_version": latest})
 
+    def token_life(self) -> TokenLife:
+        """What the server says of the token."""
+        token = self._request("GET", "auth/token/lookup-self", None, "data")
+        return TokenLife(
+            seconds=int(token.get("ttl", 0)) if token.get("expire_time") else None,
+            renewable=bool(token.get("renewable")),
+            periodic=bool(token.get("period")) and not token.get("explicit_max_ttl"),
+        )
+
+    def renew_token(self) -> float:
+        """Renew the token; the seconds after which to do so again, a third of its new lease."""
+        try:
+            lease = self._request("POST", "auth/token/renew-self", {}, "auth")
+        except Invalid as error:
+            if error.code != "transit-refused":
+                raise
+            return _LATEST  # it is not renewable; the next one in its place may be
+        return min(max(float(lease.get("lease_duration", 0)) / 3, _SOONEST), _LATEST)
+
+    def keep_token(self) -> None:
+        """Renew the token now, and from a thread for as long as these keys are in use."""
+        try:
+            wait = self.renew_token()
+        except Unavailable:  # the thread tries again and logs it; no log is set up yet
+            wait = _RETRY
+        dropped = threading.Event()
+        weakref.finalize(self, dropped.set)
+        given = (TransitKeys(self._place, self._token), wait, dropped)
+        threading.Thread(target=_renew, args=given, name="keys-token", daemon=True).start()
+
     def _id(self, version: int) -> str:
         return f"transit-{self._place.name}-v{version}"
 
@@ -142,14 +187,19 @@ class TransitKeys:
     def _call(
         self, method: str, path: str, sent: Mapping[str, Any] | None = None
     ) -> dict[str, Any]:
-        """What the server answers; Invalid for a request it finds wrong, else Unavailable."""
+        return self._request(method, f"{self._place.mount}/{path}", sent, "data")
+
+    def _request(
+        self, method: str, path: str, sent: Mapping[str, Any] | None, part: str
+    ) -> dict[str, Any]:
+        """A part of the server's answer; Invalid for a request it finds wrong, else Unavailable."""
         headers = {"X-Vault-Token": self._token(), "X-Vault-Request": "true"}
         if self._place.namespace:
             headers["X-Vault-Namespace"] = self._place.namespace
         try:
             answer = self._session().request(
                 method,
-                f"{self._place.server}/v1/{self._place.mount}/{path}",
+                f"{self._place.server}/v1/{path}",
                 json=sent,
                 headers=headers,
                 timeout=SECONDS,
@@ -160,18 +210,29 @@ class TransitKeys:
             if answer.status_code not in _SUCCESS:
                 raise _unavailable(answer.status_code)
             read = answer.json() if answer.content else {}
-        except (requests.RequestException, ValueError) as error:
-            raise _unavailable(0) from error
-        data = read.get("data") if isinstance(read, dict) else None
+        except (OSError, ValueError) as error:
+            away = unreachable(error, "keys-unavailable", "The key server")
+            away.facts["status"] = 0
+            raise away from error
+        data = read.get(part) if isinstance(read, dict) else None
         return data if isinstance(data, dict) else {}
 
     def _session(self) -> requests.Session:
         if not hasattr(self._sessions, "one"):
-            self._sessions.one = requests.Session()
-            # The machine's certificates, or those of SSL_CERT_FILE: requests knows neither.
-            self._sessions.one.verify = ssl.get_default_verify_paths().cafile or True
+            self._sessions.one = open_session()
         session: requests.Session = self._sessions.one
         return session
+
+
+def _renew(keys: TransitKeys, wait: float, stop: threading.Event) -> None:
+    """Renew the token until told to stop; after a failure soon, then less and less often."""
+    pause = _SOONEST
+    while not stop.wait(wait):
+        try:
+            wait, pause = keys.renew_token(), _SOONEST
+        except LockgateError as error:
+            logger().warning("keys-token-not-renewed", code=error.code)
+            wait, pause = pause, min(2 * pause, _RETRY)
 
 
 def _to_base64(data: bytes) -> str:
@@ -183,4 +244,11 @@ def _key_corrupt() -> Corrupt:
 
 
 def _unavailable(status: int) -> Unavailable:
+    if status == _FORBIDDEN:
+        return Unavailable(
+            TOKEN_REFUSED,
+            "The key server refuses the token: it has expired, was revoked or lacks a right. Put a"
+            " new one in the file that LOCKGATE_KEYS_SECRET_FILE names.",
+            status=status,
+        )
     return Unavailable("keys-unavailable", "The key server does not answer.", status=status)

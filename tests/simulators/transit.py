@@ -5,7 +5,8 @@
 
 Follows the published HTTP API for ``keys``, ``encrypt``, ``decrypt``, ``rotate``, ``config`` and
 ``trim``: paths, methods, status codes, the ``data`` envelope and the ``errors`` list. The bytes
-really are AES-256-GCM under the version of the key that the ciphertext names.
+really are AES-256-GCM under the version of the key that the ciphertext names. A token's
+``lookup-self``, ``renew-self`` and expiry are answered as Vault 1.21 answers them.
 """
 
 from __future__ import annotations
@@ -13,17 +14,23 @@ from __future__ import annotations
 import base64
 import binascii
 import json
+import math
 import os
 import ssl
 import threading
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+MAX_TTL = 768 * 3600
+"""No renewal takes a token that is not periodic beyond this age."""
 
 
 class Answered(Exception):
@@ -49,6 +56,16 @@ class Transit:
     least_decryption: int = 1
     least_encryption: int = 0
     asked: list[str] = field(default_factory=list)
+    ttl: int = 0  # seconds that the token lives after it was made or renewed; 0 for ever
+    periodic: bool = False
+    renewable: bool = True
+    explicit_max_ttl: int = 0
+    default_policy: bool = True  # which lets a token look itself up and renew itself
+    now: Callable[[], float] = time.monotonic
+
+    def __post_init__(self) -> None:
+        self._made = self.now()
+        self._ends = self._made + self.ttl
 
     @property
     def latest(self) -> int:
@@ -56,14 +73,22 @@ class Transit:
         return max(self.keys)
 
     def handle(self, method: str, path: str, headers, sent: dict) -> dict | None:
-        """The ``data`` of the answer, or None for 204."""
+        """The body of the answer, or None for 204."""
         self.asked.append(f"{method} {path}")
         if self.sealed:
             raise Answered(503, "Vault is sealed")
         if headers.get("X-Vault-Namespace", "") != self.namespace:
             raise Answered(404)
-        if headers.get("X-Vault-Token") != self.token:
-            raise Answered(403, "permission denied")
+        if headers.get("X-Vault-Token") != self.token or (self.ttl and self.now() >= self._ends):
+            raise Answered(403, "2 errors occurred:\n\t* permission denied\n\t* invalid token\n\n")
+        own = {
+            "GET /v1/auth/token/lookup-self": self._lookup,
+            "POST /v1/auth/token/renew-self": self._renew,
+        }.get(f"{method} {path}")
+        if own and not self.default_policy:
+            raise Answered(403, "1 error occurred:\n\t* permission denied\n\n")
+        if own:
+            return own()
         routes = {
             f"GET keys/{self.name}": self._read,
             f"POST encrypt/{self.name}": self._encrypt,
@@ -75,7 +100,28 @@ class Transit:
         route = routes.get(f"{method} {path.removeprefix('/v1/transit/')}")
         if route is None or not path.startswith("/v1/transit/"):
             raise Answered(404)
-        return route(sent)
+        data = route(sent)
+        return None if data is None else {"data": data}
+
+    def _lookup(self) -> dict:
+        ends = datetime.now(UTC) + timedelta(seconds=self._left())
+        data = {
+            "ttl": self._left(), "creation_ttl": self.ttl, "explicit_max_ttl": self.explicit_max_ttl,
+            "expire_time": ends.isoformat() if self.ttl else None,
+            "renewable": self.renewable and bool(self.ttl), "id": self.token,
+        }  # fmt: skip
+        return {"auth": None, "data": data | ({"period": self.ttl} if self.periodic else {})}
+
+    def _renew(self) -> dict:
+        if not (self.renewable and self.ttl):
+            raise Answered(400, "lease is not renewable")
+        most = self.explicit_max_ttl or (math.inf if self.periodic else MAX_TTL)
+        self._ends = min(self.now() + self.ttl, self._made + most)
+        auth = {"client_token": self.token, "lease_duration": self._left(), "renewable": True}
+        return {"auth": auth, "data": None}
+
+    def _left(self) -> int:
+        return round(self._ends - self.now()) if self.ttl else 0
 
     def _read(self, _sent: dict) -> dict:
         return {
@@ -146,8 +192,8 @@ def transit_server(name: str, shown: Path | None = None, **options: object) -> I
             length = int(self.headers.get("Content-Length") or 0)
             sent = json.loads(self.rfile.read(length) or b"{}")
             try:
-                data = engine.handle(self.command, self.path, self.headers, sent or {})
-                status, body = (204, b"") if data is None else (200, json.dumps({"data": data}))
+                said = engine.handle(self.command, self.path, self.headers, sent or {})
+                status, body = (204, b"") if said is None else (200, json.dumps(said))
             except Answered as error:
                 status, body = error.status, json.dumps({"errors": error.errors})
             raw = body.encode() if isinstance(body, str) else body

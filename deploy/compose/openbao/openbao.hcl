@@ -9,5 +9,5 @@ listener "tcp" {
   tls_key_file  = "/prepared/server.key"
 }
 disable_mlock = true
-max_lease_ttl = "87600h"  # else storage's token ends after 32 days, and nothing can be read
+max_lease_ttl = "87600h"  # else storage's token ends when Lockgate is stopped for 32 days
 ui            = false

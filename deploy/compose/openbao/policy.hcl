@@ -5,3 +5,6 @@ path "transit/decrypt/lockgate" { capabilities = ["update"] }
 path "transit/keys/lockgate/rotate" { capabilities = ["update"] }
 path "transit/keys/lockgate/config" { capabilities = ["update"] }
 path "transit/keys/lockgate/trim" { capabilities = ["update"] }
+# And keep itself alive, where it was made without the policy `default`.
+path "auth/token/lookup-self" { capabilities = ["read"] }
+path "auth/token/renew-self" { capabilities = ["update"] }
