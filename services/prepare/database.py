@@ -22,16 +22,28 @@ REVOKE ALL ON SCHEMA public FROM PUBLIC;
 """
 _ROLE = """\
 DO $$ BEGIN CREATE ROLE {role}; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
-ALTER ROLE {role} LOGIN NOSUPERUSER NOCREATEDB NOCREATEROLE NOREPLICATION NOBYPASSRLS
-  PASSWORD '{verifier}';
+DO $$ BEGIN
+  IF (SELECT rolsuper OR rolcreatedb OR rolcreaterole OR rolreplication OR rolbypassrls
+      FROM pg_roles WHERE oid = '{role}'::regrole)
+  THEN ALTER ROLE {role} NOSUPERUSER NOCREATEDB NOCREATEROLE NOREPLICATION NOBYPASSRLS; END IF; END
+$$;
+ALTER ROLE {role} LOGIN PASSWORD '{verifier}';
 GRANT CONNECT ON DATABASE {database} TO {role};
 """
-_SCHEMA = "CREATE SCHEMA IF NOT EXISTS {role} AUTHORIZATION {role};\n"
+"""Only a superuser may name those attributes, even to deny them; a new role has none of them."""
+
+_SCHEMA = """\
+GRANT {role} TO CURRENT_USER;
+CREATE SCHEMA IF NOT EXISTS {role} AUTHORIZATION {role};
+REVOKE {role} FROM CURRENT_USER;
+"""
+"""Whoever is no superuser gives a schema only to a role that they may become."""
+
 _MEMBER = "GRANT {role} TO {operator};\n"
 
 
 def roles(passwords: Mapping[str, str], database: str, *, prefix: str = "") -> str:
-    """The SQL that a superuser runs in the database.
+    """The SQL to run in the database, as its owner with CREATEROLE or as a superuser.
 
     ``passwords`` are by role: each service's, and the operator's, who may do what each service may
     and is for commands, never for a service. ``prefix`` keeps the roles of two installations on

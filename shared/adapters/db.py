@@ -3,7 +3,8 @@
 ``sqlite:///FOLDER`` keeps one file per service in that folder; ``postgresql+psycopg://…`` keeps one
 schema per service. Both give the strictest isolation: a unit of work behaves as if it ran alone.
 On PostgreSQL that can end in a serialization failure, which arrives as Unavailable
-``database-busy``: running the whole unit again is always right.
+``database-busy``: running the whole unit again is always right. A connection pooler that does not
+pass the connection's options on is refused as Unavailable ``database-pooler``.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ import select
 import sqlite3
 import time
 from collections.abc import Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import ExitStack, closing, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -51,6 +52,7 @@ _PRAGMAS = (
 _SESSION = "-c TimeZone=UTC -c enable_seqscan=off -c jit=off"
 """Reading a whole small table would make every unit of work that changes it lose a race."""
 
+_IN_FORCE = "SELECT current_setting('search_path'), current_setting('enable_seqscan')"
 _RESTS_SINCE = "lockgate_rests_since"
 _REST_SECONDS = 1.0
 _READING = "lockgate_reading"
@@ -171,10 +173,38 @@ def _postgresql(url: URL, room: str) -> Engine:
             "keepalives_idle": 30,
         },
     )
+    event.listen(engine, "do_connect", partial(_connect_directly, room))
     event.listen(engine, "handle_error", _leave_standby)
     event.listen(engine, "checkin", _note_rest)
     event.listen(engine, "checkout", partial(_check_alive, engine))
     return engine
+
+
+def _connect_directly(
+    room: str, dialect: Any, _record: object, arguments: list[Any], parameters: dict[str, Any]
+) -> Any:
+    """A connection whose options reached the server; without them tables land in ``public``."""
+    try:
+        connection = dialect.connect(*arguments, **parameters)
+    except dialect.loaded_dbapi.OperationalError as error:
+        if "unsupported startup parameter" in str(error):
+            raise _pooler() from error
+        raise
+    with ExitStack() as failing:
+        failing.callback(connection.close)
+        if connection.execute(_IN_FORCE).fetchone() != (room, "off"):
+            raise _pooler()
+        connection.commit()
+        failing.pop_all()
+    return connection
+
+
+def _pooler() -> Unavailable:
+    return Unavailable(
+        "database-pooler",
+        "The connection's options do not reach PostgreSQL, as behind a pooler such as PgBouncer."
+        " Let LOCKGATE_DATABASE_URL name the server directly.",
+    )
 
 
 def _note_rest(_connection: Any, record: ConnectionPoolEntry) -> None:
