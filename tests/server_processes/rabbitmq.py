@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import secrets
 import shlex
 import shutil
@@ -20,6 +21,7 @@ from tests.server_processes.process import NotInstalled, Process, listens, need
 _PROGRAMS = Path("/usr/lib/rabbitmq/bin")
 SERVER = _PROGRAMS / "rabbitmq-server"
 _ADVANCED = Path(__file__).parents[2] / "deploy" / "compose" / "broker" / "advanced.config"
+_SHIPPED = _ADVANCED.with_name("rabbitmq.conf")
 
 _CONFIG = """
 listeners.tcp.1 = 127.0.0.1:{port}
@@ -79,7 +81,8 @@ class Node:
     def configure(self, further: str) -> None:
         """Write the configuration, with further lines."""
         own = _CONFIG.format(port=self.port, password=self._password, folder=self.folder)
-        (self.folder / "rabbitmq.conf").write_text(own + further)
+        shipped = re.findall(r"^consumer_timeout .*\n", _SHIPPED.read_text(), re.MULTILINE)
+        (self.folder / "rabbitmq.conf").write_text(own + "".join(shipped) + further)
 
     def _settings(self, epmd_port: int, home: Path) -> dict[str, str]:
         folder = self.folder
