@@ -6,6 +6,8 @@ files are what is applied, by themselves or through an overlay; this program is 
 
 from __future__ import annotations
 
+import re
+import runpy
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +16,10 @@ import yaml
 Manifest = dict[str, Any]
 
 HERE = Path(__file__).resolve().parent
+VERSION = runpy.run_path(str(HERE.parents[1] / "shared" / "version.py"))["__version__"]
+REGION = "overlays/region/kustomization.yaml"
+"""An example to copy, of which only the images' tags are written here."""
+
 NAMESPACE = "lockgate"
 IMAGE, PROXY_IMAGE = "lockgate", "lockgate-proxy"
 SERVICES = ("intake", "redaction", "storage", "notification")
@@ -615,6 +621,8 @@ def files() -> dict[str, str]:
     found |= {f"jobs/{name}.yaml": rendered(make()) for name, make in JOBS.items()}
     found["base/kustomization.yaml"] = _kustomization([f"{name}.yaml" for name in FILES])
     found["jobs/kustomization.yaml"] = _kustomization([f"{name}.yaml" for name in JOBS])
+    example = (HERE / REGION).read_text(encoding="utf-8")
+    found[REGION] = re.sub(r'newTag: "[^"]*"', f'newTag: "{VERSION}"', example)
     return found
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import importlib.util
+import re
 import shutil
 import subprocess
 from collections.abc import Iterator
@@ -17,6 +18,7 @@ import yaml
 from services.doctor.machine import LEAST_ROOM
 from shared.adapters.rabbit_topology import PARTS
 from shared.settings import PREFIX, Settings, variable
+from shared.version import __version__
 
 PROJECT = Path(__file__).resolve().parents[3]
 HERE = PROJECT / "deploy" / "kubernetes"
@@ -294,6 +296,19 @@ def test_the_vault_is_reached_by_services_only() -> None:
 
 
 # --- overlays -------------------------------------------------------------------------------------
+def test_no_image_of_ours_has_another_version() -> None:
+    """In the overlays and in the compose file, an image is built on the spot or of this version."""
+    overlays = [yaml.safe_load(path.read_text()) for path in HERE.glob("*/*/kustomization.yaml")]
+    assert {image["newTag"] for one in overlays for image in one["images"]} == {
+        "local",
+        __version__,
+    }
+    composed = (PROJECT / "docker-compose.yml").read_text()
+    tags = set(re.findall(r"image: .*\blockgate[\w-]*:([\w.]+)", composed))
+    assert tags
+    assert tags <= {"local", __version__}
+
+
 def test_overlays_name_what_is_there() -> None:
     """Each resource, patch and replica count of a kustomization finds what it is for."""
     names = {one["metadata"]["name"] for one in manifests()}
