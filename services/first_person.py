@@ -1,4 +1,4 @@
-"""``lockgate add-administrator``: the first person, who lets everybody else in."""
+"""Links made at the machine: for the first administrator, and where no page can let somebody in."""
 
 from __future__ import annotations
 
@@ -8,8 +8,11 @@ from contextlib import contextmanager
 from services import apart
 from services.composition import compose_site, read_panel, system_clock
 from services.embedded import alone, panel_receiver
+from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
 from services.intake.people.ports import Desk
+from services.intake.people.records import Person
+from shared.domain.errors import Invalid
 from shared.domain.policy import Role
 from shared.settings import Settings
 
@@ -29,12 +32,41 @@ def invite_administrator(settings: Settings, name: str, email: str) -> str:
             vault=people.vault,
             key=people.key,
             clock=people.clock,
+            by=OPERATOR,
         )
         secret = directory.invite(
-            person, uow=uow, key=people.key, clock=people.clock, by="command-line"
+            person, uow=uow, key=people.key, clock=people.clock, by=OPERATOR, vault=people.vault
         )
         uow.commit()
     return f"{settings.base_url}/invitations/{secret}"
+
+
+def reset_link(settings: Settings, email: str) -> str:
+    """A link that needs no second person, for somebody on a case where nobody can agree to one.
+
+    It is logged and told like any other. On one machine Lockgate must not be running meanwhile.
+    Raises Conflict ``already-running``, and as :func:`reset_secret`.
+    """
+    with front_desk(settings) as people:
+        return f"{settings.base_url}/invitations/{reset_secret(people, email)}"
+
+
+def reset_secret(people: Desk, email: str) -> str:
+    """Its secret; raises Invalid ``person-missing``, Conflict ``person-inactive``."""
+    with people.uow_factory() as uow:
+        found = uow.find(Person, email_index=people.key.digest("email", index_form(email)))
+        if not found:
+            raise Invalid("person-missing", "Nobody signs in with this address. Look under People.")
+        secret = directory.invite(
+            found[0].id,
+            uow=uow,
+            key=people.key,
+            clock=people.clock,
+            by=OPERATOR,
+            vault=people.vault,
+        )
+        uow.commit()
+    return secret
 
 
 @contextmanager

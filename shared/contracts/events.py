@@ -113,6 +113,14 @@ _event(
     revision=_count(),
 )
 _event(
+    "account.changed",
+    "intake",
+    ("notification.facts",),  # behind the changes of standing and address that it speaks of
+    person=_id(),
+    notice=_code(),
+    people=_ids(),
+)
+_event(
     "membership.granted",
     "intake",
     _FACTS,

@@ -83,6 +83,7 @@ class Action(StrEnum):
     DEAD_LETTERS_SEE = "dead-letters.see"
     DEAD_LETTERS_REPLAY = "dead-letters.replay"
     SERVICE_CALL = "service.call"  # another service, by its own key
+    LINK_AGREE = "link.agree"  # or stop it: the link of somebody on the case
 
 
 _R, _S, _A = Role, Scope, Action
@@ -103,6 +104,14 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
         }
     ),
     _A.CASE_MANAGE: frozenset({(_R.MANAGER, _S.CASE)}),
+    _A.LINK_AGREE: frozenset(
+        {
+            (_R.MANAGER, _S.CASE),
+            (_R.SIGNATORY, _S.CASE),
+            (_R.REDACTION_OFFICER, _S.CASE),
+            (_R.REDACTION_APPROVER, _S.CASE),
+        }
+    ),
     _A.CLOCK_RECORD: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.REQUEST_ISSUE: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.REQUEST_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),

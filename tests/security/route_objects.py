@@ -26,7 +26,14 @@ from services.intake.domain.documents import Document
 from services.intake.domain.requests import AgencyRequest
 from services.intake.domain.uploads import Upload
 from services.intake.people.hashing import Passwords
-from services.intake.people.records import Agency, ApiToken, CaseMembership, Person, Session
+from services.intake.people.records import (
+    Agency,
+    ApiToken,
+    CaseMembership,
+    Invitation,
+    Person,
+    Session,
+)
 from services.notification import bootstrap as notification_bootstrap
 from services.notification.domain.records import Delivery, Pack
 from services.redaction import bootstrap as redaction_bootstrap
@@ -145,6 +152,7 @@ def intake(world: World) -> Tested:
             filled(Session, now, id=f"ses-{person}", person=person),
             filled(CaseMembership, now, id=f"mem-{name}", case=case, person=person, role="family"),
             filled(ApiToken, now, id=f"tok-{name}", agency=agency, digest=name),
+            filled(Invitation, now, id=f"inv-{name}", person=person, digest=name),
             filled(Case, now, id=case, reference=name),
             filled(AgencyRequest, now, id=f"req-{name}", **of_both),
             filled(Upload, now, id=f"upl-{name}", request=f"req-{name}", **of_both),
@@ -159,6 +167,7 @@ def intake(world: World) -> Tested:
         "person": _of_people("{}"),
         "session": _of_people("ses-{}"),
         "membership": _pair("mem"),
+        "link": _pair("inv"),
         "token": thing_set(
             Thing("tok-own", Target(agency=AGENCY)), Thing("tok-other", Target(agency=OTHER_AGENCY))
         ),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.intake.people.handlers import api_tokens
 from services.intake.people.hashing import DirectoryKey
-from services.intake.people.records import CaseMembership, Person
+from services.intake.people.records import ApiToken, CaseMembership, Person
 from shared.domain.access_tokens import AccessClaims
 from shared.domain.policy import Membership, Role
 from shared.ports.clock import Clock
@@ -12,6 +12,7 @@ from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.web.access import Standing
 
 _NOBODY = Standing(revision=0, active=False, memberships=frozenset())
+_SYSTEM = Standing(revision=0, active=True, memberships=frozenset())
 
 
 class DirectoryAccess:
@@ -21,14 +22,15 @@ class DirectoryAccess:
         self._uow_factory = uow_factory
 
     def standing(self, person: str) -> Standing | None:
-        """The person's standing at this moment."""
+        """The standing of a person, or of an API token, at this moment."""
         with self._uow_factory() as uow:
             found = uow.find(Person, id=person)
+            if not found:
+                tokens = uow.find(ApiToken, id=person)
+                return _SYSTEM if tokens and api_tokens.stands(tokens[0], uow) else _NOBODY
             held = uow.tally(
                 CaseMembership, ("case", "role", "audience"), person=person, revoked_at=None
             )
-        if not found:
-            return _NOBODY
         memberships = frozenset(Membership(case, Role(role), to) for case, role, to in held)
         return Standing(found[0].access_revision, found[0].active, memberships)
 

@@ -154,7 +154,12 @@ def _add_directory(api: Any, desk: Desk) -> None:
         """Add somebody; they sign in after taking up an invitation."""
         with desk.uow_factory() as uow:
             made = directory.add_person(
-                **sent, uow=uow, vault=desk.vault, key=desk.key, clock=desk.clock
+                **sent,
+                uow=uow,
+                vault=desk.vault,
+                key=desk.key,
+                clock=desk.clock,
+                by=identity().actor,
             )
             shown = directory.see_person(made, uow=uow, vault=desk.vault)
             uow.commit()

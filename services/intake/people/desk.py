@@ -9,7 +9,7 @@ import flask
 from services.intake.people import api
 from services.intake.people.access import DirectoryAccess, DirectoryApiTokens
 from services.intake.people.handlers import throttle
-from services.intake.people.pages import account, admin, members, session, sign_in
+from services.intake.people.pages import account, admin, links, members, session, sign_in
 from services.intake.people.ports import Desk
 from shared.service import Tick
 
@@ -39,6 +39,7 @@ def front_desk(desk: Desk) -> FrontDesk:
             account.blueprint(desk),
             admin.blueprint(desk),
             members.blueprint(desk),
+            links.blueprint(desk),
             api.blueprint(desk),
         ),
         access=DirectoryAccess(desk.uow_factory),

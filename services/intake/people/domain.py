@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 
-from services.intake.people.records import ApiToken, CaseMembership, Invitation, Session
+from services.intake.people.records import ApiToken, CaseMembership, Invitation, Person, Session
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import TABLE, Action, Role, Scope
+from shared.domain.policy import TABLE, Action, Role, Scope, Subject, Target, allows
 
 IDLE = timedelta(minutes=30)
 LONGEST = timedelta(hours=12)
@@ -24,6 +24,10 @@ MAX_DEVICES = 10
 MIN_PASSWORD = 12
 MAX_PASSWORD = 256
 TOTP_SECONDS = 30
+RECENT = timedelta(days=7)
+"""How long a reset, a role taken away or a case taken on is given to be noticed and disputed."""
+OPERATOR = "command-line"
+"""Who made a link at the machine. They can read its keys, so their link needs no second person."""
 
 CASE_ROLES = frozenset(
     {
@@ -37,6 +41,9 @@ CASE_ROLES = frozenset(
     }
 )
 """Roles that a person can hold on one case."""
+
+STAFF_ROLES = tuple(sorted(role.value for role, _ in TABLE[Action.LINK_AGREE]))
+"""The roles on a case from which the second person for a link can come."""
 
 TOKEN_SCOPES = tuple(
     action.value
@@ -151,6 +158,44 @@ def invitation_lives(invitation: Invitation, now: datetime) -> bool:
 def token_lives(token: ApiToken, now: datetime) -> bool:
     """Whether an agency's system may still use its token."""
     return token.revoked_at is None and now < token.expires_at
+
+
+def may_make_tokens(person: Person, agency: str) -> bool:
+    """Whether a person may make this agency's tokens; those they made work no longer than that."""
+    roles = frozenset(role for role in Role if role in person.roles)
+    subject = Subject(person.id, roles, person.agency)
+    return person.active and allows(subject, Action.TOKENS_MANAGE, Target(agency=agency))
+
+
+def is_taken_on(role: CaseMembership, roles: Iterable[CaseMembership]) -> bool:
+    """Whether somebody made themselves the manager of a case that had another before."""
+    own = role.role == Role.MANAGER and role.granted_by == role.person
+    return own and any(
+        one.role == Role.MANAGER and one.granted_at < role.granted_at for one in roles
+    )
+
+
+def independent(
+    roles: Sequence[CaseMembership], askers: Collection[str], now: datetime
+) -> list[CaseMembership]:
+    """The present staff of a case who do not owe their place to those who ask for a link.
+
+    ``roles`` are all that the case ever had. Left out are the askers, whoever took the case on
+    lately (an administrator can shut out its managers and invent one), and everybody to whom one
+    of these gave a role, directly or through others.
+    """
+    lately = {one.id for one in roles if now - one.granted_at < RECENT and is_taken_on(one, roles)}
+    out = {*askers, *(one.person for one in roles if one.id in lately)}
+    staff = [one for one in roles if one.role in STAFF_ROLES]
+    owed: set[str] = set()
+    while more := [one for one in staff if one.granted_by in out and one.id not in owed]:
+        owed |= {one.id for one in more}
+        out |= {one.person for one in more if one.role == Role.MANAGER}
+    return [
+        one
+        for one in staff
+        if one.revoked_at is None and one.id not in owed and one.person not in out
+    ]
 
 
 def recent(failures: Iterable[float], now: datetime) -> tuple[float, ...]:

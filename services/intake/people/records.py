@@ -118,6 +118,43 @@ class Invitation:
 
 
 @dataclass(frozen=True, slots=True)
+class LinkAgreement:
+    """A second person's word, for one case, that an invitation may be used."""
+
+    id: str
+    link: str
+    case: str
+    agreed_by: str
+    agreed_at: datetime
+
+
+class Change(StrEnum):
+    """What can happen to an account that others should know of."""
+
+    LINK_MADE = "link-made"
+    LINK_AGREED = "link-agreed"
+    LINK_STOPPED = "link-stopped"
+    FIRST_PASSWORD = "first-password"  # noqa: S105 - the name of a change
+    RESET = "reset"
+    CONTACT_CHANGED = "contact-changed"
+    SHUT_OUT = "shut-out"
+    LET_IN = "let-in"
+    OFFICER_ADDED = "officer-added"
+    CASE_TAKEN_ON = "case-taken-on"
+
+
+@dataclass(frozen=True, slots=True)
+class AccountChange:
+    """One such change. For the use of a link, ``made_by`` is who made the link."""
+
+    id: str
+    person: str
+    change: Change
+    made_by: str
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
 class ApiToken:
     """The credential of an agency's system, kept as a digest."""
 
@@ -150,6 +187,8 @@ RECORDS: tuple[Record, ...] = (
     Record(Session, "session", indexed=(("person",),)),
     Record(KnownDevice, "known_device", unique=(("digest",),), indexed=(("person",),)),
     Record(Invitation, "invitation", unique=(("digest",),), indexed=(("person",),)),
+    Record(LinkAgreement, "link_agreement", indexed=(("link",),)),
+    Record(AccountChange, "account_change", indexed=(("person",),)),
     Record(ApiToken, "api_token", unique=(("digest",),), indexed=(("agency",),)),
     Record(Throttle, "throttle", indexed=(("touched_at",),)),
 )

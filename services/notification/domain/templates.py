@@ -28,7 +28,101 @@ _FOOT = (
     "runs Lockgate for your partnership. Do not reply with case details by email."
 )
 
+_CHANGES = "/account/changes"
+
 _TEMPLATES: dict[str, Words] = {
+    "account-changed": Words(
+        "An account was changed",
+        "Your account, or one that concerns you, was changed. The site says how and by whom.",
+        _CHANGES,
+    ),
+    "own-invited": Words(
+        "You are invited to Lockgate",
+        "An administrator has made a link with which you choose your password. They will give it "
+        "to you themselves. If you do not get it, or it does not work, tell the partnership's "
+        "manager.",
+    ),
+    "own-link-made": Words(
+        "A link to reset your account was made",
+        "An administrator has made a link that sets a new password and code for your account. If "
+        "you did not ask for it, sign in, stop the link, and tell the partnership's manager.",
+        _CHANGES,
+    ),
+    "own-link-used": Words(
+        "A password was set for your account",
+        "A link was used to set the password of your account. If that was not you, somebody else "
+        "can act in your name: ring the partnership's manager now.",
+        _CHANGES,
+    ),
+    "own-contact-changed": Words(
+        "Your name or email address was changed",
+        "An administrator has changed the name or the email address of your account. If the "
+        "address was changed, this is the last message to the old one. If you did not ask for "
+        "this, ring the partnership's manager now.",
+        _CHANGES,
+    ),
+    "own-let-in": Words(
+        "Your account is open again",
+        "An administrator has let your account in again. If you have left, or did not know that "
+        "it was shut out, tell the partnership's manager.",
+        _CHANGES,
+    ),
+    "link-waits": Words(
+        "A link waits for your agreement",
+        "An administrator has made a link that sets the password of somebody on one of your "
+        "cases. It does not work until a second person agrees. Speak to the person yourself "
+        "first.",
+        _CHANGES,
+    ),
+    "member-link-made": Words(
+        "A link was made for somebody on your case",
+        "A link was made that sets the password of somebody on one of your cases. The site says "
+        "for whom and by whom, and lets you stop it.",
+        _CHANGES,
+    ),
+    "member-link-used": Words(
+        "A password was set for somebody on your case",
+        "A link was used to set the password of somebody on one of your cases. The site says "
+        "whose. Check with them that they used it themselves.",
+        _CHANGES,
+    ),
+    "member-contact-changed": Words(
+        "The details of somebody on your case were changed",
+        "An administrator has changed the name or the email address of somebody on one of your "
+        "cases. The site says whose.",
+        _CHANGES,
+    ),
+    "member-let-in": Words(
+        "Somebody on your case was let in again",
+        "An administrator has let in again somebody who was shut out. They have their roles on "
+        "your cases back. If they should not, take the roles away under People on this case.",
+        _CHANGES,
+    ),
+    "case-taken-on": Words(
+        "One of your cases has a new manager",
+        "One of your cases had no manager, and somebody has taken it on. The site says who. If "
+        "you do not know them, or the earlier manager has not left, tell the data protection "
+        "officer now.",
+        _CHANGES,
+    ),
+    "agency-officer-added": Words(
+        "Your agency has another records officer",
+        "An administrator has let somebody act as a records officer of your agency. The site says "
+        "who. If you do not know them, tell the partnership's manager now.",
+        _CHANGES,
+    ),
+    "agency-token-made": Words(
+        "An API token was made for your agency",
+        "A token was made with which a system can act for your agency. The site says who made it. "
+        "If you did not expect it, revoke it and tell the partnership's manager.",
+        "/api-tokens",
+    ),
+    "agency-token-ended": Words(
+        "An API token of your agency has ended",
+        "A token of your agency has ended, because the person who made it has left or their "
+        "account was reset. If a system still needs it, make a new one.",
+        "/api-tokens",
+    ),
     "request-issued": Words(
         "Records are requested from your agency",
         "A safeguarding partnership asks your agency for records, or for a nil return if you hold "

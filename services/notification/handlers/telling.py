@@ -13,6 +13,7 @@ from services.notification.domain.records import (
     DeliveryKind,
     DeliveryState,
 )
+from services.notification.domain.templates import names
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
 from shared.ports.clock import Clock
@@ -25,7 +26,8 @@ class Telling:
     """What an event type leads to: a template, roles on the case, fields of the body with people.
 
     ``subject`` names the body field of what it is about; ``dates`` those that fill the template.
-    ``gathered``: an e-mail that is still to go out says it for those that follow as well.
+    ``gathered``: an e-mail that is still to go out says it for those that follow as well. ``named``
+    is a body field that names the template; ``template`` then stands in for one not known here.
     """
 
     template: str
@@ -34,9 +36,11 @@ class Telling:
     people: tuple[str, ...] = ()
     dates: Mapping[str, str] | None = None
     gathered: bool = False
+    named: str = ""
 
 
 TELLINGS: dict[str, Telling] = {
+    "account.changed": Telling("account-changed", "person", people=("people",), named="notice"),
     "request.issued": Telling(
         "request-issued", "request", people=("people",), dates={"due_on": "due_on"}
     ),
@@ -81,6 +85,8 @@ REMINDING_STATES = frozenset({"due-soon", "due-today", "late"})
 def on_told_event(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
     """Queue the e-mails that an event leads to."""
     telling = TELLINGS[event.type]
+    if telling.named and event.body[telling.named] in names():
+        telling = replace(telling, template=event.body[telling.named])
     if event.type == "clock.changed" and event.body["state"] not in REMINDING_STATES:
         return
     if event.type == "decision.blocked" and event.body["decision"].startswith(_DISSENT):

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
+from services.intake.log_entries import log_made_again
 from services.intake.people import domain
+from services.intake.people.handlers import changes
 from services.intake.people.handlers.sign_in import DIRECTORY
 from services.intake.people.hashing import DirectoryKey, fresh_secret
-from services.intake.people.records import Agency, ApiToken
+from services.intake.people.records import Agency, ApiToken, Person
 from shared.domain.access_tokens import EVERYBODY, FRONT_DESK, AccessClaims, TokenKind
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
@@ -26,7 +28,10 @@ _NOTED_EVERY = timedelta(minutes=1)
 
 @dataclass(frozen=True, slots=True)
 class TokenView:
-    """A token as listed; the secret is never shown again."""
+    """A token as listed; the secret is never shown again.
+
+    ``orphaned``: who made it was shut out or has left, so that it does not work.
+    """
 
     id: str
     label: str
@@ -35,6 +40,8 @@ class TokenView:
     expires_at: datetime
     used_at: datetime | None
     revoked_at: datetime | None
+    made_by: str = ""
+    orphaned: bool = False
 
 
 def issue(
@@ -49,7 +56,7 @@ def issue(
     clock: Clock,
     by: str,
 ) -> str:
-    """Make a token and return it, this once.
+    """Make a token and return it, this once. It is on the log, and the agency's officers are told.
 
     Raises Invalid ``name``, ``scopes``, ``days`` or ``agency-missing``.
     """
@@ -59,26 +66,85 @@ def issue(
     sealed = vault.seal_value(DIRECTORY, _LABEL, domain.clean_name(label).encode())
     uow.get(Agency, agency)
     now, token = clock.now(), f"{API_TOKEN_PREFIX}{fresh_secret()}"
-    uow.add(
-        ApiToken(
-            id=new_id("tok"),
-            agency=agency,
-            digest=key.digest("api-token", token),
-            sealed_label=sealed,
-            scopes=checked,
-            made_at=now,
-            made_by=by,
-            expires_at=now + timedelta(days=days),
-        )
+    made = ApiToken(
+        id=new_id("tok"),
+        agency=agency,
+        digest=key.digest("api-token", token),
+        sealed_label=sealed,
+        scopes=checked,
+        made_at=now,
+        made_by=by,
+        expires_at=now + timedelta(days=days),
+    )
+    uow.add(made)
+    _log("api-token-made", made, by, vault)
+    changes.tell(
+        "agency-token-made", made.id, set(changes.officers_of(agency, uow=uow)) - {by}, uow
     )
     return token
 
 
-def revoke(token_id: str, *, uow: UnitOfWork, clock: Clock) -> None:
-    """End a token; a second time changes nothing. Raises Invalid ``api-token-missing``."""
+def revoke(
+    token_id: str, *, uow: UnitOfWork, clock: Clock, vault: Vault | None = None, by: str = ""
+) -> None:
+    """End a token, and the access tokens that it was exchanged for; a second time changes nothing.
+
+    The log in ``vault`` says who did. Raises Invalid ``api-token-missing``.
+    """
     token = uow.get(ApiToken, token_id)
     if token.revoked_at is None:
-        uow.save(replace(token, revoked_at=clock.now()))
+        _end(token, clock.now(), uow, vault, by)
+
+
+def revoke_made_by(
+    maker: str,
+    now: datetime,
+    uow: UnitOfWork,
+    vault: Vault | None,
+    *,
+    by: str,
+    keeps: Callable[[str], bool] = lambda _: False,
+) -> None:
+    """End the tokens that a person made, except for the agencies that ``keeps`` is true of."""
+    for token in uow.find(ApiToken, made_by=maker, revoked_at=None):
+        if domain.token_lives(token, now) and not keeps(token.agency):
+            _end(token, now, uow, vault, by)
+            officers = changes.officers_of(token.agency, uow=uow)
+            changes.tell("agency-token-ended", token.id, officers, uow)
+
+
+def _end(token: ApiToken, now: datetime, uow: UnitOfWork, vault: Vault | None, by: str) -> None:
+    uow.save(replace(token, revoked_at=now))
+    body = {"person": token.id, "revision": 1, "active": False}
+    uow.emit("person.access-changed", case="", aggregate=token.id, body=body)
+    if vault is not None:
+        _log("api-token-revoked", token, by, vault)
+
+
+def _log(kind: str, token: ApiToken, actor: str, vault: Vault) -> None:
+    facts = {
+        "token": token.id,
+        "agency": token.agency,
+        "scopes": ",".join(token.scopes),
+        "made_by": token.made_by,
+        "actor": actor,
+    }
+    log_made_again(f"{kind}-{token.id}", kind, "", facts, vault)
+
+
+def stands(token: ApiToken, uow: UnitOfWork) -> bool:
+    """Whether a token is not revoked, and its agency and the person who made it are still there."""
+    return (
+        token.revoked_at is None
+        and uow.get(Agency, token.agency).active
+        and not _is_orphaned(token, uow)
+    )
+
+
+def _is_orphaned(token: ApiToken, uow: UnitOfWork) -> bool:
+    """Asked at each use, for release 0.1.0 revoked nothing when a maker left."""
+    makers = uow.find(Person, id=token.made_by)  # none where a set-up program made it
+    return any(not domain.may_make_tokens(maker, token.agency) for maker in makers)
 
 
 def tokens_of(agency: str, *, uow: UnitOfWork, vault: Vault) -> list[TokenView]:
@@ -93,6 +159,8 @@ def tokens_of(agency: str, *, uow: UnitOfWork, vault: Vault) -> list[TokenView]:
             token.expires_at,
             token.used_at,
             token.revoked_at,
+            token.made_by,
+            _is_orphaned(token, uow),
         )
         for token in found
     ]
@@ -107,7 +175,7 @@ def resolve(
     if not found or not domain.token_lives(found[0], now):
         return None
     token = found[0]
-    if not uow.get(Agency, token.agency).active:
+    if not stands(token, uow):
         return None
     if token.used_at is None or now - token.used_at >= _NOTED_EVERY:
         uow.save(replace(token, used_at=now))

@@ -5,17 +5,26 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
+from datetime import UTC, datetime
 
 from services.intake.handlers.lasting import lasting
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
-from services.intake.people.handlers import sessions, throttle
+from services.intake.people.handlers import (
+    agreements,
+    api_tokens,
+    changes,
+    links,
+    sessions,
+    throttle,
+)
 from services.intake.people.handlers.sign_in import DIRECTORY
 from services.intake.people.hashing import DirectoryKey, Passwords, fresh_secret
 from services.intake.people.records import (
     Agency,
     AgencyKind,
     CaseMembership,
+    Change,
     Invitation,
     Person,
 )
@@ -81,8 +90,9 @@ def add_person(
     vault: Vault,
     key: DirectoryKey,
     clock: Clock,
+    by: str = "",
 ) -> str:
-    """Add someone who may be invited; returns their id.
+    """Add someone who may be invited; returns their id. The log says that ``by`` did, if given.
 
     Raises Invalid ``name``, ``email``, ``roles``, ``agency`` or ``agency-missing``, Conflict
     ``person-exists`` for an address in use. The name and address are sealed before they rest.
@@ -106,6 +116,10 @@ def add_person(
     uow.add(person)
     sessions.announce(person, uow)
     _announce_contact(person, contact, uow)
+    if by:
+        facts = {"person": person.id, "roles": ",".join(checked), "agency": agency, "actor": by}
+        log_made_again(f"added-{person.id}", "person-added", "", facts, vault)
+        _tell_agency(person, by, clock.now(), uow)
     return person.id
 
 
@@ -118,10 +132,15 @@ def change_contact(
     vault: Vault,
     key: DirectoryKey,
     by: str,
+    clock: Clock | None = None,
 ) -> None:
-    """Change a person's name and address; the log says who did. Raises as :func:`add_person`."""
+    """Change a person's name and address; the log says who did. Raises as :func:`add_person`.
+
+    The managers of their cases are told, and so is the address that an account in use had.
+    """
     address, known_as = domain.clean_email(email), domain.clean_name(name)
     person = uow.get(Person, person_id)
+    was = view(person, vault)
     changed = replace(
         person,
         sealed_name=vault.seal_value(DIRECTORY, _NAME, known_as.encode()),
@@ -129,15 +148,39 @@ def change_contact(
         email_index=key.digest("email", domain.index_form(address)),
         contact_revision=person.contact_revision + 1,
     )
-    contact = _seal_contact(changed, known_as, address, vault, by=by)
     uow.save(changed)
-    _announce_contact(changed, contact, uow)
+    if (was.name, was.email) != (known_as, address):
+        _tell_of_contact(person, was, by=by, now=_now(clock), uow=uow, vault=vault)
+    _announce_contact(changed, _seal_contact(changed, known_as, address, vault, by=by), uow)
+
+
+def _tell_of_contact(
+    person: Person, was: PersonView, *, by: str, now: datetime, uow: UnitOfWork, vault: Vault
+) -> None:
+    facts = {"person": person.id, "actor": by}
+    log_made_again(f"{person.id}-{person.contact_revision}", "contact-changed", "", facts, vault)
+    changes.keep(Change.CONTACT_CHANGED, person.id, by=by, now=now, uow=uow)
+    changes.tell("member-contact-changed", person.id, changes.managers_of(person, now, uow), uow)
+    if not was.invited:
+        # Mail goes to a recipient's newest address, so the old one becomes a recipient of its own.
+        former = replace(person, id=new_id("was"), contact_revision=1)
+        _announce_contact(former, _seal_contact(former, was.name, was.email, vault, by=by), uow)
+        changes.tell("own-contact-changed", person.id, [former.id], uow)
 
 
 def change_roles(
-    person_id: str, roles: Iterable[str], agency: str, *, uow: UnitOfWork, vault: Vault, by: str
+    person_id: str,
+    roles: Iterable[str],
+    agency: str,
+    *,
+    uow: UnitOfWork,
+    vault: Vault,
+    by: str,
+    clock: Clock | None = None,
 ) -> None:
     """Change what a person may be; takes effect at their next request.
+
+    Links and API tokens that they made with a role or at an agency that they leave end.
 
     Raises Invalid ``roles``, ``agency`` or ``…-missing``.
     """
@@ -146,6 +189,10 @@ def change_roles(
         uow.get(Agency, agency)
     person = uow.get(Person, person_id)
     changed = sessions.bump(replace(person, roles=checked, agency=agency), uow)
+    now = _now(clock)
+    _end_what_they_made(person, changed, by=by, now=now, uow=uow, vault=vault)
+    if Role.AGENCY_OFFICER not in person.roles or person.agency != agency:
+        _tell_agency(changed, by, now, uow)
     _log_access(changed, by, vault)
 
 
@@ -154,7 +201,9 @@ def set_active(
 ) -> None:
     """Shut a person out at their next request, or let them in again.
 
-    Shutting out ends their sessions. Raises Conflict ``own-account`` for shutting out oneself.
+    Shutting out ends for good their sessions, links to their account, and the links and API tokens
+    that they made. Letting in is told to them, their cases' managers and their agency. Raises
+    Conflict ``own-account`` for shutting out oneself.
     """
     if person_id == by:
         raise Conflict("own-account", "You cannot shut out yourself.")
@@ -163,7 +212,44 @@ def set_active(
     if not active:
         sessions.end_all(person_id, uow=uow, clock=clock)
         changed = uow.get(Person, person_id)
+    if active != person.active:
+        now = clock.now()
+        links.stop(now, uow, vault, by=by, person=person_id)
+        _end_what_they_made(person, changed, by=by, now=now, uow=uow, vault=vault)
+        changes.keep(
+            Change.LET_IN if active else Change.SHUT_OUT, person_id, by=by, now=now, uow=uow
+        )
+        if active:
+            changes.tell("own-let-in", person_id, [person_id], uow)
+            changes.tell("member-let-in", person_id, changes.managers_of(person, now, uow), uow)
+            _tell_agency(changed, by, now, uow)
     _log_access(changed, by, vault)
+
+
+def _end_what_they_made(
+    before: Person, after: Person, *, by: str, now: datetime, uow: UnitOfWork, vault: Vault
+) -> None:
+    """End what a person may not make before or after a change, so that none of it comes back."""
+
+    def keeps(agency: str) -> bool:
+        left = before.agency == agency != after.agency
+        return not left and all(domain.may_make_tokens(one, agency) for one in (before, after))
+
+    api_tokens.revoke_made_by(before.id, now, uow, vault, by=by, keeps=keeps)
+    if not all(one.active and Role.ADMINISTRATOR in one.roles for one in (before, after)):
+        links.stop(now, uow, vault, by=by, made_by=before.id)
+
+
+def _tell_agency(person: Person, by: str, now: datetime, uow: UnitOfWork) -> None:
+    """Tell an agency's other officers when this person can act for it from now on."""
+    if person.active and Role.AGENCY_OFFICER in person.roles:
+        changes.keep(Change.OFFICER_ADDED, person.id, by=by, now=now, uow=uow)
+        others = set(officers_of(person.agency, uow=uow)) - {person.id}
+        changes.tell("agency-officer-added", person.id, others, uow)
+
+
+def _now(clock: Clock | None) -> datetime:
+    return clock.now() if clock else datetime.now(UTC)
 
 
 def _log_access(person: Person, by: str, vault: Vault) -> None:
@@ -172,6 +258,8 @@ def _log_access(person: Person, by: str, vault: Vault) -> None:
         "revision": person.access_revision,
         "active": int(person.active),
         "roles": ",".join(person.roles),
+        "agency": person.agency,
+        "actor": by,
         "by": by,
     }
     about = f"access-{person.id}-{person.access_revision}"
@@ -233,8 +321,7 @@ def see_people(*, uow: UnitOfWork, vault: Vault) -> list[PersonView]:
 
 def officers_of(agency: str, *, uow: UnitOfWork) -> list[str]:
     """The ids of an agency's active records officers."""
-    found = uow.find(Person, agency=agency, active=True, order_by="id")
-    return [person.id for person in found if Role.AGENCY_OFFICER in person.roles]
+    return changes.officers_of(agency, uow=uow)
 
 
 def staffed_agencies(*, uow: UnitOfWork) -> frozenset[str]:
@@ -263,10 +350,20 @@ def _announce_contact(person: Person, contact: str, uow: UnitOfWork) -> None:
 # --- invitations ------------------------------------------------------------------------------
 
 
-def invite(person_id: str, *, uow: UnitOfWork, key: DirectoryKey, clock: Clock, by: str) -> str:
+def invite(
+    person_id: str,
+    *,
+    uow: UnitOfWork,
+    key: DirectoryKey,
+    clock: Clock,
+    by: str,
+    vault: Vault | None = None,
+) -> str:
     """The secret of a link by which the person sets a password; earlier links stop working.
 
-    Also the way back for someone who lost password or phone, after checking who they are.
+    Also the way back for someone who lost password or phone, after checking who they are. The log
+    in ``vault`` says who made it. The person and their cases' managers are told, and those who can
+    agree to it are asked.
     """
     person = uow.get(Person, person_id)
     if not person.active:
@@ -274,15 +371,22 @@ def invite(person_id: str, *, uow: UnitOfWork, key: DirectoryKey, clock: Clock, 
     now, secret = clock.now(), fresh_secret()
     for old in uow.find(Invitation, person=person_id, used_at=None):
         uow.save(replace(old, used_at=now))
-    uow.add(
-        Invitation(
-            id=new_id("inv"),
-            person=person_id,
-            digest=key.digest("invitation", secret),
-            expires_at=now + domain.INVITATION_LIFE,
-            made_by=by,
-        )
+    link = Invitation(
+        id=new_id("inv"),
+        person=person_id,
+        digest=key.digest("invitation", secret),
+        expires_at=now + domain.INVITATION_LIFE,
+        made_by=by,
     )
+    uow.add(link)
+    links.log("link-made", link, by, vault)
+    changes.keep(Change.LINK_MADE, person_id, by=by, now=now, uow=uow)
+    asked = agreements.asked(link, now, uow)
+    changes.tell(
+        "own-link-made" if person.password_hash else "own-invited", person_id, [person_id], uow
+    )
+    changes.tell("link-waits", person_id, asked, uow)
+    changes.tell("member-link-made", person_id, changes.managers_of(person, now, uow) - asked, uow)
     return secret
 
 
@@ -290,8 +394,8 @@ def check_invitation(
     untrusted_secret: str, *, uow: UnitOfWork, key: DirectoryKey, clock: Clock
 ) -> Invitation:
     """The living invitation behind a link; raises Refused ``invitation-over``, hidden."""
-    found = uow.find(Invitation, digest=key.digest("invitation", untrusted_secret))
-    if not found or not domain.invitation_lives(found[0], clock.now()):
+    found = links.living(clock.now(), uow, digest=key.digest("invitation", untrusted_secret))
+    if not found:
         raise Refused("invitation-over", "This link cannot be used.", hidden=True)
     return found[0]
 
@@ -303,19 +407,32 @@ def accept_invitation(
     uow: UnitOfWork,
     key: DirectoryKey,
     clock: Clock,
+    vault: Vault | None = None,
 ) -> str:
     """Set the password and start over with the second factor; returns the person.
 
-    The link is used up; every session of the person ends.
+    The link is used up; every session of the person ends, and so do the links and API tokens that
+    were made from the account. The use is on the log in ``vault``, and told to the person and their
+    cases' managers. Raises Conflict ``link-waits`` until each of their cases has agreed.
     """
     invitation = check_invitation(untrusted_secret, uow=uow, key=key, clock=clock)
-    uow.save(replace(invitation, used_at=clock.now()))
+    now = clock.now()
+    if agreements.waiting(invitation, now, uow):
+        raise Conflict("link-waits", "A second person must agree to this link first.")
+    uow.save(replace(invitation, used_at=now))
     person = uow.get(Person, invitation.person)
     fresh = replace(
         person, password_hash=password_hash, totp_on=False, sealed_totp=b"", recovery=()
     )
     uow.save(fresh)
     sessions.end_all(person.id, uow=uow, clock=clock)
+    links.log("link-used", invitation, person.id, vault)
+    links.stop(now, uow, vault, by=person.id, made_by=person.id)
+    api_tokens.revoke_made_by(person.id, now, uow, vault, by=person.id)
+    change = Change.RESET if person.password_hash else Change.FIRST_PASSWORD
+    changes.keep(change, person.id, by=invitation.made_by, now=now, uow=uow)
+    changes.tell("own-link-used", person.id, [person.id], uow)
+    changes.tell("member-link-used", person.id, changes.managers_of(person, now, uow), uow)
     return person.id
 
 
@@ -330,7 +447,7 @@ def change_password(
     passwords: Passwords,
     clock: Clock,
 ) -> None:
-    """Change one's own password; every session ends.
+    """Change one's own password; every session ends, and every link to the account.
 
     Raises Refused ``password-wrong`` or ``too-many-attempts``, Invalid ``password-…``.
     """
@@ -345,7 +462,11 @@ def change_password(
 
     def change() -> None:
         throttle.give_back(uow, buckets, mark)
-        uow.save(replace(uow.get(Person, person_id), password_hash=new_hash))
+        stored = uow.get(Person, person_id)
+        if stored.password_hash != person.password_hash:
+            raise Refused("password-wrong", "The password you have now is not right.")
+        uow.save(replace(stored, password_hash=new_hash))
+        links.stop(clock.now(), uow, vault, by=person_id, person=person_id)
         sessions.end_all(person_id, uow=uow, clock=clock)
 
     lasting(change, uow)
@@ -386,6 +507,7 @@ def grant(
     )
     uow.add(membership)
     _announce_grant(membership, person.agency, uow)
+    _tell_of_grant(membership, uow, first=not held)
     _log_membership("membership-granted", membership, by, vault)
     return membership.id
 
@@ -408,6 +530,21 @@ def members_of(case: str, *, uow: UnitOfWork, role: str = "") -> list[CaseMember
     """The present roles on a case, oldest first; only ``role`` when it is given."""
     held = uow.find(CaseMembership, case=case, revoked_at=None, order_by="granted_at")
     return [one for one in held if not role or one.role == role]
+
+
+def _tell_of_grant(membership: CaseMembership, uow: UnitOfWork, *, first: bool) -> None:
+    """Ask the case about a newcomer's unused link; tell its staff when it was taken on."""
+    person, now = membership.person, membership.granted_at
+    for link in links.living(now, uow, person=person) if first else ():
+        asked = agreements.waiting(link, now, uow).get(membership.case, ())
+        changes.tell("link-waits", person, asked, uow)
+    if membership.granted_by != person:
+        return
+    roles = uow.find(CaseMembership, case=membership.case, role=domain.STAFF_ROLES)
+    if domain.is_taken_on(membership, roles):
+        changes.keep(Change.CASE_TAKEN_ON, person, by=person, now=now, uow=uow)
+        staff = {one.person for one in roles if one.revoked_at is None}
+        changes.tell("case-taken-on", person, staff - {person}, uow)
 
 
 def _announce_grant(membership: CaseMembership, agency: str, uow: UnitOfWork) -> None:

@@ -87,13 +87,17 @@ def end(untrusted_cookie: str, *, uow: UnitOfWork, key: DirectoryKey, clock: Clo
 
 
 def end_all(person: str, *, uow: UnitOfWork, clock: Clock) -> int:
-    """End every session of a person and forget their devices; returns how many were open."""
+    """End every session of a person and forget their devices; returns how many were open.
+
+    A sign-in that is half done ends too, and with it an app's key that was shown and not confirmed.
+    """
     open_sessions = uow.find(Session, person=person, ended_at=None)
     for session in open_sessions:
         uow.save(replace(session, ended_at=clock.now()))
     for device in uow.find(KnownDevice, person=person):
         uow.remove(KnownDevice, device.id)
-    bump(uow.get(Person, person), uow)
+    found = uow.get(Person, person)
+    bump(found if found.totp_on else replace(found, sealed_totp=b""), uow)
     return len(open_sessions)
 
 

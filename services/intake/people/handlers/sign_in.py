@@ -43,10 +43,23 @@ TOTP_PURPOSE = "totp"
 
 @dataclass(frozen=True, slots=True)
 class Proven:
-    """Someone knew the password; ``enrolled`` says whether a second factor is set up."""
+    """Someone knew the password; ``enrolled`` says whether a second factor is set up.
+
+    ``revision`` is the person's access revision as it was read with that password. Given to the
+    steps that follow, it makes them raise Refused ``sign-in-over`` once access has changed.
+    """
 
     person: str
     enrolled: bool
+    revision: int = 0
+
+
+def still_proven(person_id: str, revision: int | None, uow: UnitOfWork) -> Person:
+    """The person; raises Refused ``sign-in-over`` when ``revision`` is given and not theirs."""
+    person = uow.get(Person, person_id)
+    if revision is not None and revision != person.access_revision:
+        raise Refused("sign-in-over", "Your account has changed. Sign in again.")
+    return person
 
 
 def check_password(
@@ -79,11 +92,14 @@ def check_password(
 
     def keep() -> None:
         throttle.give_back(uow, buckets, mark)
-        if stronger:
-            uow.save(replace(uow.get(Person, person.id), password_hash=stronger))
+        if (
+            stronger
+            and (stored := uow.get(Person, person.id)).password_hash == person.password_hash
+        ):
+            uow.save(replace(stored, password_hash=stronger))
 
     lasting(keep, uow)
-    return Proven(person.id, person.totp_on)
+    return Proven(person.id, person.totp_on, person.access_revision)
 
 
 def _password_buckets(index: str, device: str, address: str, key: DirectoryKey) -> dict[str, int]:
@@ -112,6 +128,7 @@ def check_code(
     key: DirectoryKey,
     clock: Clock,
     sign: Sign,
+    revision: int | None = None,
 ) -> SignedIn:
     """The second factor, and with it the session.
 
@@ -122,7 +139,7 @@ def check_code(
     uow = uow_factory()
 
     def enter() -> SignedIn:
-        person = use_code(uow.get(Person, person_id), untrusted_code, vault, key, clock)
+        person = use_code(still_proven(person_id, revision, uow), untrusted_code, vault, key, clock)
         uow.save(person)
         throttle.give_back(uow, buckets, mark)
         return sessions.begin(person, uow=uow, key=key, clock=clock, sign=sign)
@@ -193,9 +210,11 @@ class Enrolment:
     svg: bytes
 
 
-def begin_enrolment(person_id: str, *, uow: UnitOfWork, vault: Vault) -> Enrolment:
+def begin_enrolment(
+    person_id: str, *, uow: UnitOfWork, vault: Vault, revision: int | None = None
+) -> Enrolment:
     """The secret to enrol, the same until it is confirmed; raises Conflict ``enrolled``."""
-    person = uow.get(Person, person_id)
+    person = still_proven(person_id, revision, uow)
     if person.totp_on or not person.active:
         raise Conflict("enrolled", "A second factor is already set up.")
     if person.sealed_totp:
@@ -217,6 +236,7 @@ def finish_enrolment(
     key: DirectoryKey,
     clock: Clock,
     sign: Sign,
+    revision: int | None = None,
 ) -> tuple[SignedIn, list[str]]:
     """Confirm the app with a first code; gives a session and the recovery codes, shown once.
 
@@ -228,7 +248,7 @@ def finish_enrolment(
     uow = uow_factory()
 
     def enrol() -> SignedIn:
-        person = uow.get(Person, person_id)
+        person = still_proven(person_id, revision, uow)
         if person.totp_on or not person.sealed_totp:
             raise Conflict("enrolled", "A second factor is already set up.")
         ready = replace(person, totp_on=True, recovery=digests)

@@ -10,13 +10,14 @@ from marshmallow import Schema, fields, validate
 
 from services.intake.handlers.lasting import lasting
 from services.intake.people import domain
-from services.intake.people.handlers import api_tokens, directory, sessions
+from services.intake.people.handlers import agreements, api_tokens, directory, links, sessions
 from services.intake.people.handlers.api_tokens import TokenView
 from services.intake.people.pages.labels import AGENCY_KINDS, ROLES, SCOPES
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, ApiToken
 from shared.domain.errors import Conflict, Invalid, LockgateError
 from shared.domain.policy import Action, Role, Target
+from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, identity, may
 
@@ -87,9 +88,14 @@ def _add_people(pages: Blueprint, desk: Desk) -> None:
         try:
             with desk.uow_factory() as uow:
                 person = directory.add_person(
-                    **form.values, uow=uow, vault=desk.vault, key=desk.key, clock=desk.clock
+                    **form.values,
+                    uow=uow,
+                    vault=desk.vault,
+                    key=desk.key,
+                    clock=desk.clock,
+                    by=_me(),
                 )
-                secret = directory.invite(person, uow=uow, key=desk.key, clock=desk.clock, by=_me())
+                secret = _invite(desk, person, uow)
                 uow.commit()
         except (Invalid, Conflict) as error:
             failed = _failed(form, error)
@@ -110,10 +116,27 @@ def _person_form(desk: Desk, form: Form) -> str:
     )
 
 
-def _invitation_page(secret: str, back: str) -> str:
+def _invite(desk: Desk, person: str, uow: UnitOfWork) -> str:
+    return directory.invite(
+        person, uow=uow, key=desk.key, clock=desk.clock, by=_me(), vault=desk.vault
+    )
+
+
+def _waits(desk: Desk, person: str, uow: UnitOfWork) -> dict[str, object]:
+    """Whom the person's link waits for, and whether a case has nobody; empty if it does not."""
+    now = desk.clock.now()
+    found = links.living(now, uow, person=person)
+    asked = list(agreements.waiting(found[0], now, uow).values()) if found else []
+    if not asked:
+        return {}
+    names = directory.names_of(frozenset[str]().union(*asked), uow=uow, vault=desk.vault)
+    return {"people": sorted(names.values()), "stuck": not all(asked)}
+
+
+def _invitation_page(secret: str, back: str, waits: Mapping[str, object] | None = None) -> str:
     link = f"{request.host_url}invitations/{secret}"
     days = domain.INVITATION_LIFE.days
-    return render_template("people/invited.html", link=link, days=days, back=back)
+    return render_template("people/invited.html", link=link, days=days, back=back, waits=waits)
 
 
 def _add_person(pages: Blueprint, desk: Desk) -> None:
@@ -133,7 +156,13 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
         try:
             with desk.uow_factory() as uow:
                 directory.change_contact(
-                    person, **form.values, uow=uow, vault=desk.vault, key=desk.key, by=_me()
+                    person,
+                    **form.values,
+                    uow=uow,
+                    vault=desk.vault,
+                    key=desk.key,
+                    by=_me(),
+                    clock=desk.clock,
                 )
                 uow.commit()
         except (Invalid, Conflict) as error:
@@ -147,7 +176,9 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
         form = read_form(_PersonForm(only=("roles", "agency")))
         try:
             with desk.uow_factory() as uow:
-                directory.change_roles(person, **form.values, uow=uow, vault=desk.vault, by=_me())
+                directory.change_roles(
+                    person, **form.values, uow=uow, vault=desk.vault, by=_me(), clock=desk.clock
+                )
                 uow.commit()
         except (Invalid, Conflict) as error:
             return make_response(_one_person(desk, person, _failed(form, error)), 422)
@@ -179,9 +210,10 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.PEOPLE_MANAGE, target=known)
     def invite_again(person: str) -> str:
         with desk.uow_factory() as uow:
-            secret = directory.invite(person, uow=uow, key=desk.key, clock=desk.clock, by=_me())
+            secret = _invite(desk, person, uow)
+            waits = _waits(desk, person, uow)
             uow.commit()
-        return _invitation_page(secret, f"/people/{person}")
+        return _invitation_page(secret, f"/people/{person}", waits)
 
 
 def _person_exists(desk: Desk) -> TargetOf:
@@ -198,6 +230,7 @@ def _one_person(desk: Desk, person: str, form: Form) -> str:
         shown = directory.see_person(person, uow=uow, vault=desk.vault)
         agencies = [(one.id, one.name) for one in directory.agencies(uow=uow)]
         open_sessions = len(sessions.living(person, uow=uow, clock=desk.clock))
+        waits = _waits(desk, person, uow)
     known = {name: getattr(shown, name) for name in ("name", "email", "roles", "agency")}
     filled = Form({}, {**known, **form.typed}, form.errors)
     return render_template(
@@ -208,6 +241,7 @@ def _one_person(desk: Desk, person: str, form: Form) -> str:
         roles=ROLES,
         agencies=[("", "No agency"), *agencies],
         open_sessions=open_sessions,
+        waits=waits,
         own=person == _me(),
         back="/people",
     )
@@ -260,16 +294,18 @@ def _add_tokens(pages: Blueprint, desk: Desk) -> None:
     def shown(agency: str, form: Form, token: str = "") -> str:
         uow = desk.uow_factory()
 
-        def look() -> tuple[str, list[TokenView]]:
+        def look() -> tuple[str, list[TokenView], dict[str, str]]:
             listed = api_tokens.tokens_of(agency, uow=uow, vault=desk.vault)
-            return uow.get(Agency, agency).name, listed
+            makers = directory.names_of({one.made_by for one in listed}, uow=uow, vault=desk.vault)
+            return uow.get(Agency, agency).name, listed, makers
 
-        name, tokens = lasting(look, uow)  # a fresh token is shown this once
+        name, tokens, makers = lasting(look, uow)  # a fresh token is shown this once
         return render_template(
             "people/tokens.html",
             agency=agency,
             agency_name=name,
             tokens=tokens,
+            makers=makers,
             token=token,
             form=form,
             errors=form.errors,
@@ -317,7 +353,7 @@ def _add_tokens(pages: Blueprint, desk: Desk) -> None:
     def revoke_token(token: str) -> Response:
         with desk.uow_factory() as uow:
             agency = uow.get(ApiToken, token).agency
-            api_tokens.revoke(token, uow=uow, clock=desk.clock)
+            api_tokens.revoke(token, uow=uow, clock=desk.clock, vault=desk.vault, by=_me())
             uow.commit()
         flash("The token was revoked.", "success")
         return _back(f"/agencies/{agency}/tokens")

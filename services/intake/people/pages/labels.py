@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.intake.people.domain import CASE_ROLES, TOKEN_SCOPES
-from services.intake.people.records import AgencyKind
+from services.intake.people.records import AgencyKind, Change
 from shared.domain.policy import Action, Role
 
 ROLES: list[tuple[str, str]] = [
@@ -23,6 +23,19 @@ CASE_ROLE_NAMES = [(value, text) for value, text in ROLES if value in CASE_ROLES
 AGENCY_KINDS: list[tuple[str, str]] = [
     (kind.value, kind.value.replace("-", " ").capitalize()) for kind in AgencyKind
 ]
+
+CHANGES: dict[Change, str] = {
+    Change.LINK_MADE: "Link made",
+    Change.LINK_AGREED: "Link agreed to",
+    Change.LINK_STOPPED: "Link stopped",
+    Change.FIRST_PASSWORD: "First password set",
+    Change.RESET: "Password and code replaced",
+    Change.CONTACT_CHANGED: "Name or email address changed",
+    Change.SHUT_OUT: "Shut out",
+    Change.LET_IN: "Let in again",
+    Change.OFFICER_ADDED: "Made a records officer",
+    Change.CASE_TAKEN_ON: "Took on a case that had no manager",
+}
 
 _SCOPE_WORDS = {
     Action.REQUEST_SEE.value: "See the agency's requests",

@@ -14,7 +14,7 @@ from marshmallow import Schema, fields, validate
 
 from services.intake.handlers.lasting import lasting
 from services.intake.people import domain
-from services.intake.people.handlers import directory, sign_in
+from services.intake.people.handlers import agreements, directory, sign_in
 from services.intake.people.handlers.sessions import SignedIn
 from services.intake.people.pages.session import go
 from services.intake.people.ports import Desk
@@ -100,7 +100,7 @@ def _add_password(pages: Blueprint, desk: Desk) -> None:
             proven = _prove(desk, form)
         except Refused as error:
             return _again("people/sign_in.html", _failed(form, "email", error), _status(error))
-        _remember(proven.person, desk)
+        _remember(proven, desk)
         step = "code" if proven.enrolled else "enrol"
         return go(f"{SIGN_IN}/{step}", wanted=_next())
 
@@ -116,15 +116,15 @@ def _add_code(pages: Blueprint, desk: Desk) -> None:
     @pages.post(f"{SIGN_IN}/code")
     @guarded(Action.PUBLIC)
     def code_send() -> Response:
-        person = _proven(desk)
-        if not person:
+        proven = _proven(desk)
+        if not proven:
             return go(SIGN_IN, wanted=_next())
         form = read_form(_Code())
         if not form.ok:
             return _again("people/code.html", form, 422)
         try:
             signed_in = sign_in.check_code(
-                person,
+                proven.person,
                 form.values["code"],
                 untrusted_device=_device(desk),
                 uow_factory=desk.uow_factory,
@@ -132,10 +132,11 @@ def _add_code(pages: Blueprint, desk: Desk) -> None:
                 key=desk.key,
                 clock=desk.clock,
                 sign=desk.sign,
+                revision=proven.revision,
             )
         except (Refused, Conflict) as error:
             return _again("people/code.html", _failed(form, "code", error), _status(error))
-        return _enter(desk, person, signed_in, go(_next()))
+        return _enter(desk, proven.person, signed_in, go(_next()))
 
 
 def _prove(desk: Desk, form: Form) -> sign_in.Proven:
@@ -155,73 +156,82 @@ def _prove(desk: Desk, form: Form) -> sign_in.Proven:
 
 
 def _add_enrolment(pages: Blueprint, desk: Desk) -> None:
-    def begun(person: str) -> sign_in.Enrolment:
+    def begun(proven: sign_in.Proven) -> sign_in.Enrolment:
         with desk.uow_factory() as uow:
-            enrolment = sign_in.begin_enrolment(person, uow=uow, vault=desk.vault)
+            enrolment = sign_in.begin_enrolment(
+                proven.person, uow=uow, vault=desk.vault, revision=proven.revision
+            )
             uow.commit()
         return enrolment
 
     @pages.get(f"{SIGN_IN}/enrol")
     @guarded(Action.PUBLIC)
     def enrol_page() -> Response | str:
-        person = _proven(desk)
-        if not person:
+        proven = _proven(desk)
+        if not proven:
             return go(SIGN_IN, wanted=_next())
-        enrolment = begun(person)
+        enrolment = begun(proven)
         return render_template("people/enrol.html", form=Form(), enrolment=enrolment, next=_next())
 
     @pages.get(f"{SIGN_IN}/enrol.svg")
     @guarded(Action.PUBLIC)
     def enrol_picture() -> Response:
-        person = _proven(desk)
-        if not person:
+        proven = _proven(desk)
+        if not proven:
             raise Refused("not-proven", "There is nothing here.", hidden=True)
-        return Response(begun(person).svg, mimetype="image/svg+xml")
+        return Response(begun(proven).svg, mimetype="image/svg+xml")
 
     @pages.post(f"{SIGN_IN}/enrol")
     @guarded(Action.PUBLIC)
     def enrol_send() -> Response:
-        person = _proven(desk)
-        if not person:
+        proven = _proven(desk)
+        if not proven:
             return go(SIGN_IN, wanted=_next())
         form = read_form(_Code())
         if not form.ok:
-            return _again("people/enrol.html", form, 422, enrolment=begun(person))
+            return _again("people/enrol.html", form, 422, enrolment=begun(proven))
         try:
             signed_in, codes = sign_in.finish_enrolment(
-                person,
+                proven.person,
                 form.values["code"],
                 uow_factory=desk.uow_factory,
                 vault=desk.vault,
                 key=desk.key,
                 clock=desk.clock,
                 sign=desk.sign,
+                revision=proven.revision,
             )
         except Refused as error:
             failed = _failed(form, "code", error)
-            return _again("people/enrol.html", failed, _status(error), enrolment=begun(person))
+            return _again("people/enrol.html", failed, _status(error), enrolment=begun(proven))
         page = render_template("people/recovery_codes.html", codes=codes, next=_next())
-        return _enter(desk, person, signed_in, make_response(page))
+        return _enter(desk, proven.person, signed_in, make_response(page))
 
 
 # --- invitations ------------------------------------------------------------------------------
 
 
 def _add_invitation(pages: Blueprint, desk: Desk) -> None:
+    def invited(secret: str) -> Person | None:
+        """Whose link it is; nobody's while it waits for a second person."""
+        with desk.uow_factory() as uow:
+            link = directory.check_invitation(secret, uow=uow, key=desk.key, clock=desk.clock)
+            waits = agreements.waiting(link, desk.clock.now(), uow)
+            return None if waits else uow.get(Person, link.person)
+
     @pages.get("/invitations/<secret>")
     @guarded(Action.PUBLIC)
-    def invitation_page(secret: str) -> str:
-        with desk.uow_factory() as uow:
-            directory.check_invitation(secret, uow=uow, key=desk.key, clock=desk.clock)
+    def invitation_page(secret: str) -> Response | str:
+        if invited(secret) is None:
+            return _again("people/link_waits.html", Form(), 409)
         return render_template("people/invitation.html", form=Form())
 
     @pages.post("/invitations/<secret>")
     @guarded(Action.PUBLIC)
     def invitation_send(secret: str) -> Response:
-        form = read_form(_NewPassword())
-        with desk.uow_factory() as uow:
-            link = directory.check_invitation(secret, uow=uow, key=desk.key, clock=desk.clock)
-            found = uow.get(Person, link.person)
+        form, found = read_form(_NewPassword()), invited(secret)
+        if found is None:
+            return _again("people/link_waits.html", Form(), 409)
         try:
             if form.ok:
                 email = directory.view(found, desk.vault).email
@@ -233,26 +243,33 @@ def _add_invitation(pages: Blueprint, desk: Desk) -> None:
         hashed = desk.passwords.hash(form.values["password"])
         with desk.uow_factory() as uow:
             person = directory.accept_invitation(
-                secret, hashed, uow=uow, key=desk.key, clock=desk.clock
+                secret, hashed, uow=uow, key=desk.key, clock=desk.clock, vault=desk.vault
             )
+            revision = uow.get(Person, person).access_revision
             uow.commit()
-        _remember(person, desk)
+        _remember(sign_in.Proven(person, enrolled=False, revision=revision), desk)
         return go(f"{SIGN_IN}/enrol")
 
 
 # --- helpers ----------------------------------------------------------------------------------
 
 
-def _remember(person: str, desk: Desk) -> None:
+def _remember(proven: sign_in.Proven, desk: Desk) -> None:
     """Note in the form cookie that the password was right; the cookie is renewed for it."""
     session.clear()
-    session["proven"] = [person, int(desk.clock.now().timestamp())]
+    session["proven"] = [proven.person, int(desk.clock.now().timestamp())]
+    session["proven-revision"] = proven.revision
 
 
-def _proven(desk: Desk) -> str:
+def _proven(desk: Desk) -> sign_in.Proven | None:
+    """Whose password this browser showed, if that was lately and their access is as it was."""
     person, moment = session.get("proven", ["", 0])
     age = desk.clock.now().timestamp() - moment
-    return str(person) if 0 <= age <= PROVEN_FOR else ""
+    if not 0 <= age <= PROVEN_FOR:
+        return None
+    with desk.uow_factory() as uow:
+        found = uow.find(Person, id=person, access_revision=session.get("proven-revision", 0))
+    return sign_in.Proven(person, found[0].totp_on, found[0].access_revision) if found else None
 
 
 def _enter(desk: Desk, person: str, signed_in: SignedIn, response: Response) -> Response:

@@ -12,10 +12,12 @@ import json
 import re
 from dataclasses import dataclass, field
 from html import unescape
+from typing import ClassVar
 
 import argon2
 import pyotp
 from flask import Blueprint
+from jinja2.bccache import Bucket, BytecodeCache
 from werkzeug.test import TestResponse
 
 from services.intake.people.desk import front_desk
@@ -24,6 +26,7 @@ from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk
 from services.intake.people.records import RECORDS
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
+from shared.ports.vault import Actor, ObjectContext
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 from tests.platform_kit import FakeClock
@@ -54,6 +57,20 @@ PEOPLE = tuple(
     )
 )
 TOKEN_FIELD = re.compile(r'name="csrf_token" value="([^"]+)"')
+
+
+class Compiled(BytecodeCache):
+    """Templates compiled once for all sites; Jinja checks each against its source."""
+
+    kept: ClassVar[dict[str, bytes]] = {}
+
+    def load_bytecode(self, bucket: Bucket) -> None:
+        """Fill the bucket, if this template was seen."""
+        bucket.bytecode_from_string(self.kept.get(bucket.key, b""))
+
+    def dump_bytecode(self, bucket: Bucket) -> None:
+        """Keep it."""
+        self.kept[bucket.key] = bucket.bytecode_to_string()
 
 
 class Site:
@@ -93,6 +110,7 @@ class Site:
             verify=self.keys.verify,
             clock=clock,
         )
+        self.app.jinja_env.bytecode_cache = Compiled()
         self.ids = dict(seed_people(AGENCIES, PEOPLE, self.desk))
 
     def browser(self, address: str = "192.0.2.1") -> Browser:
@@ -114,6 +132,14 @@ class Site:
             )
             uow.commit()
         return made
+
+    def address_of(self, recipient: str) -> str:
+        """Where the notification service would write to a recipient."""
+        heard = [one["body"] for one in self.events() if one["type"] == "person.contact-changed"]
+        newest = max((b for b in heard if b["person"] == recipient), key=lambda b: b["revision"])
+        context = ObjectContext("directory", recipient, newest["revision"], "contact")
+        opened = self.vault.read(newest["contact"], context, Actor("notification", "send-mail"))
+        return json.loads(opened)["email"]
 
     def events(self) -> list:
         """Everything that waits to be sent, oldest first."""
@@ -161,6 +187,16 @@ class Browser:
     def code(self) -> str:
         """The code that the person's app shows now."""
         return pyotp.TOTP(TOTP).at(int(self.site.clock.now().timestamp()))
+
+    def app_key(self) -> str:
+        """The key that the page of enrolment shows."""
+        page = self.get("/sign-in/enrol").text
+        return page.split('lockgate-secret">')[1].split("<")[0].replace(" ", "")
+
+    def enrol(self) -> TestResponse:
+        """Set up an app, once the password was shown."""
+        code = pyotp.TOTP(self.app_key()).at(int(self.site.clock.now().timestamp()))
+        return self.post("/sign-in/enrol", {"code": code})
 
     def cookie(self, name: str, path: str = "/") -> str:
         """A cookie's value, or nothing."""

@@ -1,0 +1,199 @@
+"""What a reset, a new password and shutting out end: half-done sign-ins, links and API tokens."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from services.intake.people.hashing import Passwords
+from services.intake.people.records import Person
+from tests.unit.intake.people.kit import PASSWORD, Browser, Site
+from tests.unit.intake.people.test_api_tokens import TOKEN, ask, make
+from tests.unit.intake.people.test_taking_over import (
+    NEW_PASSWORD,
+    invent,
+    new_link,
+    set_active,
+    signed_in,
+    use,
+)
+
+
+def half_in(site: Site, who: str, password: str = PASSWORD) -> Browser:
+    """A browser that has shown the password and nothing else."""
+    browser = site.browser()
+    browser.get("/sign-in")
+    step = browser.post("/sign-in", {"email": f"{who}@example.org", "password": password})
+    browser.get(step.location)
+    return browser
+
+
+def change_password(site: Site, who: str) -> int:
+    """The status of changing one's own password."""
+    form = {"present": PASSWORD, "password": "another three words"}
+    return signed_in(site, who).post("/account/password", form).status_code
+
+
+def out_and_in(site: Site, who: str) -> None:
+    """Shut somebody out and let them in again."""
+    set_active(site, who, "no")
+    set_active(site, who, "yes")
+
+
+def store(site: Site, who: str, **changes) -> None:
+    """Change a person's record and nothing else."""
+    with site.units() as uow:
+        uow.save(replace(uow.get(Person, site.ids[who]), **changes))
+        uow.commit()
+
+
+def meanwhile(monkeypatch, happens) -> None:
+    """Let something happen right after the next check of a password."""
+    fits = Passwords.fits
+
+    def then(*args):
+        monkeypatch.setattr(Passwords, "fits", fits)
+        found = fits(*args)
+        happens()
+        return found
+
+    monkeypatch.setattr(Passwords, "fits", then)
+
+
+# --- between password and code ----------------------------------------------------------------
+
+
+def test_the_old_password_does_not_enrol_an_app_after_a_reset(site):
+    """Every page of the second step sends that browser back to the first."""
+    thief = half_in(site, "redactor")
+    assert use(site, new_link(site, "redactor")) == 303
+    assert thief.get("/sign-in/enrol").location == "/sign-in"
+    assert thief.get("/sign-in/enrol.svg").status_code == 404
+    assert thief.post("/sign-in/enrol", {"code": "123456"}).location == "/sign-in"
+
+
+@pytest.mark.parametrize("happens", [change_password, out_and_in])
+def test_a_password_shown_before_is_worth_nothing_after(site, happens):
+    """Even with the right code."""
+    thief = half_in(site, "redactor")
+    happens(site, "redactor")
+    site.clock.forward(30)
+    assert thief.post("/sign-in/code", {"code": thief.code()}).location == "/sign-in"
+    assert not thief.cookie("lockgate-access")
+
+
+def test_a_note_without_a_revision_is_refused(site):
+    """A cookie of release 0.1.0 leads to the password again."""
+    browser = site.browser()
+    with browser.client.session_transaction() as session:
+        session["proven"] = [site.ids["redactor"], int(site.clock.now().timestamp())]
+    assert browser.get("/sign-in/code").location == "/sign-in"
+
+
+def test_a_reset_during_the_check_of_the_old_password_stands(site, monkeypatch):
+    """The old password is not stored again with a stronger hash, and proves nothing."""
+    path = new_link(site, "redactor")
+    monkeypatch.setattr(Passwords, "is_weak", lambda *_: True)
+    meanwhile(monkeypatch, lambda: use(site, path))
+    assert half_in(site, "redactor").get("/sign-in/enrol").location == "/sign-in"
+    assert half_in(site, "redactor", NEW_PASSWORD).get("/sign-in/enrol").status_code == 200
+
+
+def test_a_change_of_password_does_not_undo_a_reset_that_came_meanwhile(site, monkeypatch):
+    """Whoever knew the old password does not get to choose the next."""
+    path, thief = new_link(site, "redactor"), signed_in(site, "redactor")
+    meanwhile(monkeypatch, lambda: use(site, path))
+    form = {"present": PASSWORD, "password": "another three words"}
+    assert thief.post("/account/password", form).status_code == 422
+    assert half_in(site, "redactor", NEW_PASSWORD).get("/sign-in/enrol").status_code == 200
+
+
+def test_a_key_that_was_shown_and_not_confirmed_ends_with_the_sessions(site):
+    """Whoever saw it does not share the person's codes later."""
+    use(site, new_link(site, "redactor"))
+    seen = half_in(site, "redactor", NEW_PASSWORD).app_key()
+    out_and_in(site, "redactor")
+    assert half_in(site, "redactor", NEW_PASSWORD).app_key() != seen
+
+
+# --- links ------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("happens", [change_password, out_and_in])
+def test_a_link_ends_with_a_new_password_and_with_shutting_out(site, happens):
+    """It does not wait for the person to be let in again."""
+    path = new_link(site, "redactor")
+    happens(site, "redactor")
+    assert use(site, path) == 404
+
+
+@pytest.mark.parametrize("how", ["shut out", "no administrator", "reset", "stored as shut out"])
+def test_a_link_ends_with_the_rights_of_its_maker(site, how):
+    """An administrator takes no way in with them."""
+    invent(site, "leaver", "administrator")
+    path = new_link(site, "redactor", by="leaver")
+    if how == "shut out":
+        set_active(site, "leaver", "no")
+    elif how == "no administrator":
+        signed_in(site, "admin").post(f"/people/{site.ids['leaver']}/roles")
+    elif how == "reset":
+        use(site, new_link(site, "leaver"))
+    else:
+        store(site, "leaver", active=False)
+    assert use(site, path) == 404
+
+
+# --- API tokens -------------------------------------------------------------------------------
+
+
+def test_a_token_ends_when_its_maker_is_shut_out_and_stays_ended(site):
+    """The log says so, and the other services are told."""
+    token = make(site)
+    actor = ask(site, token).get_json()["actor"]
+    set_active(site, "officer", "no")
+    assert ask(site, token).status_code == 401
+    set_active(site, "officer", "yes")
+    assert ask(site, token).status_code == 401
+    [entry] = site.vault.logged("api-token-revoked")
+    assert (entry.facts["token"], entry.facts["actor"]) == (actor, site.ids["admin"])
+    heard = [one["body"] for one in site.events() if one["type"] == "person.access-changed"]
+    assert {"person": actor, "revision": 1, "active": False} in heard
+    assert not site.front.access.standing(actor).active
+
+
+@pytest.mark.parametrize(
+    ("roles", "agency", "status"),
+    [
+        (["agency-officer"], "hospital", 401),
+        (["administrator"], "hospital", 401),
+        (["auditor"], "police", 401),
+        (["agency-officer", "auditor"], "police", 200),
+    ],
+)
+def test_a_token_ends_when_its_maker_leaves_the_agency_or_the_role(site, roles, agency, status):
+    """Another role besides changes nothing."""
+    token = make(site)
+    form = {"roles": roles, "agency": site.ids[agency]}
+    signed_in(site, "admin").post(f"/people/{site.ids['officer']}/roles", form)
+    assert ask(site, token).status_code == status
+
+
+def test_a_token_whose_maker_was_shut_out_under_an_earlier_release_is_over(site):
+    """Nothing revoked it then; the list shows it as ended, and letting in does not revive it."""
+    token = make(site)
+    store(site, "officer", active=False)
+    assert ask(site, token).status_code == 401
+    page = signed_in(site, "admin").get(f"/agencies/{site.ids['police']}/tokens").text
+    assert "Ended" in page
+    set_active(site, "officer", "yes")
+    assert ask(site, token).status_code == 401
+
+
+def test_a_reset_ends_the_tokens_of_that_account_and_no_others(site):
+    """Whoever held the account may have made them."""
+    token, admin = make(site), signed_in(site, "admin")
+    form = {"label": "Other system", "scopes": "request.see"}
+    other = TOKEN.search(admin.post(f"/agencies/{site.ids['police']}/tokens", form).text).group()
+    use(site, new_link(site, "officer"))
+    assert (ask(site, token).status_code, ask(site, other).status_code) == (401, 200)
