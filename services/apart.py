@@ -32,7 +32,6 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.watched import loops_ready, of_worker, watched
 from shared.adapters import questions_http
 from shared.adapters.db import reading
-from shared.adapters.sandbox_process import ProcessSandbox
 from shared.adapters.service_http import ServiceClient
 from shared.adapters.turn_sql import in_turn
 from shared.adapters.uow_sql import SqlUnits
@@ -40,7 +39,6 @@ from shared.adapters.vault_http import HttpVault
 from shared.domain.errors import Invalid
 from shared.heap import stand
 from shared.observe.log import configure, logger
-from shared.observe.sandbox import CountedSandbox
 from shared.observe.steady import outlive_rotation
 from shared.ports.vault import Vault
 from shared.runtime import compose
@@ -51,7 +49,6 @@ from shared.settings import Settings, variable
 from shared.web.server import make_server
 from shared.web.tokens import service_token
 
-THREADS = 16
 PATIENCE = 30.0
 GIVES_WAY = 5
 """How far reading documents stands back (``nice``) where somebody waits for an answer."""
@@ -120,14 +117,14 @@ def _intake(ground: Ground, units: SqlUnits) -> Service:
     asked = _client(ground, intake.NAME, storage.NAME)
     viewers = composition.viewers_of(partial(questions_http.viewings, asked))
     vault = vault_of(ground, intake.NAME)
-    return composition.build_intake(
-        ground, units, vault, CountedSandbox(ProcessSandbox()), viewers, serve_inner=True
-    )
+    sandbox = composition.open_sandbox(ground.settings)
+    return composition.build_intake(ground, units, vault, sandbox, viewers, serve_inner=True)
 
 
 def _redaction(ground: Ground, units: SqlUnits) -> Service:
     vault = vault_of(ground, redaction.NAME)
-    return composition.build_redaction(ground, units, vault, CountedSandbox(ProcessSandbox()))
+    sandbox = composition.open_sandbox(ground.settings)
+    return composition.build_redaction(ground, units, vault, sandbox)
 
 
 def _notification(ground: Ground, units: SqlUnits) -> Service:
@@ -193,8 +190,8 @@ def serve(name: str, settings: Settings, ready: Callable[[int], None]) -> None:
     """Answer pages and API of one service until told to stop. ``ready`` is told the port."""
     outlive_rotation()
     apart = compose_apart(name, settings)
-    configure(f"{name}.web", json=settings.log_json)
-    server = make_server(settings.host, settings.port, apart.wsgi(), THREADS)
+    _begin_log(name, "web", settings)
+    server = make_server(settings.host, settings.port, apart.wsgi(), settings.web_threads)
     web = threading.Thread(target=server.serve, name="web", daemon=True)
     with watched(settings, name, apart.parts()):
         stand()
@@ -213,7 +210,7 @@ def work(name: str, settings: Settings, lanes: Lanes, ready: Callable[[], None])
     if name == redaction.NAME:
         os.nice(GIVES_WAY)
     apart = compose_apart(name, settings)
-    configure(f"{name}.work", json=settings.log_json)
+    _begin_log(name, "work", settings)
     apart.ground.bus.declare()
     stop = threading.Event()
     running = run_service(
@@ -234,6 +231,12 @@ def work(name: str, settings: Settings, lanes: Lanes, ready: Callable[[], None])
         _until_told(lambda: True)
         stop.set()
         running.join(PATIENCE)
+
+
+def _begin_log(name: str, kind: str, settings: Settings) -> None:
+    configure(f"{name}.{kind}", json=settings.log_json)
+    if name in {intake.NAME, redaction.NAME}:
+        composition.warn_without_landlock(settings)
 
 
 def _until_told(alive: Callable[[], bool]) -> None:

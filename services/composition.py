@@ -48,6 +48,7 @@ from services.storage.log import Log
 from services.storage.publishing import Publishing
 from services.storage.vault import StorageVault
 from services.storage.witnessing import Witness
+from shared.adapters import sandbox_landlock
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.db import scrub
 from shared.adapters.holidays_govuk import england_and_wales
@@ -63,6 +64,7 @@ from shared.crypto.notes import NoteSigner
 from shared.crypto.recipients import Recipient
 from shared.domain.errors import Invalid
 from shared.observe import trace
+from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
@@ -144,6 +146,21 @@ class Site:
         ]
 
 
+def open_sandbox(settings: Settings) -> Sandbox:
+    """The sandbox in which a service reads files."""
+    return CountedSandbox(ProcessSandbox(require_landlock=settings.require_landlock))
+
+
+def warn_without_landlock(settings: Settings) -> None:
+    """Log it where the kernel has no Landlock; for the start of a process that reads files."""
+    if not sandbox_landlock.version():
+        logger().warning(
+            "landlock-missing",
+            state="files-held-back" if settings.require_landlock else "files-read",
+            reason="nothing would keep a parser from reading keys: run 'lockgate doctor'",
+        )
+
+
 def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) -> Site:
     """Open everything and put the four services together. Databases are brought up to date."""
     keys = compose.open_keys(settings)
@@ -156,7 +173,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             return directory.name_of(person, uow=uow, vault=vault)
 
     storage_service, vault = build_storage(ground, units["storage"], keys, called)
-    sandbox = CountedSandbox(ProcessSandbox())
+    sandbox = open_sandbox(settings)
     together = (
         build_intake(
             ground, units["intake"], vault, sandbox, viewers_of(viewings.over(units["storage"]))

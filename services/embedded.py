@@ -22,7 +22,14 @@ from types import FrameType
 from cheroot.wsgi import Server
 
 from services.backup.restoring import check_ready
-from services.composition import Site, compose_site, read_panel, system_clock, write_sender_key
+from services.composition import (
+    Site,
+    compose_site,
+    read_panel,
+    system_clock,
+    warn_without_landlock,
+    write_sender_key,
+)
 from services.watched import loops_ready, of_worker, watched
 from shared.domain.errors import Conflict, Unavailable
 from shared.durable import data_folder
@@ -33,7 +40,6 @@ from shared.runtime.runner import Running
 from shared.settings import Settings
 from shared.web.server import make_server
 
-THREADS = 16
 PATIENCE = 30.0
 _PROJECT = Path(__file__).resolve().parent.parent
 
@@ -86,7 +92,7 @@ def running(settings: Settings, prepare: Callable[[Site], None]) -> Iterator[tup
     with alone(settings), panel_receiver(settings) as known:
         site = compose_site(known, read_panel(known), system_clock())
         prepare(site)
-        server = make_server(known.host, known.port, site.wsgi(), THREADS)
+        server = make_server(known.host, known.port, site.wsgi(), known.web_threads)
         stop = threading.Event()
         loops = site.start(stop)
         try:
@@ -137,6 +143,7 @@ def serve(
         logs.mkdir(parents=True, exist_ok=True, mode=0o700)
         file = LogFile(logs / "lockgate.log")
     configure("lockgate", json=settings.log_json, file=file)
+    warn_without_landlock(settings)
     with running(settings, prepare) as (site, server):
         ending = threading.Event()
 

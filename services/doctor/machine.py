@@ -48,14 +48,19 @@ def python() -> Check:
 def sandbox() -> Check:
     """Whether untrusted files can be parsed on this machine at all: a real run is made."""
     report = isolation_report()
-    if report.get("isolated"):
-        return Check("sandbox", OK, "untrusted files are parsed without network, confined")
-    return Check(
-        "sandbox",
-        BROKEN,
-        f"cannot be isolated at step {report.get('step')}",
-        "docs/runbooks/sandbox-unavailable.md",
-    )
+    name, runbook = "sandbox", "docs/runbooks/sandbox-unavailable.md"
+    if not report.get("isolated"):
+        return Check(name, BROKEN, f"cannot be isolated at step {report.get('step')}", runbook)
+    if report.get("landlock") == 0:
+        return Check(
+            name,
+            BROKEN,
+            "this kernel has no Landlock: a parser that a file has taken over can read all that "
+            "Lockgate's user can, keys and documents too",
+            "use a kernel with Landlock; until then LOCKGATE_REQUIRE_LANDLOCK=true holds all files "
+            f"back: {runbook}",
+        )
+    return Check(name, OK, "untrusted files are parsed without network, confined")
 
 
 def text_recognition() -> Check:

@@ -2,7 +2,8 @@
 
 In order: dies with its caller, resource limits, no_new_privs, own namespaces where the kernel
 allows, no capabilities, Landlock, seccomp. Seccomp and no_new_privs are required, and seccomp is
-what takes the network away; namespaces and Landlock are second walls and are reported.
+what takes the network away; namespaces are a second wall. Landlock is the only wall against reading
+other files: whether it stands is reported, and the caller may require it.
 """
 
 from __future__ import annotations

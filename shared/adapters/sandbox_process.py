@@ -71,11 +71,15 @@ class ProcessSandbox:
     """The Sandbox port over child processes; may be used by several threads.
 
     ``code_folders`` are further folders programs may be loaded from, read-only, beside the
-    project's own ``shared`` and ``services``.
+    project's own ``shared`` and ``services``. With ``require_landlock``, a process that Landlock
+    does not confine is given no byte: Unavailable ``sandbox-unavailable``, step ``landlock``.
     """
 
-    def __init__(self, code_folders: tuple[str, ...] = ()) -> None:
+    def __init__(
+        self, code_folders: tuple[str, ...] = (), *, require_landlock: bool = False
+    ) -> None:
         self._code_folders = code_folders
+        self._require_landlock = require_landlock
         self._lock = threading.Lock()
         self._mould: _Mould | None = None
 
@@ -88,7 +92,10 @@ class ProcessSandbox:
         """
         child = _Child(source, limits, self._code_folders, partial(self._copy, program))
         try:
-            yield from child.frames(program, request)
+            walls = child.start(program, request)
+            if self._require_landlock and not walls["landlock"]:
+                raise _unavailable("landlock")
+            yield from child.frames()
         finally:
             child.end()
 
@@ -233,9 +240,8 @@ class _Child:
             theirs.close()
             os.close(lifeline)
 
-    def frames(self, program: str, request: Mapping[str, Any]) -> Iterator[Frame]:
-        """Run the program; yields frames until it is done or raises what the port names."""
-        self.start(program, request)
+    def frames(self) -> Iterator[Frame]:
+        """The frames of the program that was started, until it is done; raises as the port says."""
         while (message := self._receive()) is not None:
             tag, payload = message
             if tag == wire.READ_AT:
