@@ -22,7 +22,7 @@ from shared.adapters.clock_system import SystemClock
 from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.web.server import make_server
 
-THREADS = 4
+THREADS = 16  # a quarter of them may wait for packs that come slowly
 
 
 @click.command()

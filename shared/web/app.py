@@ -19,7 +19,7 @@ from werkzeug.middleware.proxy_fix import ProxyFix
 from shared.domain.access_tokens import Verify
 from shared.domain.policy import Action
 from shared.ports.clock import Clock
-from shared.web import access_log, assets, guard, headers, layout, problems
+from shared.web import access_log, admission, assets, guard, headers, layout, problems
 from shared.web.access import AccessReader, ApiTokens, Door
 from shared.web.again import PatientFlask
 from shared.web.counts import COUNTS_URI
@@ -62,6 +62,7 @@ def create_app(
     _limit(app, settings)
     csrf = CSRFProtect(app)
     guard.install(app, Door(service, access, verify, clock, api_tokens), csrf)
+    admission.install(app)
     layout.install(app)
     _register(app, blueprints)
     problems.install(app)  # after flask-smorest, which brings handlers of its own

@@ -155,6 +155,10 @@ def _mark() -> Mark:
     if mark.max_body:
         request.max_content_length = mark.max_body
         request.max_form_memory_size = None if mark.streamed else request.max_form_memory_size
+    if not mark.streamed and not request.environ.get("wsgi.input_terminated"):
+        # cheroot sets it to False, Werkzeug asks only whether it is set, and would then take a form
+        # that broke off for a whole one. A streamed view counts what arrived.
+        request.environ.pop("wsgi.input_terminated", None)
     return mark
 
 
