@@ -17,7 +17,9 @@ import { initAll } from "./govuk/govuk-frontend.min.js";
 const CHUNK = 8 * 1024 * 1024; // one sealed part
 const SAMPLE = 64 * 1024; // read from both ends of a file, to know it again
 const SETTLED = ["accepted", "refused", "abandoned"];
-const PATIENCE = [1, 2, 4, 8, 15, 30, 30, 30];
+const PATIENCE = [1, 2, 4, 8, 15, 30, 30, 30]; // seconds before each new attempt
+const AGAIN = [400, 408, 429]; // and every 5xx; a proxy says 400 or 408 of a body that broke off
+const TURNS = 360; // about an hour of waiting for other people's files
 const TOUCH = 5 * 60 * 1000; // well within the half hour after which an idle session ends
 const ALIVE = "/session/alive";
 const WATCHED = "lockgate-watched"; // when a list last fetched itself, in any window
@@ -52,8 +54,8 @@ async function call(url, options = {}) {
   const send = () => fetch(url, Object.assign({ credentials: "same-origin" }, options, { headers }));
   let response = await send();
   if (response.status === 401) {
-    await renewAccess();
-    response = await send();
+    const renewal = await renewAccess();
+    response = renewal.status >= 500 ? renewal : await send(); // who could not be asked signed nobody out
   }
   return response;
 }
@@ -66,48 +68,82 @@ async function explain(response) {
   return new Failure(problem.detail || "The upload was refused. Reload the page and try again.");
 }
 
+// Lockgate is away or has no room, or a request broke off on its way: the same may be asked again.
+class Later extends Error {
+  constructor({ code, detail }, seconds) {
+    super(code);
+    this.reason = code === "request-stalled" ? "" : detail; // Lockgate's own words, if it answered
+    this.seconds = seconds;
+  }
+}
+
+async function ask(url, options) {
+  const response = await call(url, options);
+  if (response.status < 500 && !AGAIN.includes(response.status)) return response;
+  const problem = await response.json().catch(() => ({})); // a proxy answers with a page
+  throw new Later(problem, Number(response.headers.get("Retry-After")));
+}
+
+// What a step of an upload answers, tried again until it is refused or patience runs out.
+// Each step may be done twice without harm.
+async function patiently(step, say) {
+  let failures = 0;
+  let turns = 0;
+  for (;;) {
+    try {
+      return await step(failures > 0);
+    } catch (error) {
+      if (error instanceof Failure) throw error;
+      if (error.message === "transfers-busy") {
+        if (turns++ >= TURNS) throw new Failure("Lockgate is still busy with other files. Press the button to go on.");
+        failures = 0;
+        say("Lockgate is busy with other files. Keep this page open and yours will be sent.");
+        await wait((error.seconds || 10) * (0.5 + Math.random())); // not all at the same moment
+      } else {
+        if (failures >= PATIENCE.length) throw error.reason ? new Failure(error.reason) : error;
+        say(error.reason ? "Lockgate cannot take this right now. Trying again…" : "The connection was cut. Trying again…");
+        await wait(PATIENCE[failures++]);
+      }
+    }
+  }
+}
+
 async function held(url) {
-  const response = await call(url, { method: "HEAD" });
+  const response = await ask(url, { method: "HEAD" });
   if (response.status === 401) throw await explain(response);
   if (!response.ok) throw new Failure("The upload can no longer be continued. Choose the file again.");
   return Number(response.headers.get("Upload-Offset"));
 }
 
+// Sends one part, and answers how many bytes are held then.
+async function sendChunk(file, url, offset) {
+  if (offset >= file.size) return offset;
+  isOver(); // if so, this part or the next is refused
+  const response = await ask(url, {
+    method: "PATCH",
+    headers: { "Upload-Offset": String(offset), "Content-Type": "application/offset+octet-stream" },
+    body: file.slice(offset, offset + CHUNK),
+  }).catch(async (error) => {
+    await read([file.slice(0, 1)]);
+    throw error;
+  });
+  if (response.status === 409) {
+    const { code, facts } = await response.json();
+    if (code === "upload-offset") return facts.offset;
+    begun.delete(file);
+    throw new Failure("This upload was cancelled. Press the button to send the file again.");
+  }
+  if (!response.ok) throw await explain(response);
+  return Number(response.headers.get("Upload-Offset"));
+}
+
 async function sendChunks(file, url, show) {
-  let offset = await held(url);
-  let failures = 0;
+  let offset = 0;
+  const say = (text) => show(offset, text);
+  offset = await patiently(() => held(url), say);
   while (offset < file.size) {
     show(offset);
-    isOver(); // if so, the next part is refused
-    try {
-      const response = await call(url, {
-        method: "PATCH",
-        headers: { "Upload-Offset": String(offset), "Content-Type": "application/offset+octet-stream" },
-        body: file.slice(offset, offset + CHUNK),
-      });
-      if (response.status === 409) {
-        const { code, facts } = await response.json();
-        if (code !== "upload-offset") {
-          begun.delete(file);
-          throw new Failure("This upload was cancelled. Press the button to send the file again.");
-        }
-        offset = facts.offset;
-        continue;
-      }
-      if (response.status < 500 && response.status !== 429 && !response.ok) throw await explain(response);
-      if (!response.ok) throw new TypeError("unavailable");
-      offset = Number(response.headers.get("Upload-Offset"));
-      failures = 0;
-    } catch (error) {
-      if (error instanceof Failure || failures >= PATIENCE.length) throw error;
-      await read([file.slice(0, 1)]);
-      show(offset, "The connection was cut. Trying again…");
-      await wait(PATIENCE[failures++]);
-      offset = await held(url).catch((problem) => {
-        if (problem instanceof Failure) throw problem;
-        return offset;
-      });
-    }
+    offset = await patiently(async (failed) => sendChunk(file, url, failed ? await held(url) : offset), say);
   }
   show(file.size);
 }
@@ -121,7 +157,8 @@ async function read(parts) {
 
 // What the service knows a file by. Nothing of it stays in the browser.
 async function fingerprint(form, file) {
-  if (!window.crypto.subtle) return ""; // over plain http
+  // Over plain http there is no digest, and a file is known only while this page is open.
+  if (!window.crypto.subtle) return window.crypto.getRandomValues(new Uint32Array(4)).join("-");
   const about = [form.dataset.create, file.name, file.size, file.lastModified, ""].join("\n");
   const sample = await read([about, file.slice(0, SAMPLE), file.slice(-SAMPLE)]);
   const digest = await window.crypto.subtle.digest("SHA-256", sample);
@@ -130,15 +167,16 @@ async function fingerprint(form, file) {
 
 const begun = new Map(); // the upload of each file chosen on this page
 
-async function begin(form, file) {
+async function begin(form, file, say) {
   if (begun.has(file)) return begun.get(file);
   const known = await fingerprint(form, file);
   for (let again = 0; ; again += 1) {
-    const response = await call(form.dataset.create, {
+    const announcement = {
       method: "POST",
-      headers: Object.assign({ "Content-Type": "application/json" }, known && { "Idempotency-Key": `${known}-${again}` }),
+      headers: { "Content-Type": "application/json", "Idempotency-Key": `${known}-${again}` },
       body: JSON.stringify({ size: file.size, name: file.name }),
-    });
+    };
+    const response = await patiently(() => ask(form.dataset.create, announcement), say);
     if (!response.ok) throw await explain(response);
     const { state } = await response.json();
     if (SETTLED.includes(state)) continue; // it was sent before, and is now sent anew
@@ -193,9 +231,9 @@ function upload(form) {
       if (arrived.has(file)) continue;
       const { show, fail } = uploadLine(form, file);
       try {
-        const url = await begin(form, file);
+        const url = await begin(form, file, (text) => show(0, text));
         await sendChunks(file, url, show);
-        const done = await call(`${url}/complete`, { method: "POST" });
+        const done = await patiently(() => ask(`${url}/complete`, { method: "POST" }), (text) => show(file.size, text));
         if (!done.ok) throw await explain(done);
         arrived.add(file);
         next = (await done.json().catch(() => ({}))).next || next;
