@@ -30,6 +30,7 @@ class DeliverySchema(Schema):
     next_attempt_at = fields.AwareDateTime()
     created_at = fields.AwareDateTime()
     delivered_at = fields.AwareDateTime(allow_none=True)
+    smtp_status = fields.String()
 
 
 class PackSchema(Schema):

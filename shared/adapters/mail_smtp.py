@@ -12,22 +12,30 @@ import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
-from email.message import EmailMessage
 from pathlib import Path
+from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from shared.adapters.mail_message import compose
-from shared.domain.errors import Invalid, Unavailable
+from shared.adapters.smtp_auth import sign_in_by_password, sign_in_by_token
+from shared.adapters.smtp_errors import smtp_error, smtp_errors
+from shared.domain.errors import Invalid
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail
 
 _PORTS = {"smtp": 25, "smtp+starttls": 587, "smtps": 465}
-_PERMANENT = range(500, 600)
+_TAKEN = (250, 251)
+_DATA_SECONDS = 600.0
+"""RFC 5321, 4.5.3.2.6: a relay that filters has the message long before it says so."""
 
 
 @dataclass(frozen=True, slots=True)
 class SmtpPlace:
-    """The next hop. ``tls`` is the scheme of its URL."""
+    """The next hop. ``tls`` is the scheme of its URL.
+
+    ``token_file`` holds an OAuth access token, which is used instead of the password. Raises
+    Invalid ``mail-url`` for one without TLS or without a user.
+    """
 
     host: str
     port: int
@@ -35,6 +43,13 @@ class SmtpPlace:
     user: str = ""
     password: str = field(default="", repr=False)
     token_file: Path | None = None
+
+    def __post_init__(self) -> None:
+        """Refuse a token that would cross the network in the clear."""
+        if self.token_file and not (self.user and self.tls in {"smtps", "smtp+starttls"}):
+            raise Invalid(
+                "mail-url", "With a mail token, use smtp+starttls://USER@HOST or smtps://USER@HOST."
+            )
 
 
 def smtp_place(url: str, password: str = "", token_file: Path | None = None) -> SmtpPlace:
@@ -48,7 +63,10 @@ def smtp_place(url: str, password: str = "", token_file: Path | None = None) -> 
 
 
 class SmtpMail:
-    """Hands each message to the next hop. The message's id makes a repetition recognisable."""
+    """Hands each message to the next hop. The message's id makes a repetition recognisable.
+
+    ``data_seconds`` bounds the wait for the answer to the message, ``seconds`` every other wait.
+    """
 
     def __init__(
         self,
@@ -58,76 +76,91 @@ class SmtpMail:
         *,
         seconds: float = 20.0,
         context: ssl.SSLContext | None = None,
+        data_seconds: float = _DATA_SECONDS,
     ) -> None:
         self._place = place
         self._sender = sender
         self._clock = clock
         self._seconds = seconds
+        self._data_seconds = data_seconds
         self._context = context or ssl.create_default_context()
 
     def send(self, mail: Mail) -> None:
         """Return only when the next hop has accepted the message.
 
         Raises Invalid ``mail-address`` for a recipient refused for good, Invalid ``mail-refused``
-        for a message refused for good, Unavailable for everything that may pass.
+        for a message refused for good, Unavailable for everything that may pass or that a setting
+        can mend.
         """
         message = compose(mail, self._sender, self._clock.now())
-        with _errors(), self._connected() as connection:
-            self._hand_over(connection, message, mail.to)
+        with smtp_errors(), self._connected() as connection:
+            connection.data_seconds = self._data_seconds
+            connection.send_message(message, from_addr=self._sender, to_addrs=[mail.to])
 
-    def greet(self) -> None:
-        """Connect and sign in as for a message, and leave; raises Unavailable."""
-        with _errors(), self._connected() as connection:
-            connection.ehlo_or_helo_if_needed()
-            connection.noop()
+    def greet(self, to: str = "") -> None:
+        """Go as far as RCPT, to ``to`` or the sender's own address, and leave without a message.
+
+        Raises Unavailable. That the address has no mailbox is no fault of the server.
+        """
+        to = to or self._sender
+        with suppress(Invalid), smtp_errors(), self._connected() as connection:
+            code, text = connection.mail(self._sender)
+            if code not in _TAKEN:
+                raise smtplib.SMTPSenderRefused(code, text, self._sender)
+            code, text = connection.rcpt(to)
+            with suppress(OSError):  # a server may hang up once it has refused
+                connection.rset()
+            if code not in _TAKEN:
+                raise smtplib.SMTPRecipientsRefused({to: (code, text)})
 
     @contextmanager
-    def _connected(self) -> Iterator[smtplib.SMTP]:
+    def _connected(self) -> Iterator[_Connection]:
         place = self._place
         if place.tls == "smtps":
-            connection: smtplib.SMTP = smtplib.SMTP_SSL(
+            connection: _Connection = _TlsConnection(
                 place.host, place.port, timeout=self._seconds, context=self._context
             )
         else:
-            connection = smtplib.SMTP(place.host, place.port, timeout=self._seconds)
+            connection = _Connection(place.host, place.port, timeout=self._seconds)
         try:
             if place.tls == "smtp+starttls":
                 connection.starttls(context=self._context)
-            if place.user:
-                connection.login(place.user, place.password)
+            connection.ehlo_or_helo_if_needed()
+            self._sign_in(connection)
             yield connection
         finally:
             with suppress(smtplib.SMTPException, OSError):  # what was accepted stays accepted
                 connection.quit()
             connection.close()
 
-    def _hand_over(self, connection: smtplib.SMTP, message: EmailMessage, to: str) -> None:
-        connection.ehlo_or_helo_if_needed()
-        connection.send_message(message, from_addr=self._sender, to_addrs=[to])
+    def _sign_in(self, connection: smtplib.SMTP) -> None:
+        place = self._place
+        try:
+            if place.token_file:
+                sign_in_by_token(connection, place.user, place.token_file)
+            elif place.user:
+                sign_in_by_password(connection, place.user, place.password)
+        except smtplib.SMTPNotSupportedError as error:
+            raise smtp_error("mail-sign-in") from error
 
 
-@contextmanager
-def _errors() -> Iterator[None]:
-    try:
-        yield
-    except smtplib.SMTPRecipientsRefused as error:
-        codes = [code for code, _ in error.recipients.values()]
-        if all(code in _PERMANENT for code in codes):
-            raise Invalid("mail-address", "The mail server refuses this address.") from error
-        raise _unavailable(codes[0]) from error
-    except smtplib.SMTPAuthenticationError as error:
-        raise _unavailable(error.smtp_code) from error
-    except (smtplib.SMTPDataError, smtplib.SMTPSenderRefused) as error:
-        if error.smtp_code in _PERMANENT:
-            raise Invalid(
-                "mail-refused", "The mail server refuses the message.", answer=error.smtp_code
-            ) from error
-        raise _unavailable(error.smtp_code) from error
-    except (smtplib.SMTPException, OSError) as error:
-        raise _unavailable(getattr(error, "smtp_code", None)) from error
+class _Connection(smtplib.SMTP):
+    """Gives DATA, and so the answer to the message's end, a time limit of its own."""
+
+    data_seconds = _DATA_SECONDS
+
+    def data(self, msg: Any) -> tuple[int, bytes]:
+        """Send the message and wait for the server's verdict."""
+        self._wait_at_most(self.data_seconds)
+        try:
+            return super().data(msg)
+        finally:
+            self._wait_at_most(self.timeout)
+
+    def _wait_at_most(self, seconds: float) -> None:
+        if self.sock is not None:
+            self.sock.settimeout(seconds)
 
 
-def _unavailable(answer: int | None) -> Unavailable:
-    return Unavailable(
-        "mail-unavailable", "The mail server did not take the message.", answer=answer
-    )
+class _TlsConnection(smtplib.SMTP_SSL, _Connection):
+    """The same, with TLS from the first byte."""

@@ -68,7 +68,8 @@ class Delivery:
 
     ``subject`` is the id of what it is about (a request, a release, a pack); ``reason`` the code of
     the last failure, ``dates`` fill the template. A delivery that arrived and does not stand in the
-    transparency log yet has the reason ``UNLOGGED``.
+    transparency log yet has the reason ``UNLOGGED``. ``smtp_status`` is the mail server's code for
+    the last attempt, if it refused: ``550 5.7.54``.
     """
 
     id: str
@@ -85,6 +86,7 @@ class Delivery:
     delivered_at: datetime | None = None
     dates: Mapping[str, str] = field(default_factory=dict)
     revision: int = 0
+    smtp_status: str = ""
 
 
 @dataclass(frozen=True, slots=True)

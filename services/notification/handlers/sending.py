@@ -12,6 +12,7 @@ import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from functools import partial
 
 from services.notification.domain.backoff import is_due, next_attempt
 from services.notification.domain.records import (
@@ -25,6 +26,7 @@ from services.notification.domain.templates import render
 from services.notification.handlers.telling import say_settled, tell_all
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.domain.policy import Role
+from shared.lease import Lease
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail, MailSender
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory, after_races
@@ -35,7 +37,10 @@ Carry = Callable[[Delivery], None]
 
 BATCH = 50
 CLAIM = timedelta(seconds=15)
-"""How long a delivery in hand is left alone by other processes."""
+"""How long a delivery in hand is left alone by other processes, unless the claim is renewed."""
+RENEW_SECONDS = CLAIM.total_seconds() / 3
+LONGEST_RUN = timedelta(minutes=1)
+"""After this a run begins no further delivery: a pack must not wait behind a slow relay's mail."""
 _PERMANENT_FAMILIES = frozenset({"invalid", "refused", "corrupt"})
 _PARKED = "delivery-parked"
 
@@ -51,7 +56,7 @@ class Post:
 
 
 def send_due(post: Post) -> int:
-    """Try every delivery that is due; return how many arrived.
+    """Try the deliveries that are due, packs before e-mails; return how many arrived.
 
     A delivery whose carrier fails in a way nobody foresaw counts as a failed attempt. Nothing that
     happens to one delivery keeps the others waiting; the first such error is raised at the end.
@@ -61,8 +66,10 @@ def send_due(post: Post) -> int:
         first = uow.find(
             Delivery, state=DeliveryState.WAITING, order_by="next_attempt_at", limit=BATCH
         )
-    arrived, unforeseen = 0, None
-    for delivery in first:
+    arrived, unforeseen, end = 0, None, post.clock.now() + LONGEST_RUN
+    for delivery in sorted(first, key=lambda one: one.kind is DeliveryKind.EMAIL):
+        if post.clock.now() > end:
+            break
         if not is_due(delivery.next_attempt_at, delivery.attempts, post.clock.now(), CLAIM):
             continue
         try:
@@ -79,9 +86,11 @@ def _attempt(delivery: Delivery, post: Post) -> bool:
     if claimed is None:
         return False
     try:
-        _carrier(claimed, post)(claimed)
+        with Lease(partial(_renew_claim, claimed, post), RENEW_SECONDS):
+            _carrier(claimed, post)(claimed)
     except LockgateError as error:
-        _record_failure(claimed, error.code, error.family in _PERMANENT_FAMILIES, post)
+        permanent, status = error.family in _PERMANENT_FAMILIES, error.facts.get("smtp_status", "")
+        _record_failure(claimed, error.code, permanent, post, str(status))
         return False
     except Exception:
         _record_failure(claimed, "delivery-crashed", False, post)  # noqa: FBT003
@@ -99,6 +108,15 @@ def _claimed(delivery: Delivery, post: Post) -> Delivery | None:
         uow.save(replace(current, next_attempt_at=post.clock.now() + CLAIM))
         uow.commit()
     return replace(delivery, revision=delivery.revision + 1)
+
+
+def _renew_claim(delivery: Delivery, post: Post) -> None:
+    """A short claim that is renewed outlasts any attempt, and ends soon after its process."""
+    with post.units() as uow:
+        current = uow.get(Delivery, delivery.id)
+        if current.state is DeliveryState.WAITING:
+            uow.save(replace(current, next_attempt_at=post.clock.now() + CLAIM))
+            uow.commit()
 
 
 def _carrier(delivery: Delivery, post: Post) -> Carry:
@@ -122,6 +140,7 @@ def _arrived(delivery: Delivery, post: Post) -> Delivery:
             attempts=current.attempts + 1,
             delivered_at=post.clock.now(),
             reason=UNLOGGED,
+            smtp_status="",
         )
         uow.save(arrived)
         uow.commit()
@@ -149,6 +168,7 @@ def _record_failure(
     reason: str,
     permanent: bool,  # noqa: FBT001
     post: Post,
+    smtp_status: str = "",
 ) -> None:
     attempts = delivery.attempts + 1
     again = None if permanent else next_attempt(attempts, post.clock.now())
@@ -163,6 +183,7 @@ def _record_failure(
                 attempts=attempts,
                 next_attempt_at=again or current.next_attempt_at,
                 reason=reason,
+                smtp_status=smtp_status,
             )
         )
         if again is None:
