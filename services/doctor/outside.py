@@ -15,16 +15,19 @@ import requests
 from services.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.identity import of_service
 from shared.adapters.clock_system import SystemClock
+from shared.adapters.http_client import open_session, unreachable
 from shared.adapters.mail_smtp import SmtpMail
 from shared.adapters.vault_http import HttpVault
 from shared.domain.errors import Invalid, Unavailable
-from shared.ports.scanner import ScanResult
+from shared.ports.scanner import ScanResult, SkippingScanner
 from shared.ports.source import BytesSource
 from shared.runtime import compose
 from shared.settings import Settings
 from shared.web.tokens import service_token
 
 _SECONDS = 5.0
+_OUTSIDER = "postmaster@example.org"
+"""An address outside every organisation, to ask whether mail is relayed; it is sent nothing."""
 _HARMLESS = b"a harmless line\n"
 _TEST_FILE = base64.b64decode(  # what every engine finds, agreed on for such tests; kept encoded
     "WDVPIVAlQEFQWzRcUFpYNTQoUF4pN0NDKTd9JEVJQ0FSLVNUQU5EQVJELUFOVElWSVJVUy1URVNULUZJTEUhJEgrSCo="
@@ -32,14 +35,13 @@ _TEST_FILE = base64.b64decode(  # what every engine finds, agreed on for such te
 
 
 def mail(settings: Settings) -> Check | str:
-    """That the next hop lets us in, without sending anything; or that the folder can be written.
+    """That the next hop would relay for us, without sending; or that the folder can be written.
 
     A folder is attention: deliveries count as made, and nobody hears of them.
     """
     sender = compose.open_mail(settings, SystemClock())
     if isinstance(sender, SmtpMail):
-        sender.greet()
-        return "the mail server lets us in"
+        return _relay(sender)
     folder = Path(urlsplit(settings.mail_url).path or settings.under_data("mail"))
     try:
         # The first mail makes the folder; an empty one would say that all were lost.
@@ -51,6 +53,17 @@ def mail(settings: Settings) -> Check | str:
         raise Unavailable("mail-folder", "The mail folder cannot be written.") from error
     found = "written to a folder; nobody is sent anything"
     return Check("mail", ATTENTION, found, "set LOCKGATE_MAIL_URL to your mail server")
+
+
+def _relay(sender: SmtpMail) -> Check | str:
+    """A relay may be open to the agencies' domains only: refusing an outsider is attention."""
+    sender.greet()
+    try:
+        sender.greet(_OUTSIDER)
+    except Unavailable as error:
+        found = f"takes no recipient at example.org: {error.message} [{error.code}]"
+        return Check("mail", ATTENTION, found, "have it relay to the domain of every agency")
+    return "the mail server lets us in and would relay for us"
 
 
 def antivirus(settings: Settings) -> Check:
@@ -69,19 +82,40 @@ def antivirus(settings: Settings) -> Check:
     return Check(name, OK, "calls a harmless line clean and finds the agreed test file")
 
 
+def antivirus_limits(settings: Settings) -> Check:
+    """That the engine says so when a limit keeps it from looking at all of a file."""
+    name, do = "antivirus limits", "docs/runbooks/antivirus-down.md#large-files"
+    scanner = compose.open_scanner(settings)
+    reports = scanner.reports_skips() if isinstance(scanner, SkippingScanner) else None
+    if reports is None:
+        return Check(name, BROKEN, "gives no clear answer", "docs/runbooks/antivirus-down.md")
+    if not reports:
+        found = (
+            "calls clean what it has not looked at: AlertExceedsMax is off, or MaxFileSize is "
+            "less than MaxScanSize"
+        )
+        return Check(name, ATTENTION, found, do)
+    return Check(name, OK, "a file that it cannot look at to its end is refused")
+
+
 def panel(settings: Settings) -> str:
     """That the Panel's gateway answers; nothing is delivered.
 
     An error of a server counts as no answer: a proxy gives it for a gateway that is down.
     """
     try:
-        answer = requests.get(
-            settings.panel_url, timeout=_SECONDS, allow_redirects=False, stream=True
-        )
-        if answer.status_code >= requests.codes.internal_server_error:
-            answer.raise_for_status()
-    except requests.RequestException as error:
-        raise Unavailable("panel-unreachable", "The Panel's gateway does not answer.") from error
+        with (
+            open_session() as session,
+            session.get(
+                settings.panel_url, timeout=_SECONDS, allow_redirects=False, stream=True
+            ) as answer,
+        ):
+            if answer.status_code >= requests.codes.internal_server_error:
+                answer.raise_for_status()
+    except OSError as error:
+        raise unreachable(
+            error, "panel-unreachable", "The Panel's gateway", certificate_code="panel-certificate"
+        ) from error
     return "the gateway answers"
 
 
@@ -113,12 +147,10 @@ def front_desk(settings: Settings) -> str:
     """That intake answers; raises Unavailable ``intake-unavailable``."""
     address = f"{settings.front_desk_url.rstrip('/')}/api/v1/health"
     try:
-        answer = requests.get(
-            address, timeout=_SECONDS, allow_redirects=False, verify=_ca(settings) or True
-        )
-        answer.raise_for_status()
-    except requests.RequestException as error:
-        raise Unavailable("intake-unavailable", "The front desk does not answer.") from error
+        with open_session(_ca(settings), direct=True) as session:
+            session.get(address, timeout=_SECONDS, allow_redirects=False).raise_for_status()
+    except OSError as error:
+        raise unreachable(error, "intake-unavailable", "The front desk") from error
     return "the front desk answers"
 
 

@@ -24,7 +24,7 @@ from shared.domain.access_tokens import Verify
 from shared.domain.calendar import Calendar
 from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
-from shared.ports.scanner import Scanner
+from shared.ports.scanner import Scanner, SkippingScanner
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
@@ -87,7 +87,8 @@ def build(
         clock=clock,
         api_tokens=entrance.api_tokens,
     )
-    checkers = Checkers(scan=scanner.scan, inspect=inspector(sandbox))
+    reports_skips = scanner.reports_skips if isinstance(scanner, SkippingScanner) else None
+    checkers = Checkers(scanner.scan, inspector(sandbox), reports_skips)
     return Service(
         name=NAME,
         mount=MOUNT,

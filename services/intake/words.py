@@ -14,6 +14,7 @@ _OWN = MappingProxyType(
         "not-scanned": "The antivirus check has not answered yet. The file waits, sealed, and is "
         "checked again by itself.",
         "antivirus-not-configured": "No antivirus check is installed here.",
+        "antivirus-incomplete": "The antivirus check may have left out large parts of the file.",
     }
 )
 OTHERWISE = "The file could not be checked. Save it again and upload the new copy."

@@ -2,6 +2,10 @@
 
 Only the two replies the protocol promises for a finished scan count, and the one for a file over
 its limit. A connection lost, a time-out, a version that answers differently: all UNKNOWN.
+
+clamd answers OK for what a limit kept it from looking at, unless ``AlertExceedsMax`` is on. Even
+then it cuts a member of a ZIP file at ``MaxFileSize`` without a word. That cut is reported only
+where ``MaxScanSize`` is no larger, because the part that was unpacked then exceeds it.
 """
 
 from __future__ import annotations
@@ -9,17 +13,21 @@ from __future__ import annotations
 import re
 import socket
 import struct
+import tarfile
 import time
 from urllib.parse import urlsplit
 
 from shared.domain.errors import Invalid
 from shared.ports.scanner import ScanReport, ScanResult
-from shared.ports.source import Source
+from shared.ports.source import BytesSource, Source
 
 _COMMAND = b"zINSTREAM\0"
 _CLEAN = b"stream: OK"
 _OVER_LIMIT = b"INSTREAM size limit exceeded. ERROR\0"
 _FOUND = re.compile(rb"stream: ([!-~][ -~]{0,199}) FOUND\Z")
+_LIMIT_ALERT = "Heuristics.Limits.Exceeded"
+_LARGEST_TAR_MEMBER = (1 << 31) - 1
+"""clamd passes over the header of a larger one."""
 _PIECE = 1 << 16
 _MAX_REPLY = 4096
 _PORT = 3310
@@ -42,16 +50,25 @@ def clamd_address(url: str) -> Address:
 class ClamdScanner:
     """Streams a source to clamd.
 
-    A source over ``max_bytes`` or clamd's own StreamMaxLength is TOO_LARGE, because an engine that
-    stops half-way has not looked. ``seconds`` bounds the whole scan.
+    A source over ``max_bytes`` or a limit of clamd's own is TOO_LARGE, because an engine that stops
+    half-way has not looked. ``seconds`` bounds the whole scan. What was learned about the engine's
+    settings is kept for ``keep_seconds``.
     """
 
     def __init__(
-        self, address: Address, *, max_bytes: int = _MAX_BYTES, seconds: float = 600.0
+        self,
+        address: Address,
+        *,
+        max_bytes: int = _MAX_BYTES,
+        seconds: float = 600.0,
+        keep_seconds: float = 600.0,
     ) -> None:
         self._address = address
         self._max_bytes = max_bytes
         self._seconds = seconds
+        self._keep_seconds = keep_seconds
+        self._reports_skips: bool | None = None
+        self._kept_until = 0.0
 
     @property
     def max_bytes(self) -> int:
@@ -70,6 +87,36 @@ class ClamdScanner:
             return ScanReport(ScanResult.TOO_LARGE)
         except _EngineTrouble as trouble:
             return ScanReport(ScanResult.UNKNOWN, trouble.code)
+
+    def reports_skips(self) -> bool | None:
+        """Whether clamd alerts on its limits, and reaches MaxScanSize before MaxFileSize.
+
+        None when it gives no clear answer.
+        """
+        if self._reports_skips is None or time.monotonic() >= self._kept_until:
+            limit = self._first_limit()
+            self._reports_skips = None if limit is None else limit == "MaxScanSize"
+            self._kept_until = time.monotonic() + self._keep_seconds
+        return self._reports_skips
+
+    def _first_limit(self) -> str | None:
+        """The name of the lowest size limit that clamd alerts on; empty when it alerts on none.
+
+        No command tells its settings. But it judges a tar member by the size in its header, so
+        bisecting with bare headers finds the limit without any large file.
+        """
+        fits, over, limit = 0, _LARGEST_TAR_MEMBER + 1, ""
+        size = _LARGEST_TAR_MEMBER
+        while size > fits:
+            report = self.scan(_tar_header(size))
+            if report.result is ScanResult.CLEAN:
+                fits = size
+            elif report.result is ScanResult.TOO_LARGE:
+                over, limit = size, report.detail
+            else:
+                return None
+            size = (fits + over) // 2
+        return limit
 
     def _connected(self, deadline: float) -> socket.socket:
         patience = max(deadline - time.monotonic(), 0.001)
@@ -153,9 +200,18 @@ class _Conversation:
         return self._connection
 
 
+def _tar_header(size: int) -> Source:
+    member = tarfile.TarInfo("lockgate-limit-probe")
+    member.size = size
+    return BytesSource(member.tobuf(tarfile.USTAR_FORMAT) + bytes(2 * tarfile.BLOCKSIZE))
+
+
 def _judge(reply: bytes) -> ScanReport:
     if reply == _CLEAN:
         return ScanReport(ScanResult.CLEAN)
     if found := _FOUND.match(reply):
-        return ScanReport(ScanResult.INFECTED, found[1].decode("ascii"))
+        name = found[1].decode("ascii")
+        if name.startswith(_LIMIT_ALERT):
+            return ScanReport(ScanResult.TOO_LARGE, name.removeprefix(_LIMIT_ALERT).lstrip("."))
+        return ScanReport(ScanResult.INFECTED, name)
     return ScanReport(ScanResult.UNKNOWN, "unexpected-answer")

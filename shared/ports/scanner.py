@@ -2,8 +2,8 @@
 
 Five answers, because silence is not health: only an engine that looked at every byte and found
 nothing says CLEAN. UNKNOWN is everything that went wrong and must be treated like infected until
-somebody asks again. TOO_LARGE is a file that the engine will not look at, however often it is
-asked. NOT_CONFIGURED says that no engine was ever asked; it is recorded as such and
+somebody asks again. TOO_LARGE is a file that the engine will not look at to its end, however often
+it is asked. NOT_CONFIGURED says that no engine was ever asked; it is recorded as such and
 shown, and whether files may go on then is the operator's choice, made by not configuring one.
 """
 
@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 from shared.ports.source import Source
 
@@ -35,7 +35,8 @@ class ScanResult(StrEnum):
 class ScanReport:
     """The answer and, where there is one, a code safe to log.
 
-    ``detail`` is the engine's own name of what it found, or a kebab-case reason for UNKNOWN.
+    ``detail`` is the engine's own name of what it found or of the limit that it reached, or a
+    kebab-case reason for UNKNOWN.
     """
 
     result: ScanResult
@@ -55,4 +56,13 @@ class Scanner(Protocol):
 
         Trouble with the engine is UNKNOWN, never an exception; trouble with the source is raised.
         """
+        ...
+
+
+@runtime_checkable
+class SkippingScanner(Scanner, Protocol):
+    """A scanner whose engine can be set up to leave parts of a file out and still say CLEAN."""
+
+    def reports_skips(self) -> bool | None:
+        """Whether the engine is set up to say so instead; None when it gives no clear answer."""
         ...

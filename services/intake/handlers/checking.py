@@ -53,6 +53,13 @@ class Inspection:
 NOT_SCANNED = "antivirus-not-configured"
 """Noted on every document taken in while no antivirus engine is part of the installation."""
 
+PARTLY_SCANNED = "antivirus-incomplete"
+"""Noted where the engine is set up to call a file clean of which it left parts out."""
+
+_FLAT_TYPES = frozenset({"txt", "csv", "png", "jpeg", "tiff"})
+_SMALL = 1 << 20
+"""A file of a type that holds no other files reaches no limit of an engine up to this size."""
+
 _REFUSED = MappingProxyType(
     {ScanResult.INFECTED: "file-infected", ScanResult.TOO_LARGE: "file-too-large"}
 )
@@ -65,10 +72,11 @@ Inspect = Callable[[Source, str], Inspection]
 
 @dataclass(frozen=True, slots=True)
 class Checkers:
-    """The two checks every file goes through."""
+    """The two checks every file goes through, and whether the scanner says what it left out."""
 
     scan: Scan
     inspect: Inspect
+    reports_skips: Callable[[], bool | None] | None = None
 
 
 class PartsSource:
@@ -174,7 +182,18 @@ def _examine(upload: Upload, source: Source, desk: Desk, checkers: Checkers) -> 
     found = checkers.inspect(source, _ending(upload, desk))
     if result is ScanResult.NOT_CONFIGURED:
         return replace(found, findings=(*found.findings, NOT_SCANNED))
-    return found
+    return _with_skips_noted(found, source.size, checkers)
+
+
+def _with_skips_noted(found: Inspection, size: int, checkers: Checkers) -> Inspection | None:
+    """The inspection of a file that was called clean; None while that cannot be judged."""
+    nothing_to_skip = found.file_type in _FLAT_TYPES and size <= _SMALL
+    if found.refusal or nothing_to_skip or checkers.reports_skips is None:
+        return found
+    reports = checkers.reports_skips()
+    if reports is None:
+        return None
+    return found if reports else replace(found, findings=(*found.findings, PARTLY_SCANNED))
 
 
 def _ending(upload: Upload, desk: Desk) -> str:

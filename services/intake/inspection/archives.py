@@ -19,6 +19,8 @@ _MAX_INNER = 64 << 20
 _MAX_PEEKED = 2_000
 _PEEK = 4096
 _MAX_SCANNED = 64 << 20
+_METHODS = frozenset((zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2))
+"""What both this program and clamd unpack: it passes over any other member without a word."""
 
 _DOCTYPE = re.compile(rb"<!\s*(?:DOCTYPE|ENTITY)", re.IGNORECASE)
 _MACRO_PARTS = ("vbaproject", "wordvbadata", "macrosheets/", "/activex/", "attachedtoolbars")
@@ -58,6 +60,8 @@ def _checked_entries(source: ProgramSource) -> tuple[ZipEntry, ...]:
         raise ProgramRefusal("file-bomb")
     if any(entry.encrypted for entry in entries):
         raise ProgramRefusal("file-encrypted")
+    if any(entry.method not in _METHODS and not entry.is_folder for entry in entries):
+        raise ProgramRefusal("file-type-unsupported")
     if not any(not entry.is_folder for entry in entries):
         raise ProgramRefusal("file-empty")
     return entries
