@@ -8,7 +8,7 @@ The order of things is what makes it safe to kill at any line:
 * Opening authenticates the header and the end of the blob, makes the log entry durable, and only
   then hands anything out. What cannot be opened is refused with one error for every cause; the
   cause is on the log.
-* Discarding is on record before the blob goes.
+* Discarding is on record before the blob goes, with the versions that a bucket keeps of it.
 * A sealing that a rotation overtook wraps its document key anew, and then records itself.
 """
 
@@ -28,7 +28,8 @@ from shared.crypto import sealed as crypto
 from shared.crypto.framing import object_corrupt
 from shared.domain.errors import Conflict, Corrupt, Refused
 from shared.domain.ids import new_id
-from shared.ports.blobs import Blobs
+from shared.observe.log import logger
+from shared.ports.blobs import Blobs, purge
 from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
@@ -207,8 +208,8 @@ class StorageVault(Custody):
         """
         blobs = self.turns.write(lambda uow: objects.discard(uow, self.on_log, object_ids, actor))
         self._step("discard:recorded")
-        for blob in blobs:
-            self.blobs.delete(blob)
+        if kept := sum(not purge(self.blobs, blob) for blob in blobs):
+            logger().info("blob-versions-kept", count=kept)
 
     def seal_value(self, case: str, purpose: str, value: bytes) -> bytes:
         """Seal a small value for a database column, bound to its case and purpose."""

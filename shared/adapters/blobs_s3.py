@@ -1,8 +1,9 @@
 """Blobs in any S3 store, through the minio client, in bounded memory.
 
 A blob of unknown length is sent in parts; the store shows it when the last one is in, and an error
-on the way aborts it. A store is never believed about locking or encryption: what arrives here is
-sealed, and what comes back is authenticated by whoever opens it.
+on the way aborts it. A blob counts as stored once the store shows it with its size. A store is
+never believed about locking or encryption: what arrives here is sealed, and what comes back is
+authenticated by whoever opens it.
 """
 
 from __future__ import annotations
@@ -15,20 +16,26 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, BinaryIO, cast
 
-import urllib3
 from minio import Minio
-from minio.error import MinioException, S3Error
-from urllib3.exceptions import HTTPError
+from minio.credentials import Provider
+from minio.datatypes import Object
+from minio.error import S3Error
 
 from shared.adapters.blob_keys import check_key, check_prefix, missing
-from shared.adapters.locks_s3 import Lock, probe_lock
-from shared.domain.errors import Invalid, Unavailable
+from shared.adapters.bucket_s3 import BucketSettings
+from shared.adapters.client_s3 import http_pool, is_final, store_errors
+from shared.adapters.locks_s3 import PROBE, Lock, probe_lock
+from shared.domain.errors import Invalid, Refused, Unavailable
 from shared.ports.blobs import BlobInfo
 
 PART = 16 << 20
 _BEYOND_END = "InvalidRange"
 _RANGE = re.compile(r"bytes (\d{1,18})-(\d{1,18})/")
 _MISSING = frozenset({"NoSuchKey", "NoSuchObject"})
+_NO_VERSIONS = frozenset({"NotImplemented", "MethodNotAllowed"})
+_AWS_REGION = re.compile(
+    r"\.([a-z]+(?:-[a-z]+)+-\d+)\.(?:vpce\.)?amazonaws\.com(?:\.cn)?(?::\d+)?$"
+)
 
 
 class _BeyondEndError(Exception):
@@ -37,18 +44,28 @@ class _BeyondEndError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class S3Place:
-    """Where the bucket is and who we are there."""
+    """Where the bucket is and who we are there.
+
+    Without a ``region`` it is the one in a host name of AWS, or else us-east-1. ``credentials`` are
+    asked where there is no access key.
+    """
 
     endpoint: str
     bucket: str
     access_key: str
     secret_key: str = field(repr=False)
     secure: bool = True
-    region: str = "us-east-1"
+    region: str = ""
+    credentials: Provider | None = field(default=None, repr=False)
+
+    def __post_init__(self) -> None:
+        if not self.region:
+            named = _AWS_REGION.search(self.endpoint.lower())
+            object.__setattr__(self, "region", named[1] if named else "us-east-1")
 
 
 class S3Blobs:
-    """The blobs port in one bucket; a put keeps about four times ``part_size`` in memory."""
+    """The blobs port in one bucket; a put keeps up to four times ``part_size`` in memory."""
 
     def __init__(
         self, place: S3Place, *, part_size: int = PART, seconds: float = 30.0, retries: int = 3
@@ -61,8 +78,10 @@ class S3Blobs:
             secret_key=place.secret_key,
             secure=place.secure,
             region=place.region,
-            http_client=_http(seconds, retries),
+            http_client=http_pool(seconds, retries),
+            credentials=place.credentials,
         )
+        self.settings = BucketSettings(self._client, self._bucket)
 
     def make_bucket(self) -> None:
         """Make the bucket when it is not there."""
@@ -72,7 +91,14 @@ class S3Blobs:
 
     def lock(self, now: datetime) -> Lock:
         """Whether the store keeps what it is told to keep: tried, see ``locks_s3``."""
-        return probe_lock(self._client, self._bucket, now)
+        try:
+            by_default = bool(self.settings.default_retention())
+        except Refused:
+            by_default = False  # not known: the probe sets a retention of its own
+        try:
+            return probe_lock(self._client, self._bucket, now, by_default=by_default)
+        finally:
+            self.purge(PROBE)
 
     def put(self, key: str, chunks: Iterable[bytes]) -> int:
         """Store durably and return the size; an equal key is replaced atomically."""
@@ -84,18 +110,28 @@ class S3Blobs:
             if source.error is not None:  # it was not the store that failed
                 raise source.error from None
             raise
-        return source.size
+        try:
+            stored = self._stat(key)
+        except Invalid:
+            raise _not_stored() from None
+        if stored != source.size:
+            raise _not_stored()
+        return stored
 
     def _put(self, key: str, source: _Chunks) -> None:
-        with _errors():
-            self._client.put_object(
+        with store_errors():
+            written = self._client.put_object(
                 self._bucket,
                 key,
                 cast(BinaryIO, source),
                 length=-1,
                 part_size=self._part_size,
-                num_parallel_uploads=2,
+                num_parallel_uploads=1,  # the client never ends its threads when the source fails
             )
+        # Ceph 16 completes a multipart upload with an empty ETag, but names the key.
+        completed = source.size > self._part_size and written.object_name == key
+        if not (written.etag or completed):
+            raise _not_stored()
 
     def size(self, key: str) -> int:
         """Size in bytes."""
@@ -136,13 +172,57 @@ class S3Blobs:
                 yield chunk
 
     def delete(self, key: str) -> None:
-        """Remove; a key that is not there is no error."""
+        """Remove; a key that is not there is no error. A bucket with versioning only hides it."""
         check_key(key)
         try:
             with _errors():
                 self._client.remove_object(self._bucket, key)
         except Invalid:
             return  # it was not there
+
+    def purge(self, key: str) -> bool:
+        """Delete, and remove every version that the store lets go; no lock is ever bypassed.
+
+        A version that is locked, or that we have no right to, stays behind its delete marker for
+        the bucket's lifecycle rule. That is no error: the answer is False.
+        """
+        self.delete(key)
+        with store_errors():
+            try:
+                # Oldest first, as locks end; markers last, so that nothing comes back into sight.
+                versions = reversed(self._versions(key))
+                self._remove(sorted(versions, key=lambda one: one.is_delete_marker))
+            except S3Error as error:
+                if not is_final(error):
+                    raise
+                return False
+        return True
+
+    def _versions(self, key: str) -> list[Object]:
+        return [one for one in self._listed(key) if one.object_name == key]
+
+    def _listed(self, prefix: str) -> list[Object]:
+        """Every version and delete marker below a prefix; raises what the client raises."""
+        try:
+            listed = self._client.list_objects(
+                self._bucket, prefix=prefix, recursive=True, include_version=True
+            )
+            return [one for one in listed if one.version_id]
+        except S3Error as error:
+            if error.code in _NO_VERSIONS:
+                return []
+            raise
+
+    def _remove(self, versions: Iterable[Object]) -> None:
+        """One by one: removing several at once reports its failures inside an answer of 200."""
+        for one in versions:
+            try:
+                self._client.remove_object(
+                    self._bucket, str(one.object_name), version_id=one.version_id
+                )
+            except S3Error as error:
+                if error.code not in (*_MISSING, "NoSuchVersion"):  # another process was first
+                    raise
 
     def keys(self, prefix: str = "") -> Iterator[BlobInfo]:
         """Every blob whose key starts with ``prefix``, once each."""
@@ -209,17 +289,9 @@ class _Chunks(io.RawIOBase):
         return data
 
 
-def _http(seconds: float, retries: int) -> urllib3.PoolManager:
-    return urllib3.PoolManager(
-        timeout=urllib3.Timeout(connect=5.0, read=seconds),
-        retries=urllib3.Retry(
-            total=retries,
-            backoff_factor=0.2,
-            status_forcelist=(500, 502, 503, 504),
-            allowed_methods=None,
-            raise_on_status=False,
-        ),
-        maxsize=10,
+def _not_stored() -> Unavailable:
+    return Unavailable(
+        "blob-unavailable", "The object store did not keep what it was sent. Try again."
     )
 
 
@@ -236,13 +308,10 @@ def _check_range(named: str, size: int) -> None:
 @contextmanager
 def _errors() -> Iterator[None]:
     """Turn what the client raises into Invalid ``blob-missing`` or Unavailable."""
-    try:
-        yield
-    except S3Error as error:
-        if error.code in _MISSING:
-            raise missing() from error
-        raise Unavailable(
-            "blob-unavailable", "The object store refused.", answer=str(error.code)[:60]
-        ) from error
-    except (MinioException, HTTPError, OSError, ValueError) as error:  # also: no S3 answer at all
-        raise Unavailable("blob-unavailable", "The object store does not answer.") from error
+    with store_errors():
+        try:
+            yield
+        except S3Error as error:
+            if error.code in _MISSING:
+                raise missing() from error
+            raise

@@ -10,18 +10,17 @@ from __future__ import annotations
 
 import os
 import secrets
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Protocol
 
 from minio.datatypes import Object
-from minio.error import MinioException, S3Error
-from urllib3.exceptions import HTTPError
 
 from shared.adapters.blob_keys import check_key
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.blobs_s3 import S3Blobs
+from shared.adapters.client_s3 import store_errors
 from shared.domain.errors import Invalid, Unavailable
 from shared.durable import advice
 from shared.ports.blobs import Blobs
@@ -29,7 +28,6 @@ from shared.ports.blobs import Blobs
 _UPDATE = os.O_RDWR | os.O_NOFOLLOW | os.O_CLOEXEC
 _SUFFIX = "="
 _TEMPORARY = ".temporary"
-_NO_VERSIONS = frozenset({"NotImplemented", "MethodNotAllowed"})
 
 
 class ErasableBlobs(Blobs, Protocol):
@@ -114,38 +112,17 @@ class ErasableS3(S3Blobs):
             size = self.size(key)
         except Invalid:
             size = 0  # deleted, but older versions may be left
-        if size:
-            self.put(key, [secrets.token_bytes(size)])
-            self._remove(_replaced(self._versions(key)))
-            self.delete(key)
-        self._remove(self._versions(key))
+        with store_errors():
+            if size:
+                self.put(key, [secrets.token_bytes(size)])
+                self._remove(_replaced(self._versions(key)))
+                self.delete(key)
+            self._remove(self._versions(key))
 
     def erase_replaced(self) -> None:
         """Remove every version but the newest of each object."""
-        self._remove(_replaced(self._listed("")))
-
-    def _remove(self, versions: Iterable[Object]) -> None:
-        with _errors():
-            for one in versions:
-                self._client.remove_object(
-                    self._bucket, str(one.object_name), version_id=one.version_id
-                )
-
-    def _versions(self, key: str) -> list[Object]:
-        return [one for one in self._listed(key) if one.object_name == key]
-
-    def _listed(self, prefix: str) -> list[Object]:
-        """Every version and every delete marker below a prefix."""
-        with _errors():
-            try:
-                listed = self._client.list_objects(
-                    self._bucket, prefix=prefix, recursive=True, include_version=True
-                )
-                return [one for one in listed if one.version_id]
-            except S3Error as error:
-                if error.code in _NO_VERSIONS:
-                    return []
-                raise
+        with store_errors():
+            self._remove(_replaced(self._listed("")))
 
     def erase_leftovers(self, mark: bytes) -> None:
         """A bucket shows nothing of a write that did not end, and records are one part."""
@@ -159,14 +136,6 @@ def _replaced(versions: Sequence[Object]) -> list[Object]:
 
 def _is_newest(version: Object) -> bool:
     return version.is_latest == "true"
-
-
-@contextmanager
-def _errors() -> Iterator[None]:
-    try:
-        yield
-    except (MinioException, HTTPError, OSError, ValueError) as error:
-        raise Unavailable("blob-unavailable", "The keyring's bucket does not answer.") from error
 
 
 def _erase_if_marked(path: Path, mark: bytes) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import errno
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 from shared.domain.errors import Unavailable
 
@@ -50,6 +50,23 @@ class Blobs(Protocol):
     def keys(self, prefix: str = "") -> Iterator[BlobInfo]:
         """Every blob whose key starts with ``prefix``, once each, in any order."""
         ...
+
+
+@runtime_checkable
+class Versioned(Protocol):
+    """A store in which ``delete`` may only hide a blob, so that it can be had back."""
+
+    def purge(self, key: str) -> bool:
+        """Delete, with every version that the store lets go; False if it keeps one."""
+        ...
+
+
+def purge(blobs: Blobs, key: str) -> bool:
+    """Delete a blob that nobody will want back, never a document; whether no version is left."""
+    if isinstance(blobs, Versioned):
+        return blobs.purge(key)
+    blobs.delete(key)
+    return True
 
 
 def unreadable(error: Unavailable) -> bool:

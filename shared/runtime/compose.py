@@ -9,8 +9,10 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from typing import TypeVar
 from urllib.parse import parse_qs, quote, unquote, urlsplit
 
 from sqlalchemy import Engine, make_url
@@ -29,6 +31,7 @@ from shared.adapters.mail_folder import FolderMail
 from shared.adapters.mail_smtp import SmtpMail, smtp_place
 from shared.adapters.rabbit_nodes import Limits, Nodes
 from shared.adapters.rabbit_rights import excess_and_lack
+from shared.adapters.role_s3 import RoleCredentials
 from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
@@ -43,6 +46,8 @@ from shared.ports.keys import Keys
 from shared.ports.mail import MailSender
 from shared.ports.scanner import Scanner
 from shared.settings import Settings, read_secret
+
+_Bucket = TypeVar("_Bucket", bound=S3Blobs)
 
 _IN_USE = "stores-in-use"
 """A file in the data folder: the folders of objects and keyring were made, and hold something."""
@@ -98,9 +103,7 @@ def open_blobs(settings: Settings) -> Blobs:
         place = _path(settings.blobs_url, settings.under_data("blobs"))
         return FolderBlobs(place, time.time(), make=_may_make(settings))
     if parts.scheme in ("s3+https", "s3+http"):
-        return S3Blobs(
-            _s3_place(settings.blobs_url, settings.blobs_access_key, settings.blobs_secret_key_file)
-        )
+        return _bucket(S3Blobs, settings.blobs_url, settings)
     raise _unknown("blobs_url")
 
 
@@ -140,8 +143,35 @@ def _may_make(settings: Settings) -> bool:
 
 
 def _stores(settings: Settings) -> list[Blobs]:
-    urls = (settings.keyring_url, *settings.keyring_mirrors)
-    return [open_blobs(settings), *(_keyring_store(url, settings) for url in urls)]
+    return [open_blobs(settings), *keyring_stores(settings)]
+
+
+def _bucket(
+    kind: type[_Bucket],
+    url: str,
+    settings: Settings,
+    access_key: str = "",
+    secret_key_file: Path | None = None,
+) -> _Bucket:
+    """A bucket, reached with the key that is given, or else as the object store is."""
+    if settings.blobs_use_role and (settings.blobs_access_key or settings.blobs_secret_key_file):
+        raise Invalid(
+            "setting-invalid", "Set LOCKGATE_BLOBS_USE_ROLE or the object store's key, not both."
+        )
+    place = _s3_place(
+        url,
+        access_key or settings.blobs_access_key,
+        secret_key_file or settings.blobs_secret_key_file,
+    )
+    if settings.blobs_use_role and not access_key:
+        place = replace(place, credentials=RoleCredentials(place.region))
+    try:
+        return kind(place)
+    except ValueError as error:
+        raise Invalid(
+            "setting-invalid",
+            "The host or region of a bucket cannot be. At AWS: s3.REGION.amazonaws.com/BUCKET.",
+        ) from error
 
 
 def _s3_place(url: str, access_key: str, secret_key_file: Path | None) -> S3Place:
@@ -156,7 +186,7 @@ def _s3_place(url: str, access_key: str, secret_key_file: Path | None) -> S3Plac
         access_key=access_key,
         secret_key=read_secret(secret_key_file),
         secure=parts.scheme == "s3+https",
-        region=parse_qs(parts.query).get("region", ["us-east-1"])[0],
+        region=parse_qs(parts.query).get("region", [""])[0],
     )
 
 
@@ -178,8 +208,13 @@ def open_keyring(settings: Settings) -> Keyring:
                 "keyring-place",
                 "Each copy of the keyring needs a place of its own, apart from what is backed up.",
             )
-    primary, *mirrors = [_keyring_store(url, settings) for url in urls]
-    return BlobKeyring(primary, *mirrors)
+    return BlobKeyring(*keyring_stores(settings))
+
+
+def keyring_stores(settings: Settings) -> list[ErasableBlobs]:
+    """The folder or bucket of each copy of the keyring, the primary first."""
+    urls = (settings.keyring_url, *settings.keyring_mirrors)
+    return [_keyring_store(url, settings) for url in urls]
 
 
 def _keyring_store(url: str, settings: Settings) -> ErasableBlobs:
@@ -188,13 +223,8 @@ def _keyring_store(url: str, settings: Settings) -> ErasableBlobs:
         place = _path(url, settings.under_data("keyring"))
         return ErasableFolder(place, time.time(), make=_may_make(settings))
     if scheme in ("s3+https", "s3+http"):
-        return ErasableS3(
-            _s3_place(
-                url,
-                settings.keyring_access_key or settings.blobs_access_key,
-                settings.keyring_secret_key_file or settings.blobs_secret_key_file,
-            )
-        )
+        key, secret = settings.keyring_access_key, settings.keyring_secret_key_file
+        return _bucket(ErasableS3, url, settings, key, secret)
     raise _unknown("keyring_url")
 
 

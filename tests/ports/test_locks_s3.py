@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 import pytest
 from minio import Minio
 from minio.error import S3Error
+from minio.objectlockconfig import DAYS, ObjectLockConfig
 from moto.server import ThreadedMotoServer
 
 from services import doctor
@@ -125,8 +126,10 @@ def test_what_a_store_says_of_a_removal_is_not_believed() -> None:
 def test_the_doctor_says_what_was_found(
     address: str, monkeypatch: pytest.MonkeyPatch, lock: Lock
 ) -> None:
-    """Only a lock that held is fine; the others are said in words."""
-    store = S3Blobs(place(address, locks=False))
+    """Of a default retention, only one that held is fine; the others are said in words."""
+    made = place(address, locks=True)
+    store = S3Blobs(made)
+    store._client.set_object_lock_config(made.bucket, ObjectLockConfig("COMPLIANCE", 1, DAYS))
     monkeypatch.setattr(store, "lock", lambda _now: lock)
     monkeypatch.setattr(compose, "open_blobs", lambda _settings: store)
     found = store_checks.lock(load_settings())
