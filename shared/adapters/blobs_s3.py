@@ -17,7 +17,7 @@ from datetime import datetime
 from typing import Any, BinaryIO, cast
 
 from minio import Minio
-from minio.credentials import Provider
+from minio.credentials.providers import Provider
 from minio.datatypes import Object
 from minio.error import S3Error
 

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import urllib3
-from minio.credentials import Credentials, IamAwsProvider, Provider
+from minio.credentials.credentials import Credentials
+from minio.credentials.providers import IamAwsProvider, Provider
 
 from shared.adapters.client_s3 import FAILURES
 from shared.domain.errors import Unavailable
