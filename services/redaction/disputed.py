@@ -37,7 +37,7 @@ Range = tuple[int, int]
 
 
 def with_disputed(find: Detect) -> Detect:
-    """Detection that also proposes whatever else the verifier would stop as a registered name."""
+    """Detection that also proposes whatever else the verifier would stop as a name or number."""
 
     def both(text: str, register: Register) -> list[Span]:
         spans = find(text, register)
@@ -117,17 +117,26 @@ def _among(left: str, start: int, end: int) -> str:
 
 
 def _stopped(matcher: Matcher, text: str) -> set[str]:
-    """The forms of names in a text, read as strictly as the verifier reads any page."""
+    """The forms of values in a text, read as strictly as the verifier reads any page."""
     return {needle.form for needle in search(matcher, View("text", text, glued=True))}
 
 
 @lru_cache(maxsize=4)  # one case is read many times
 def _sought(register: Register) -> Matcher:
-    """The verifier's search for people's names."""
+    """The verifier's search for people's names, telephone numbers and identifiers."""
     names = tuple(
         Value(number, "name", name)
         for number, entry in enumerate(register.entries)
         if entry.kind is EntryKind.PERSON
         for name in entry.names
     )
-    return Matcher(derive(Values(names, ())))
+    numbers = tuple(
+        Value(number, kind, text)
+        for number, entry in enumerate(register.entries)
+        for kind, texts in (
+            ("phone", entry.phones),
+            ("identifier", [held.value for held in entry.identifiers]),
+        )
+        for text in texts
+    )
+    return Matcher(derive(Values(names + numbers, ())))

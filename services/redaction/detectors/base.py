@@ -26,6 +26,7 @@ from services.redaction.detectors.layout import evened, unwrapped
 from services.redaction.detectors.learned import LearnedDetector
 from services.redaction.detectors.linked import later
 from services.redaction.detectors.lists import parted
+from services.redaction.detectors.note_marks import across_note_marks, without_note_marks
 from services.redaction.detectors.proper import ProperNameDetector
 from services.redaction.detectors.relations import RelationDetector
 from services.redaction.detectors.roster import REGISTERED
@@ -77,13 +78,15 @@ DEFAULT: tuple[Detector, ...] = (
 def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAULT) -> list[Span]:
     """Every proposal for ``text``: sorted, not overlapping, in offsets of ``text``."""
     with _one_text():
-        lines = fold(evened(text))
+        bare = without_note_marks(text)
+        lines = fold(evened(bare))
         flowing = unwrapped(lines.text)
         folded = fold(flowing)
         found = folded.mapped(_found(folded.text, register, detectors))
         # A line may also have been cut in the middle of a name.
         found += again(flowing, lines.text, partial(REGISTERED.find, register=register))
-        found = [*lines.mapped(found), *torn(text, register)]
+        found = [*lines.mapped(found), *torn(bare, register)]
+        found += across_note_marks(text, bare, register)
         return resolve([_tidy(s, text) if s.category in _TIDIED else s for s in found], text)
 
 

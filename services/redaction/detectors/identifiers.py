@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from services.redaction.detectors import labelled
+from services.redaction.detectors import checks, labelled
 from services.redaction.detectors.again import again
 from services.redaction.detectors.authorities import cited
 from services.redaction.detectors.contacts import contacts
@@ -52,6 +52,8 @@ _DATED = re.compile(
     r"0[1-9]([/.\-])(?:0[1-9]|1[0-2])\1(?:(?:19|20)\d\d|\d\d {1,3}(?:[01]\d|2[0-3])[0-5]\d)(?!\d)"
 )
 """A day with a time behind it ("04.03.24 0912") has as many digits as a telephone number."""
+# From the first comma on, which is found quickly; no sum of money and no longer number.
+_THOUSANDS = re.compile(r",(?<=\d,)(?<![\d£$€]\d,)(?<!\d,\d,)\d{3},\d{3},\d{3}(?!,?\d)")
 _SETS_APART = frozenset(":,;.([+#=|'\"") | {""}
 _SHORTEST = 9  # digits of a telephone number
 _LONGEST = 17
@@ -110,9 +112,18 @@ class IdentifierDetector:
             start, end = match.span()
             if end - start > _YEAR or _worth(text, start, end):
                 found.extend([reading.span() for reading in _of_group(text, start, end)])
+        found.extend(_as_thousands(text))
         found.extend(contacts(text, lowered(text)))
         found.extend(_signed_again(text, found))
         return found
+
+
+def _as_thousands(text: str) -> Iterator[Span]:
+    """NHS numbers that a spreadsheet wrote as amounts, known by their check digit."""
+    for rest in _THOUSANDS.finditer(text):
+        start = rest.start() - 1
+        if checks.nhs(text[start : rest.end()]):
+            yield Reading(start, rest.end(), _NHS).span()
 
 
 def _signed_again(text: str, found: list[Span]) -> Iterator[Span]:
@@ -239,4 +250,5 @@ def _on_its_line(text: str, found: re.Match[str]) -> re.Match[str]:
 
 
 _TELEPHONE = Kind("telephone number", Category.PHONE)
+_NHS = Kind("NHS number", Category.HEALTH_NUMBER)
 _OUTWARD = Kind("postcode", Category.POSTCODE)

@@ -243,6 +243,7 @@ _COUNTED = re.compile(
     r"|adults|officers?|pages?|times|visits?|old|percent|per)\b"
 )
 _ISO_DAY = re.compile(r"(?:19|20)\d\d-\d\d(?:-\d\d)?")
+_DAY = re.compile(r"(?:0?[1-9]|[12]\d|3[01])([/.-])(?:0?[1-9]|1[0-2])\1(?:19|20)\d\d(?![\w/-])")
 _SCORE = re.compile(r"\d{1,2}[/-]\d{1,3}")
 _DIGIT = re.compile(r"[0-9]")
 # What offices, courts and benefits call their forms: "WCA referral, UC50 issued".
@@ -345,6 +346,8 @@ def values_at(text: str, start: int, label: Label) -> Iterator[tuple[Rule, int]]
 
     Capitals and figures in one word are a reference after any label.
     """
+    if text[start - 1 : start] == "\n" and _DAY.match(text, start):
+        return  # the label heads the last column, and the next row begins with its date
     found = False
     for rule in label.rules:
         match = None if _EMERGENCY.match(text, start) else rule.match(text, start)

@@ -495,6 +495,10 @@ class RegisterDetector:
         meant = roster.neighbours.mended(text, mended(text))
         return [*roster.find(text), *again(text, meant, roster.find)]
 
+    def numbers(self, text: str, register: Register) -> Iterable[Span]:
+        """Spans for the register's numbers and codes alone."""
+        return self._roster(register).numbers.find(text)
+
     def _roster(self, register: Register) -> Roster:
         """The matcher for a register; the last few are kept, since one case is read many times."""
         for held, roster in self.ready:

@@ -2,7 +2,7 @@
 
 The longest proposal wins where two cover the same place, and the register wins at equal length;
 what most recipients may read (a trait, a relationship, an event, an age) yields to the register,
-and like a date to what a person added.
+and like a date to what a person added and to a registered number.
 What a beaten proposal covered beyond the winner is never lost: the remainder stays as a span of its
 own, so the union of all proposals is covered afterwards.
 """
@@ -20,6 +20,11 @@ _PREFIX = 2  # "O'" before a surname, no more
 PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 _READABLE = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.AGE))
 _OR_DATES = _READABLE | {Category.DATE}
+_NUMBERS = frozenset((
+    Category.PHONE, Category.HEALTH_NUMBER, Category.EDUCATION_NUMBER, Category.STATE_NUMBER,
+    Category.POLICE_NUMBER, Category.COURT_NUMBER, Category.CASE_NUMBER, Category.VEHICLE,
+    Category.FINANCIAL, Category.DEVICE, Category.POSTCODE,
+))  # fmt: skip
 _START = itemgetter(0)
 SURE = 0.5  # a doubtful register match does not outrank a firm finding of another kind
 
@@ -104,7 +109,8 @@ def _groups(spans: Iterable[Span]) -> Iterator[list[Span]]:
 def _settle(group: list[Span], text: str) -> list[Span]:
     found_by = {span.detector for span in group}
     held = _held_first if "register" in found_by else _rank
-    rank = _added_first if BY_HAND in found_by else held
+    numbered = any(span.detector == "register" and span.category in _NUMBERS for span in group)
+    rank = _added_first if numbered or BY_HAND in found_by else held
     best = min(group, key=rank)
     if best.start == group[0].start and all(span.end <= best.end for span in group):
         return [best]  # it covers all the others
@@ -135,7 +141,7 @@ def _held_first(span: Span) -> tuple[bool, tuple[int, bool, float, int]]:
 
 
 def _added_first(span: Span) -> tuple[bool, tuple[int, bool, float, int]]:
-    """Nor does one that anybody may read hide what a person added."""
+    """Nor does one that anybody may read hide what a person added, or a registered number."""
     return span.category in _OR_DATES and span.detector != BY_HAND, _rank(span)
 
 

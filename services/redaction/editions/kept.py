@@ -36,7 +36,7 @@ def kept_mentions(
     """What an edition with these replacements shows of the ranges that were kept, each once."""
     edges = _Gone(replacements, len(text))
     mentions: dict[KeptMention, None] = {}
-    for start, end in _visible(_joined(text, kept), replacements):
+    for start, end in _visible(_joined(text, _whole(text, kept)), replacements):
         first, last = edges.around(start, end)
         before = _BEFORE.search(text, max(first, start - _REACH), start)
         after = _AFTER.match(text, end, min(last, end + _REACH))
@@ -45,6 +45,17 @@ def kept_mentions(
         )
         mentions[mention] = None
     return list(mentions)
+
+
+def _whole(text: str, kept: Iterable[Range]) -> Iterator[Range]:
+    """Each range with the letters and digits joined to it: the verifier lets by whole words."""
+    for start, end in kept:
+        first, last = start, end
+        while first and text[first - 1 : first + 1].isalnum():
+            first -= 1
+        while last < len(text) and text[last - 1 : last + 1].isalnum():
+            last += 1
+        yield first, last
 
 
 def _joined(text: str, kept: Iterable[Range]) -> Iterator[Range]:

@@ -86,7 +86,7 @@ def byte_views(
         yield from _texts(sure.decode("utf-8", "replace"), f"{place}:ascii", raw=False)
     if not data.isascii():
         latin = b"\n".join((_DENSE_LATIN if pixels else _LATIN).findall(_LATIN_TEXT.of(data)))
-        yield View(f"{place}:ascii", without_syntax(_unaccented(latin)), raw=True)
+        yield View(f"{place}:ascii", without_syntax(_unaccented(latin)), raw=True, syntax=True)
     classes = data.translate(_WIDE_CLASS)
     for pattern, mark, encoding in (
         (_UTF16LE, b"10" * 5, "utf-16-le"), (_UTF16BE, b"01" * 5, "utf-16-be"),
@@ -121,9 +121,9 @@ def _texts(text: str, place: str, *, raw: bool) -> Iterator[View]:
     if not text:
         return
     text = without_syntax(text)
-    yield View(place, text, raw=raw)
+    yield View(place, text, raw=raw, syntax=raw)
     if _ESCAPES.search(text) or "\\'" in text:
-        yield View(place.replace(":ascii", ":escaped"), unescaped(text), raw=raw)
+        yield View(place.replace(":ascii", ":escaped"), unescaped(text), raw=raw, syntax=raw)
 
 
 def _hex(data: bytes, place: str) -> Iterator[View]:
@@ -148,8 +148,10 @@ def _base64(data: bytes, place: str) -> Iterator[View]:
 def _decoded(found: list[bytes], place: str) -> Iterator[View]:
     if not found:
         return
-    yield View(place, "\n".join(piece.decode("latin-1") for piece in found), raw=True)
+    text = "\n".join(piece.decode("latin-1") for piece in found)
+    yield View(place, text, raw=True, syntax=True)
     wide = [piece for piece in found if b"\x00" in piece]
     if wide:
         for encoding in ("utf-16-be", "utf-16-le"):
-            yield View(place, "\n".join(p.decode(encoding, "replace") for p in wide), raw=True)
+            text = "\n".join(piece.decode(encoding, "replace") for piece in wide)
+            yield View(place, text, raw=True, syntax=True)

@@ -14,7 +14,7 @@ from services.redaction.proof.other_views import (
     zip_views,
 )
 from services.redaction.proof.pdf_views import pdf_views
-from services.redaction.proof.search import View
+from services.redaction.proof.search import View, as_syntax
 from services.redaction.proof.views import DEEPEST, Budget, Found, Opener, Part, Unreadable, sniff
 
 
@@ -31,7 +31,8 @@ def open_part(part: Part) -> Iterator[Found]:
         return
     kind = sniff(part.data)
     if kind != "pdf":  # most of a PDF's bytes are its streams, which are looked into inflated
-        yield from byte_views(part.data, f"{part.place}/raw", raw=kind != "text")
+        views = byte_views(part.data, f"{part.place}/raw", raw=kind != "text")
+        yield from as_syntax(views) if part.data.startswith(b"<?xml") else views
     if kind in _OPENERS:
         yield from _OPENERS[kind](part, open_part)
     elif kind == "closed":

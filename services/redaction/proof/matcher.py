@@ -14,16 +14,15 @@ from typing import Any
 import ahocorasick
 
 from services.redaction.proof.days import MONTH_STARTS, days
+from services.redaction.proof.fold import spaced
 from services.redaction.proof.kept import Decided
 from services.redaction.proof.near import Neighbours
 from services.redaction.proof.needles import Needle, Needles
+from services.redaction.proof.numbers import MEDIUM_FROM, number_in
 
-_NUMBER = re.compile(r"\d(?:[\s().\-/]{0,3}\d){5,}")
 _MISREAD = re.compile(r"\d(?:[ .\-]?[\dOoIlSB|]){7,}")
 _TOUCHING = re.compile(r"\d[ .\-]?[OoIlSB|]")
 _AS_DIGITS = str.maketrans("OoIlSB|", "0011581")
-_STRETCH = re.compile(r"\d[\d\s().\-/]{4,}\d")
-_NO_DIGIT = re.compile(r"\D")
 _GAPS = re.compile(r"[ .\-]")
 _RUN = re.compile(r"\d+")
 _SURE_DIGITS = 6
@@ -35,7 +34,6 @@ _KINDS = {
     else "x"
     for code in range(128)
 }  # fmt: skip
-_STRETCH_OF_KINDS = re.compile(r"0[0 ]{4,}0")
 _TOUCHING_KINDS = re.compile(r"0 ?O")
 _RUN_OF_KINDS = re.compile(r"000*")  # a literal beginning is found at the speed of a copy
 _DIGITS_APART = {code: chr(code) if chr(code).isdigit() else " " for code in range(128)}
@@ -75,11 +73,17 @@ class Matcher:
         starts = [] if automaton is None else _starts(automaton, written, spaced)
         return starts, set(_found(self._runs, spaced.replace(" ", "")))
 
-    def digits(self, folded: str) -> Iterator[Needle]:
-        """Numbers of the register, whatever stands between their digits."""
-        if self._digits is not None:
-            numbers = "\n".join(_numbers(folded))
-            yield from (self.needles.digits[form] for form in _found(self._digits, numbers))
+    def digits(self, folded: str, *, syntax: bool = False) -> Iterator[Needle]:
+        """Numbers and short codes of the register, however grouped, and as a scan misreads them."""
+        if self._digits is None:
+            return
+        known, longer = self.needles.digits, self.needles.longer
+        for form in dict.fromkeys(_found(self._digits, spaced(folded).replace(" ", ""))):
+            if number_in(form, folded, syntax=syntax, allowed=longer.get(form, ())):
+                yield known[form]
+        if not syntax:
+            misread = _found(self._digits, "\n".join(_misread(folded)))
+            yield from (known[form] for form in misread if len(form) >= MEDIUM_FROM)
 
     def days(self, folded: str) -> Iterator[Needle]:
         """Days of the register; dates are read only beside the years that are looked for."""
@@ -120,16 +124,8 @@ def _kinds(folded: str) -> str:
     return folded.translate(_KINDS) if folded.isascii() else ""
 
 
-def _numbers(folded: str) -> Iterator[str]:
+def _misread(folded: str) -> Iterator[str]:
     kinds = _kinds(folded)
-    stretches = _STRETCH_OF_KINDS.finditer(kinds) if kinds else _STRETCH.finditer(folded)
-    for stretch in stretches:
-        start, end = stretch.span()
-        if folded[start:end].isdecimal():
-            yield folded[start:end]
-            continue
-        for hit in _NUMBER.finditer(folded, start, end):
-            yield _NO_DIGIT.sub("", hit.group())
     if _TOUCHING_KINDS.search(kinds) if kinds else _TOUCHING.search(folded):
         for hit in _MISREAD.finditer(folded):
             whole = _GAPS.sub("", hit.group())

@@ -6,7 +6,7 @@ Strict by default: each part of a person's name alone counts. What is looked for
   surname, house and street, postcodes, handles, e-mail addresses in words);
 * ``tights``: letters and digits run together, wherever they stand (slugs, file names, split text);
 * ``glued``: name parts inside a chunk that looks like a handle, an address or a file name;
-* ``digits``: phone numbers and numeric identifiers, whatever stands between the digits;
+* ``digits``: phone numbers, numeric identifiers, postcodes and short codes (see ``numbers``);
 * ``days`` and ``serials``: dates of birth, and their numbers in a spreadsheet;
 * ``names``: single parts of names, for what typing and scanning make of them (see ``near``).
 """
@@ -21,12 +21,12 @@ from datetime import date
 from services.redaction.proof.days import Day, written_as
 from services.redaction.proof.everyday import EVERYDAY
 from services.redaction.proof.fold import plain, tight, word_set, words
+from services.redaction.proof.numbers import MEDIUM_FROM, SHORTEST
 from services.redaction.proof.register import Value, Values
 from services.redaction.proof.wordlike import TITLES, WORDLIKE
 
 TIGHT_FROM = 8  # shorter run-together forms occur by chance
 GLUED_FROM = 5
-_DIGITS_FROM = 6
 _SHORT = 3  # given names this short count only when they begin with a capital
 _PARTICLES = word_set("de da di do du del van von der den la le el al bin ibn the of and")
 _CALLED = word_set("uncle aunt aunty auntie nan nana gran granny grandad baby")
@@ -98,6 +98,9 @@ def derive(values: Values) -> Needles:
     _drop_allowed(needles, {"".join(phrase) for phrase in phrases})
     for form in needles.glued:
         if longer := [word for word in needles.spared if form in word]:
+            needles.longer[form] = longer
+    for form in needles.digits:
+        if longer := [other for other in (*kept.digits, *kept.tights) if form in other]:
             needles.longer[form] = longer
     return needles
 
@@ -183,6 +186,7 @@ def _add_address(needles: Needles, value: Value) -> None:
         outward, inward = hit.group(1).lower(), hit.group(2).lower()
         _add_phrase(needles, value, (outward, inward))
         _add_phrase(needles, value, (outward + inward,))
+        _add_number(needles, value, outward + inward)
     for line in re.split(r"[,\n]", _POSTCODE.sub("", value.text)):
         found = words(line)
         _add_street(needles, value, found)
@@ -230,10 +234,11 @@ def _add_handle(needles: Needles, value: Value) -> None:
 def _add_phone(needles: Needles, value: Value) -> None:
     number = re.sub(r"\D", "", value.text)
     national = re.sub(r"^(?:0044|44(?=\d{9})|0)0?", "", number)
-    if len(national) >= _DIGITS_FROM:
-        needles.digits.setdefault(national, Needle(value.entry, value.kind, national))
+    if len(national) >= MEDIUM_FROM:
+        _add_number(needles, value, national)
     elif number:
         _add_phrase(needles, value, words(value.text))
+        _add_number(needles, value, number)
 
 
 def _add_identifier(needles: Needles, value: Value) -> None:
@@ -243,12 +248,20 @@ def _add_identifier(needles: Needles, value: Value) -> None:
         return
     _add_phrase(needles, value, form)
     _add_phrase(needles, value, (run,))
-    if run.isdigit() and len(run) >= _DIGITS_FROM:
+    if run.isdigit():
+        _add_number(needles, value, run)
+        if len(bare := run.lstrip("0")) >= MEDIUM_FROM:
+            _add_number(needles, value, bare)  # as a spreadsheet keeps it
+    elif any(c.isdigit() for c in run):
+        if len(run) >= MEDIUM_FROM:
+            needles.tights.setdefault(run, Needle(value.entry, value.kind, run))
+        else:
+            _add_number(needles, value, run)
+
+
+def _add_number(needles: Needles, value: Value, run: str) -> None:
+    if len(run) >= SHORTEST:
         needles.digits.setdefault(run, Needle(value.entry, value.kind, run))
-        if len(bare := run.lstrip("0")) >= _DIGITS_FROM:
-            _add_phrase(needles, value, (bare,))  # as a spreadsheet keeps it
-    elif len(run) >= _DIGITS_FROM and any(c.isdigit() for c in run):
-        needles.tights.setdefault(run, Needle(value.entry, value.kind, run))
 
 
 def _add_day(needles: Needles, value: Value) -> None:

@@ -25,6 +25,7 @@ _PARAGRAPH = re.compile(
 _GAP = re.compile(r"<(?:\w+:)?(?:tab|noBreakHyphen)\b[^>]*>", re.IGNORECASE)
 _TAG = re.compile(r"<[^<>]*>")
 _ATTRIBUTE = re.compile(r"=\s*(?:\"([^\"]*)\"|'([^']*)')")
+_WORDED = re.compile(r"[^\W\d_]{2}\W? | [^\W\d_]{2}")  # a caption, and no row number or size
 _DAMAGED = (
     RuntimeError, zipfile.BadZipFile, NotImplementedError, OSError, EOFError, ValueError,
     zlib.error,
@@ -132,12 +133,13 @@ def text_views(part: Part, opener: Opener) -> Iterator[Found]:
     """Text in its own encoding, without its tags, and as mail when it is mail."""
     text = _decoded(part.data)
     cells = part.data.count(b",") + part.data.count(b"\t") > 0
-    said = without_syntax(text) if text.startswith("<?xml") else text
-    yield View(f"{part.place}/text", said, cells=cells)
+    xml = text.startswith("<?xml")
+    said = without_syntax(text) if xml else text
+    yield View(f"{part.place}/text", said, cells=cells, syntax=xml)
     if "<" in text:
         yield from markup_views(text, part.place)
     if re.search(r"[%&=\\]", text):
-        yield View(f"{part.place}/text:escaped", unescaped(said))
+        yield View(f"{part.place}/text:escaped", unescaped(said), syntax=xml)
     if re.match(r"(?:[A-Za-z][A-Za-z0-9-]*:[^\n]*\n(?:[ \t][^\n]*\n)*){2,}", text.lstrip("\ufeff")):
         yield from mail_views(part, opener)
 
@@ -146,8 +148,11 @@ def markup_views(text: str, place: str) -> Iterator[View]:
     """Markup with its tags taken out, so that a word split over runs is one word again."""
     broken = _PARAGRAPH.sub(lambda hit: "\n" + hit.group(), _GAP.sub(" ", text))
     yield View(f"{place}/markup", unescaped(_TAG.sub("", broken)), cells=True)
-    attributes = "\n".join(a or b for a, b in _ATTRIBUTE.findall(text))
-    yield View(f"{place}/markup-attributes", without_syntax(unescaped(attributes)))
+    values = [a or b for a, b in _ATTRIBUTE.findall(text)]
+    worded = [value for value in values if _WORDED.search(value)]
+    for some, syntax in ((values, True), (worded, False)):
+        said = without_syntax(unescaped("\n".join(some)))
+        yield View(f"{place}/markup-attributes", said, syntax=syntax)
 
 
 def mail_views(part: Part, opener: Opener) -> Iterator[Found]:

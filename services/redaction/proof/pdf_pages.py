@@ -20,6 +20,7 @@ from typing import Any
 import pypdfium2
 
 from services.redaction.proof.fold import plain, spaced
+from services.redaction.proof.numbers import LONG_FROM
 from services.redaction.proof.pdf_bytes import PdfBytes
 from services.redaction.proof.pdf_fonts import Font, font
 from services.redaction.proof.pdf_raw import Undecodable
@@ -166,12 +167,13 @@ class OwnReader:
 
 
 def _long_numbers(content: bytes) -> Iterator[bytes]:
-    """Every run of six digits or more."""
+    """Every run of six digits or more, but for the few decimal places of a coordinate."""
     digits = content.translate(_DIGITS) + b"."
     end = 0
     while (start := digits.find(_LONG_NUMBER, end)) >= 0:
         end = digits.index(b".", start)
-        yield content[start:end]
+        if end - start >= LONG_FROM or content[start - 1 : start] != b".":
+            yield content[start:end]
 
 
 @lru_cache(maxsize=1)
@@ -193,12 +195,13 @@ def differ(first: str, second: str) -> bool:
 def _rest(shown: Shown, place: str, number: int) -> Iterator[View]:
     """The bytes of the strings as they stand, and everything in the stream that is not shown."""
     raw = b"".join(shown.strings)
-    text = raw.decode("utf-16-be", "replace") if b"\x00" in raw else raw.decode("latin-1")
-    yield View(place, text, number, raw=b"\x00" in raw, glued=True)
+    coded = b"\x00" in raw
+    text = raw.decode("utf-16-be", "replace") if coded else raw.decode("latin-1")
+    yield View(place, text, number, raw=coded, glued=True, syntax=coded)
     if shown.loose:
         yield View(place, "\n".join(_string(value) for value in shown.loose), number)
-    words = b" ; ".join(sorted(shown.words))
-    yield View(f"{place}:ascii", without_syntax(words.decode("utf-8", "replace")), number, raw=True)
+    words = b" ; ".join(sorted(shown.words)).decode("utf-8", "replace")
+    yield View(f"{place}:ascii", without_syntax(words), number, raw=True, syntax=True)
 
 
 def _string(value: bytes) -> str:

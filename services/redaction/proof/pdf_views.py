@@ -21,7 +21,7 @@ from services.redaction.proof.pdf_raw import (
     names,
     strings,
 )
-from services.redaction.proof.search import View
+from services.redaction.proof.search import View, as_syntax
 from services.redaction.proof.shown import Shown, follow, in_order
 from services.redaction.proof.signature import signature_of
 from services.redaction.proof.syntax import without_syntax
@@ -31,6 +31,8 @@ _OUTLINE = frozenset({b"Title", b"Parent"})
 _SHOWS = re.compile(rb"T[jJ]\b")
 _NEAR = 64  # bytes before an operator, in which its string ends
 _PROFILE = slice(36, 40)  # where a colour profile says that it is one
+_XMP_VALUE = re.compile(r">(?!\d{4}-\d\d-\d\dT)([^<>]++)<")  # any but a time stamp
+_DIGIT = re.compile(r"\d")
 _MARKED_TEXT = re.compile(rb"\b(?:BT|Tj|TJ|BDC)\b")
 
 
@@ -42,7 +44,8 @@ def pdf_views(part: Part, opener: Opener) -> Iterator[Found]:
     file = pdf_bytes(part.data)
     yield from _bodies(file, part.place)
     yield from _streams(file, part, opener)
-    yield from byte_views(file.outside(), f"{part.place}/raw")  # what no stream above has shown
+    # What no stream above has shown.
+    yield from as_syntax(byte_views(file.outside(), f"{part.place}/raw"))
     yield from page_texts(file, part.place)
 
 
@@ -52,7 +55,7 @@ def _bodies(file: PdfBytes, place: str) -> Iterator[View]:
     named: dict[str, set[bytes]] = {}
     signature = signature_of(file.data, file.objects)
     if signature is not None:
-        yield from byte_views(signature.cms, f"{place}/pdf-signature")
+        yield from as_syntax(byte_views(signature.cms, f"{place}/pdf-signature"))
     for item in file.bodies:
         body = signature.apart(item) if signature else item.body
         used = names(body)
@@ -67,7 +70,7 @@ def _bodies(file: PdfBytes, place: str) -> Iterator[View]:
 
 def _names_view(place: str, found: set[bytes]) -> View:
     listed = b"\n".join(b"/" + name for name in sorted(found))
-    return View(place, without_syntax(listed.decode("utf-8", "replace")))
+    return View(place, without_syntax(listed.decode("utf-8", "replace")), syntax=True)
 
 
 def _streams(file: PdfBytes, part: Part, opener: Opener) -> Iterator[Found]:
@@ -90,7 +93,7 @@ def _streams(file: PdfBytes, part: Part, opener: Opener) -> Iterator[Found]:
             made = mapped_font(content.data)
             maps.setdefault(made.key, made)
             spelled = character_map(content.data).spelled()
-            yield View(f"{part.place}/pdf-font-map", spelled, raw=True, glued=True)
+            yield View(f"{part.place}/pdf-font-map", spelled, raw=True, glued=True, syntax=True)
         if item.start in paged:
             continue
         marked = _shows_strings if place.endswith("image") else _MARKED_TEXT.search
@@ -138,13 +141,16 @@ def _stream_views(
         return
     kind = place.rsplit("-", 1)[-1]
     raw, pixels = kind in {"image", "font"}, kind == "image"
-    yield from byte_views(content.data, place, raw=raw, pixels=pixels)
+    yield from as_syntax(byte_views(content.data, place, raw=raw, pixels=pixels))
     if kind in {"image", "font"}:
         return
+    if kind == "xmp":
+        said = _XMP_VALUE.findall(content.data.decode("utf-8", "replace"))
+        yield View(place, "\n".join(filter(_DIGIT.search, said)), raw=True)
     texts = [_string(value) for value in strings(content.data)]
     coded = content.data[_PROFILE] == b"acsp" or b"begincmap" in content.data  # "Yu" by chance
-    yield View(place, " ".join(texts), raw=coded)
-    yield View(place, "".join(texts), raw=coded, glued=True)
+    yield View(place, " ".join(texts), raw=coded, syntax=coded)
+    yield View(place, "".join(texts), raw=coded, glued=True, syntax=coded)
     if b"ObjStm" in item.body:
         yield _names_view(place, names(content.data))
 

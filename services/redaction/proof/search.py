@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
 
 from services.redaction.proof.fold import (
@@ -25,6 +25,10 @@ from services.redaction.proof.wordlike import plainly_a_word
 _HANDLE = re.compile(r"[@_/\\#.&=?]|\d|[a-z][A-Z]")
 _EDGES = ".,;:!?()[]{}<>'\"/"
 _SPELLED = re.compile(r"(?<![^\W_])[^\W_](?:[\s.\-][^\W_]){3,}(?![^\W_])")
+_NOTE = re.compile(r"\d(?:(?<=[A-Za-z]{4}\d)|(?<=[/.-]\d{5}))\d?(?![^\W_])")
+_NOTED_DAY = re.compile(r"(?<!\d)\d\d[/.-]\d\d[/.-]\d{4}$")
+_NOTED_WORD = re.compile(r"(?<![^\W_])[A-Za-z]{4}$")  # longer names are found inside words
+_NOTED_REACH = 11  # characters of a day, and one before it
 _BROKEN = re.compile(r"(?<![^\W\d_])([^\W\d_]{1,60})[ ]?[\n\t]+[ ]?([^\W\d_]{1,60})")
 
 
@@ -35,6 +39,7 @@ class View:
     ``raw``: bytes of unknown meaning, so only forms of six characters and more count.
     ``glued``: word boundaries cannot be trusted, so name parts count inside words.
     ``cells``: from a table, so a lone number may be a date.
+    ``syntax``: a file format's own text, whose coordinates, sizes and ids spell short numbers.
     """
 
     place: str
@@ -43,6 +48,12 @@ class View:
     raw: bool = False
     glued: bool = False
     cells: bool = False
+    syntax: bool = False
+
+
+def as_syntax(views: Iterable[View]) -> Iterator[View]:
+    """The same views, marked as a file format's own text."""
+    return (replace(view, syntax=True) for view in views)
 
 
 def made_ready(needles: Needles, kept: Sequence[Kept] = ()) -> Matcher:
@@ -91,14 +102,34 @@ def _exactly(ready: Matcher, view: View, folded: str, standing: str) -> Iterator
     needles = ready.needles
     starts, inside = ready.standing(as_written(folded), standing, raw=view.raw)
     if starts:
-        yield from _phrases(needles, folded, Tokens(folded), starts)
+        phrases = _phrases(needles, folded, Tokens(folded), starts)
+        yield from (one for one in phrases if not (view.syntax and _is_number(one)))
     if inside:
         yield from _runs(needles, inside, folded, glued=view.glued)
         yield from _split_words(needles, folded)
-    yield from ready.digits(folded)
+    yield from ready.digits(folded, syntax=view.syntax)
     yield from ready.days(folded)
+    if not (view.raw or view.syntax):
+        yield from _before_notes(ready, folded)
     if view.cells:
         yield from (n for form, n in needles.serials.items() if f" {form} " in standing)
+
+
+def _before_notes(ready: Matcher, folded: str) -> Iterator[Needle]:
+    """Short names and days of birth with a note's number joined on: "Zuzu6", "21/06/20182"."""
+    for note in _NOTE.finditer(folded):
+        before = folded[max(0, note.start() - _NOTED_REACH) : note.start()]
+        if day := _NOTED_DAY.search(before):
+            yield from ready.days(day[0])
+        elif word := _NOTED_WORD.search(before):
+            known = ready.needles.phrases.get(word[0].lower(), ())
+            yield from (
+                n for form, n in known if n.kind == "name" and len(form) == 1 and not n.capital
+            )
+
+
+def _is_number(needle: Needle) -> bool:
+    return needle.kind in {"identifier", "phone"} and any(map(str.isdigit, needle.form))
 
 
 def _phrases(

@@ -32,7 +32,7 @@ from services.redaction.proof.structure import edition_faults, letters
 from services.redaction.proof.views import Found, Unreadable, sniff
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
-VERIFIER = "lockgate-proof/4"
+VERIFIER = "lockgate-proof/5"
 _BEYOND_ASCII = 128
 _CHECKS = (
     "file-name", "raw-bytes", "utf16", "hex", "base64", "streams", "containers", "metadata",

@@ -38,6 +38,9 @@ def rich_text(element: Element) -> str:
         elif child.tag != f"{SHEET}rPh":
             pieces.append(rich_text(child))
     text = "".join(pieces)
+    raised = element.find(f"{SHEET}rPr/{SHEET}vertAlign[@val='superscript']") is not None
+    if raised and text[:1].isdigit():
+        text = f" {text}"  # a note's number is no figure of the value before it
     return struck(text) if strikes(element.find(f"{SHEET}rPr")) else text
 
 

@@ -62,6 +62,7 @@ class Styles:
     def __init__(self, styles: Element | None) -> None:
         self._levels: dict[str, int] = {}
         self._hidden: set[str] = set()
+        self._raised: set[str] = set()
         self._lists: dict[str, int] = {}
         self._numbered: dict[str, Element] = {}
         self._struck: dict[str, bool] = {}
@@ -75,6 +76,8 @@ class Styles:
                 self._levels[key] = 1
             if _is_on(style.find(f"{WORD}rPr/{WORD}vanish")):
                 self._hidden.add(key)
+            if value_of(style.find(f"{WORD}rPr"), "vertAlign") == "superscript":
+                self._raised.add(key)
             self._bases[key] = value_of(style, "basedOn")
             if (strikes := _strikes(style.find(f"{WORD}rPr"))) is not None:
                 self._struck[key] = strikes
@@ -101,6 +104,10 @@ class Styles:
         """Whether text in this style is hidden."""
         return style in self._hidden
 
+    def raises(self, style: str) -> bool:
+        """Whether text in this style is superscript."""
+        return style in self._raised
+
     def strikes(self, style: str) -> bool:
         """Whether text in this style, or in the one it is based on, is crossed out."""
         for _ in range(_DEEPEST_STYLE if self._struck else 0):
@@ -122,6 +129,7 @@ class BodyReader:
         self._hidden: list[str] = []
         self._notes: dict[tuple[str, str], int] = {}
         self._all_struck = False
+        self._after_gap = False
 
     def blocks(self, root: Element, part: str) -> None:
         """Write all block-level content below ``root`` under a part name."""
@@ -227,6 +235,7 @@ class BodyReader:
 
     def _text(self, paragraph: Element) -> str:
         hidden: list[str] = []
+        self._after_gap = True  # nothing stands before a mark that opens the paragraph
         style = value_of(paragraph.find(f"{WORD}pPr"), "pStyle")
         outer, self._all_struck = self._all_struck, self._styles.strikes(style)
         text = _shown("".join(self._pieces(paragraph, hidden)))
@@ -270,12 +279,26 @@ class BodyReader:
             if self._is_hidden(properties):
                 hidden.append(text)
                 return
+        text = self._apart(text, raised=self._is_raised(properties))
         # The signs of a field stay outside: what lies between them may be left out.
         yield (
             _SHOWN.sub(lambda shown: struck(shown[0]), text)
             if self._is_struck(properties)
             else text
         )
+
+    def _apart(self, text: str, *, raised: bool) -> str:
+        """A run's text; a typed note number is no figure of the value before it."""
+        if not text:
+            return text
+        joins = raised and text[0].isdigit() and not self._after_gap
+        self._after_gap = raised or text[-1].isspace()
+        return f" {text}" if joins else text
+
+    def _is_raised(self, properties: Element | None) -> bool:
+        if own := value_of(properties, "vertAlign"):
+            return own == "superscript"
+        return self._styles.raises(value_of(properties, "rStyle"))
 
     def _is_struck(self, properties: Element | None) -> bool:
         if properties is None:
