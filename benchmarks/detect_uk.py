@@ -6,8 +6,8 @@
 Recall counts a mention as found when every letter and digit of it is covered by proposals that the
 policy takes out for the Panel; a phrase is kept when none of it is. Misses are shown for the open
 half, and for the former one that was sealed once: ``--misses all``, or how group and kind begin,
-such as ``register`` or ``direct/nhs``. Of the sealed half only totals are told. What was written by
-hand is always read as a whole.
+such as ``register`` or ``direct/nhs``. Of the sealed half only totals are told. The model-written
+documents of ``--written`` are always read as a whole.
 """
 
 from __future__ import annotations

@@ -148,7 +148,7 @@ def of_case_file(document: Document) -> Example:
 
 
 def of_written(document: Document) -> Example:
-    """A document written by hand: what is marked to go, and what must stay, which counts twice."""
+    """A model-labelled document: what is marked to go, and what must stay, which counts twice."""
     folded = fold(document.text)
     gone, kept, kinds = bytearray(len(document.text)), bytearray(len(document.text)), []
     for mark in document.marks:

@@ -1,4 +1,4 @@
-"""Made-up documents written by hand, in the styles of the agencies, with their answers in the text.
+"""Model-written documents in the styles of the agencies, with model-labelled answers in the text.
 
 A file of ``written/`` is one case. Lines that begin with ``@entry`` hold its register: label, kind,
 role, names parted by semicolons, then ``dob=``, ``addr=``, ``phone=``, ``email=``, ``handle=`` or

@@ -1,4 +1,4 @@
-"""Groups of words the learned detector tells apart, chosen by hand for what they say of a phrase.
+"""Model-written groups of words that the learned detector tells apart by what they say of a phrase.
 
 A group is a feature: the model learns from the data what a group means at a given distance, and so
 needs not have seen each word of it.

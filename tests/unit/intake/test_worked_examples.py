@@ -1,4 +1,4 @@
-"""The sixteen worked examples of the clocks: each due date computed by hand beforehand."""
+"""The sixteen worked examples of the clocks: each due date model-written, apart from the code."""
 
 from datetime import UTC, date, datetime
 from zoneinfo import ZoneInfo

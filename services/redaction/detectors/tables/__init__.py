@@ -1,1 +1,1 @@
-"""Word lists kept by hand or counted by script: facts about names, places and ordinary words."""
+"""Word lists, model-written or counted by script: facts about names, places and ordinary words."""
