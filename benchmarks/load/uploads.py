@@ -89,7 +89,7 @@ class Uploads:
             web, officer, "POST", f"/api/v1/requests/{officer.request}/uploads", json=name
         )
         place = f"/api/v1/uploads/{made['id']}"
-        self._call(web, officer, "PATCH", place, data=content, offset="0")
+        self._call(web, officer, "PATCH", place, data=content)
         self._call(web, officer, "POST", f"{place}/complete")
         self.sent[number] = officer, made["id"], hashlib.sha256(content).hexdigest()
 
@@ -97,10 +97,11 @@ class Uploads:
         self, web: requests.Session, officer: Officer, how: str, path: str, **given: Any
     ) -> Any:
         headers = officer.headers()
-        if "offset" in given:
-            headers["Upload-Offset"] = given.pop("offset")
+        if how == "PATCH":
+            headers["Upload-Offset"] = "0"
         answer = web.request(how, self._base + path, headers=headers, timeout=60, **given)
-        if how == "GET" and answer.status_code == requests.codes.too_many_requests:
+        limited = how == "GET" and answer.status_code == requests.codes.too_many_requests
+        if limited or (not answer.ok and b'"transfers-busy"' in answer.content):  # counts as late
             time.sleep(float(answer.headers["Retry-After"]))
             return self._call(web, officer, how, path, **given)
         if not answer.ok:
