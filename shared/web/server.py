@@ -66,7 +66,7 @@ class _Connection(HTTPConnection):
         """Answer one request; whether the connection may have another."""
         self.client.begin(self.server.timeout)
         try:
-            return bool(super().communicate())
+            return bool(super().communicate())  # type: ignore[no-untyped-call]
         finally:
             self.client.release()
 
