@@ -45,10 +45,12 @@ from shared.runtime import compose
 from shared.runtime.manage import Part
 from shared.runtime.runner import Lanes, queues_of, run_service
 from shared.service import Service, Tick
-from shared.settings import Settings, variable
+from shared.settings import WEB_THREADS, Settings, variable
 from shared.web.server import make_server
 from shared.web.tokens import service_token
 
+THREADS = WEB_THREADS
+"""Unless LOCKGATE_WEB_THREADS says otherwise."""
 PATIENCE = 30.0
 GIVES_WAY = 5
 """How far reading documents stands back (``nice``) where somebody waits for an answer."""

@@ -1,5 +1,7 @@
 """The one command, ``lockgate``. Exit: 0 done, 1 found or failed, 2 usage, 3 some quarantined.
 
+A PIN that the hardware module refuses ends it with 78.
+
 Commands import what they need when they run, so that each starts quickly. Nothing printed holds
 text from a document unless the command exists to print it.
 """
@@ -35,6 +37,8 @@ class _Group(click.Group):
             click.echo(f"lockgate: {error.message} [{error.code}]", err=True)
             for name, value in sorted(error.facts.items()):
                 click.echo(f"  {name}: {value}", err=True)
+            if error.facts.get("reason") == "pin-refused":
+                ctx.exit(78)  # EX_CONFIG, which the systemd units do not restart
             ctx.exit(2 if error.family == "invalid" else 1)
 
 
@@ -203,6 +207,16 @@ def add_administrator(name: str, email: str) -> None:
     click.echo(invite_administrator(load_settings(), name, email))
 
 
+@cli.command(name="reset-link")
+@click.argument("email")
+def reset_link(email: str) -> None:
+    """Print a link that resets an account, where nobody on its cases can agree to one."""
+    from services import first_person
+    from shared.settings import load_settings
+
+    click.echo(first_person.reset_link(load_settings(), email))
+
+
 @cli.command()
 @click.option("--service", default="", help="Only this service's, which runs apart.")
 def migrate(service: str) -> None:
@@ -287,14 +301,17 @@ def redact(
     from services.redaction.domain.register import load_register
     from services.redaction.offline import Run
     from services.redaction.offline import redact as rebuild
+    from shared.adapters import sandbox_landlock
     from shared.adapters.clock_system import SystemClock
     from shared.adapters.sandbox_process import ProcessSandbox
     from shared.domain.audience import Audience
     from shared.settings import load_settings
 
     settings = load_settings()
+    if not sandbox_landlock.version():
+        click.echo("This kernel has no Landlock: docs/runbooks/sandbox-unavailable.md", err=True)
     run_ = Run(
-        sandbox=ProcessSandbox(),
+        sandbox=ProcessSandbox(require_landlock=settings.require_landlock),
         register=load_register(register.read_bytes()),
         audience=Audience.parse(audience),
         out=out,

@@ -37,9 +37,11 @@ from shared.heap import stand
 from shared.observe.log import configure, logger
 from shared.observe.steady import LogFile, outlive_rotation
 from shared.runtime.runner import Running
-from shared.settings import Settings
+from shared.settings import WEB_THREADS, Settings
 from shared.web.server import make_server
 
+THREADS = WEB_THREADS
+"""Unless LOCKGATE_WEB_THREADS says otherwise."""
 PATIENCE = 30.0
 _PROJECT = Path(__file__).resolve().parent.parent
 

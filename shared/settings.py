@@ -22,13 +22,13 @@ from shared.domain.errors import Invalid
 PREFIX = "LOCKGATE_"
 TEST_PREFIX = "LOCKGATE_TEST_"
 BENCH_PREFIX = "LOCKGATE_BENCH_"
+WEB_THREADS = 32
 _PORT = 8080
 _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
 _MOST_YEARS = 150
 _PAGE_DPI = (150, 300)
-_WEB_THREADS = 32
-_WEB_THREADS_RANGE = range(4, 513)
+_THREADS = range(4, 513)
 _USUAL_PORTS = {"http": ":80", "https": ":443"}
 _FACTORY = re.compile(r"[A-Za-z_][\w.]*:[A-Za-z_]\w*")
 
@@ -128,7 +128,7 @@ class Settings:
     """OAuth access token of the mail user, read anew for each message; instead of a password."""
     blobs_use_role: bool = False
     """Whether buckets are reached with the temporary credentials of the machine's or pod's role."""
-    web_threads: int = _WEB_THREADS
+    web_threads: int = WEB_THREADS
     """Requests that one process answers at once; uploads and downloads get only some of them."""
     require_landlock: bool = False
     """Whether no file is read on a kernel that has no Landlock."""
@@ -286,8 +286,8 @@ def _scrub_rate(env: Env, name: str) -> int:
 
 
 def _web_threads(env: Env, name: str) -> int:
-    threads: int = env.int(name, _WEB_THREADS)
-    if threads not in _WEB_THREADS_RANGE:
+    threads: int = env.int(name, WEB_THREADS)
+    if threads not in _THREADS:
         raise ValueError(name)
     return threads
 

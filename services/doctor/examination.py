@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from services.doctor import bus, database, key_server, machine, outside, store, time
-from services.doctor.check import Check, tried
+from services.doctor.check import OK, Check, tried
 from shared.contracts.events import QUEUES, SERVICES
 from shared.domain.errors import Invalid
 from shared.runtime.runner import queues_of
@@ -44,6 +44,7 @@ def _of(wanted: str, service: str) -> bool:
 def _reading(settings: Settings, service: str) -> Iterator[Check]:
     if not service or service in _READS_FILES:
         yield machine.sandbox()
+        yield from machine.sandbox_reach(settings)
     if _of("redaction", service):
         yield machine.text_recognition()
         if settings.detectors:
@@ -86,6 +87,7 @@ def _of_storage(settings: Settings, service: str) -> Iterator[Check]:
     do = "start the object store, and check its address, key and bucket"
     yield tried("objects", partial(store.objects, settings), do)
     yield tried("object lock", partial(store.lock, settings), do)
+    yield tried("object lifecycle", partial(store.lifecycle, settings), do)
     if key_server.is_used(settings):
         yield tried(key_server.NAME, partial(key_server.token, settings), key_server.MEND)
     do = "docs/runbooks/lost-root-key.md"
@@ -99,7 +101,10 @@ def _of_storage(settings: Settings, service: str) -> Iterator[Check]:
 def _outside(settings: Settings, service: str) -> Iterator[Check]:
     if _of("intake", service):
         do = "docs/runbooks/antivirus-down.md"
-        yield tried("antivirus", partial(outside.antivirus, settings), do)
+        engine = tried("antivirus", partial(outside.antivirus, settings), do)
+        yield engine
+        if engine.verdict == OK:
+            yield tried("antivirus limits", partial(outside.antivirus_limits, settings), do)
     if _of("notification", service):
         do = "docs/runbooks/delivery-parked.md"
         yield tried("mail", partial(outside.mail, settings), do)

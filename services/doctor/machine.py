@@ -11,11 +11,18 @@ from services.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.redaction.detectors.plugged import plug_in
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.holidays_govuk import health
+from shared.adapters.sandbox_isolation import can_read
 from shared.adapters.sandbox_process import isolation_report
-from shared.settings import Settings, describe
+from shared.runtime.compose import root_file
+from shared.settings import Settings, describe, variable
 
 _LITTLE, _LEAST = 0.10, 0.02
 _GIB = 1 << 30
+_PRIVATE = (
+    "data_dir", "database_password_file", "bus_password_file", "blobs_secret_key_file",
+    "keys_secret_file", "root_passphrase_file", "keyring_secret_key_file", "mail_password_file",
+    "mail_token_file", "pdf_certificate_file", "pdf_certificate_password_file",
+)  # fmt: skip
 LEAST_ROOM = _GIB // 4
 """Bytes; with less free the disk counts as full."""
 
@@ -61,6 +68,19 @@ def sandbox() -> Check:
             f"back: {runbook}",
         )
     return Check(name, OK, "untrusted files are parsed without network, confined")
+
+
+def sandbox_reach(settings: Settings) -> Iterator[Check]:
+    """Something to say only where data or a secret lies where the sandbox may read."""
+    places = {name: getattr(settings, name) for name in _PRIVATE}
+    for name, place in {**places, "keys_url": root_file(settings)}.items():
+        if place is not None and can_read(place):
+            yield Check(
+                "sandbox's reach",
+                BROKEN,
+                f"{variable(name)} lies among programs and libraries, which a parser may read",
+                "move it out of /usr, /opt and the virtual environment, for example to /var/lib",
+            )
 
 
 def text_recognition() -> Check:

@@ -13,6 +13,7 @@ import urllib3
 from minio.error import MinioException, S3Error
 from urllib3.exceptions import HTTPError
 
+from shared.adapters.http_client import unreachable
 from shared.domain.errors import Unavailable
 
 FAILURES = (MinioException, HTTPError, OSError, ValueError, ParseError)
@@ -78,4 +79,4 @@ def store_errors() -> Iterator[None]:
             "blob-unavailable", "The object store refused.", answer=str(error.code)[:60]
         ) from error
     except FAILURES as error:
-        raise Unavailable("blob-unavailable", "The object store does not answer.") from error
+        raise unreachable(error, "blob-unavailable", "The object store") from error

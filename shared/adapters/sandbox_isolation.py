@@ -17,6 +17,7 @@ import signal
 import sys
 import sysconfig
 from dataclasses import dataclass
+from pathlib import Path
 
 from shared.adapters import sandbox_landlock, sandbox_seccomp
 
@@ -113,6 +114,12 @@ def _drop_capabilities(libc: ctypes.CDLL) -> None:
     nothing = (ctypes.c_uint32 * 6)()
     if libc.capset(ctypes.byref(header), ctypes.byref(nothing)) != 0:
         raise IsolationFailed("capabilities")
+
+
+def can_read(path: Path) -> bool:
+    """Whether a path lies among programs and libraries, which Landlock leaves readable."""
+    folders = (*_SYSTEM, *_LIBRARIES)
+    return any(path.resolve().is_relative_to(Path(one).resolve()) for one in folders)
 
 
 def _readable(code: tuple[str, ...]) -> list[str]:

@@ -255,10 +255,12 @@ def open_keys(settings: Settings) -> Keys:
             TransitPlace.parse(settings.keys_url), partial(_keys_secret, settings)
         )
         transit.check()
+        transit.keep_token()
         return transit
     if scheme == "pkcs11":
         place = ModulePlace.parse(settings.keys_url)
-        module = ModuleKeys(place, partial(_keys_secret, settings))
+        beside = [settings.keys_secret_file.parent] if settings.keys_secret_file else []
+        module = ModuleKeys(place, partial(_keys_secret, settings), [settings.data_dir, *beside])
         module.create()
         return module
     raise _unknown("keys_url")

@@ -135,7 +135,10 @@ class Door:
         )
         return Identity(subject, session=claims.session, by_cookie=by_cookie)
 
-    def _system(self, claims: AccessClaims) -> Identity:
+    def _system(self, claims: AccessClaims) -> Identity | Denied:
+        standing = self.access.standing(claims.subject)
+        if standing is not None and not standing.active:
+            return Denied.INVALID
         subject = Subject(person=claims.subject, roles=_roles(claims), agency=claims.agency)
         return Identity(subject, scopes=frozenset(claims.scopes))
 

@@ -93,6 +93,7 @@ OUTBOXES = tuple(Table(one, "event_outbox", ("id", "type", "case_id")) for one i
 INBOXES = tuple(Table(one, "event_inbox", ("id", "queue")) for one in SERVICES)
 
 ROUTES: dict[str, tuple[str, ...]] = {
+    "account.changed": ("notification.facts",),
     "case.destroyed": ("intake.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),
     "clock.changed": ("notification.facts",),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import json
 import re
 import shutil
@@ -186,8 +187,8 @@ def test_a_proxy_does_not_answer_for_a_dead_gateway(
 ) -> None:
     """Whatever the gateway itself says is an answer; an error of the server before it is none."""
     answer = requests.Response()
-    answer.status_code = status
-    monkeypatch.setattr(requests, "get", lambda *_a, **_k: answer)
+    answer.status_code, answer.raw = status, io.BytesIO()
+    monkeypatch.setattr(requests.Session, "get", lambda *_a, **_k: answer)
     assert tried("panel", partial(outside.panel, settings), "ask").verdict == verdict
 
 

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
+from shared.web import projection
+from shared.web.access import Denied, Door, Identity
 from tests.unit.intake.people.kit import PASSWORD, Browser, Site
 from tests.unit.intake.people.test_api_tokens import TOKEN, ask, make
 from tests.unit.intake.people.test_taking_over import (
@@ -197,3 +200,20 @@ def test_a_reset_ends_the_tokens_of_that_account_and_no_others(site):
     other = TOKEN.search(admin.post(f"/agencies/{site.ids['police']}/tokens", form).text).group()
     use(site, new_link(site, "officer"))
     assert (ask(site, token).status_code, ask(site, other).status_code) == (401, 200)
+
+
+def test_an_access_token_ends_with_its_api_token_in_every_service(site, make_database):
+    """At the front desk at once, elsewhere as soon as the event is heard."""
+    exchanged = ask(site, make(site), "/api/v1/access-tokens", "POST").get_json()["access_token"]
+    units = make_database("storage", projection.RECORDS)
+    door = Door("storage", projection.ProjectedAccess(units), site.keys.verify, site.clock)
+    assert ask(site, exchanged).status_code == 200
+    assert isinstance(door.by_bearer(exchanged), Identity)
+    set_active(site, "officer", "no")
+    assert ask(site, exchanged).status_code == 401
+    with units() as uow:
+        for one in site.events():
+            if one["type"] == "person.access-changed":
+                projection.on_person_access_changed(SimpleNamespace(body=one["body"]), uow)
+        uow.commit()
+    assert door.by_bearer(exchanged) is Denied.INVALID
