@@ -6,9 +6,12 @@ BIN := $(VENV)/bin
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # One more than there are cores: a third of the time is spent waiting for servers.
 WORKERS ?= $(shell echo $$(($$(nproc) + 1)))
+# Work stealing keeps a file's tests together, so that what they share is set up once. The tests
+# start Python thousands of times, so bytecode is cached whatever the environment says.
+PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --dist worksteal --durations=15
 
 .DEFAULT_GOAL := help
-.PHONY: help venv dev assets run demo test bench load faults runbooks fuzz check lint types imports format lock clean up down logs mail administrator sbom \
+.PHONY: help venv dev assets run demo test test-fast test-long bench load faults runbooks fuzz check lint types imports format lock clean up down logs mail administrator sbom \
   journey-compose
 
 help: ## Show this list
@@ -16,7 +19,7 @@ help: ## Show this list
 
 $(VENV)/.made:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
-	  { echo "Lockgate needs Python 3.11 or newer; try: make PYTHON=python3.11 ..."; exit 1; }
+	  { echo "Lockgate needs Python 3.11 to 3.14; try: make PYTHON=python3.11 ..."; exit 1; }
 	@echo "Making the virtual environment in $(VENV)"
 	@$(PYTHON) -m venv $(VENV)
 	@touch $@
@@ -37,9 +40,11 @@ $(VENV)/.bench: $(VENV)/.dev requirements/bench.txt
 	@$(PIP) install --require-hashes -r requirements/bench.txt
 	@touch $@
 
+# Compiled here: neither the sandbox nor a service's user may write bytecode beside the source.
 venv: $(VENV)/.base ## Make the virtual environment and the lockgate command
+	@$(BIN)/python -m compileall -q services shared
 
-dev: $(VENV)/.dev ## Add what checking and testing needs
+dev: venv $(VENV)/.dev ## Add what checking and testing needs
 
 assets: $(VENV)/.base ## Build the front-end assets
 	@$(BIN)/python deploy/assets/build.py
@@ -50,8 +55,14 @@ run: venv assets ## Start Lockgate on http://127.0.0.1:8080 (keeps its data)
 demo: venv assets ## Play a whole review, from upload to the Panel's receipt
 	@$(BIN)/lockgate demo
 
-test: dev assets check ## Run every check and every test
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist loadgroup
+test: dev assets check ## Run every check, and every test but the long ones
+	@$(PYTEST) -m "not long"
+
+test-fast: dev assets ## Run the tests that are quick and need no server
+	@$(PYTEST) -m "not (long or slow or server)"
+
+test-long: dev assets ## Run the rest: large files, exhaustive vectors, faults, installing, upgrading
+	@$(PYTEST) -m long
 
 bench: $(VENV)/.bench ## Measure speed and quality beside peers (QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)

@@ -1,8 +1,8 @@
-"""Real servers for tests, each started at most once a run.
+"""Real servers for tests, each started at most once a worker.
 
 In order: a server given by URL (LOCKGATE_TEST_DATABASE_URL, LOCKGATE_TEST_AMQP_URL,
 LOCKGATE_TEST_S3_URL), what is installed on this machine, a container where Docker answers
-(``containers``), or the test is skipped; where CI is set it fails instead. With parallel workers, ``--dist loadgroup`` keeps all such tests on one of them.
+(``containers``), or the test is skipped; where CI is set it fails instead. Each parallel worker starts its own.
 """
 
 from __future__ import annotations
@@ -29,16 +29,29 @@ from tests.server_processes.rabbitmq import SERVER, RabbitCluster, RabbitMQ
 from tests.server_processes.swift import Swift
 
 FIXTURES = {
-    "postgres_url", "postgres_pair", "amqp_url", "rabbitmq", "rabbit_cluster", "s3_place",
+    "postgres_cluster", "postgres_url", "postgres_pair", "amqp_url", "rabbitmq", "rabbit_cluster",
+    "s3_server", "s3_place",
 }  # fmt: skip
+PARAMETERS = {"postgresql", "rabbitmq", "s3", "folder and s3", "apart"}
+"""Those for which a fixture asks for a server only when it runs."""
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark every test that asks for a server."""
+    """Mark every test that asks for a server, before ``-m`` chooses."""
     for item in items:
-        if FIXTURES & set(getattr(item, "fixturenames", ())):
+        given = item.callspec.params.values() if hasattr(item, "callspec") else ()
+        by_name = any(isinstance(one, str) and one in PARAMETERS for one in given)
+        if by_name or FIXTURES & set(getattr(item, "fixturenames", ())):
             item.add_marker(pytest.mark.server)
-            item.add_marker(pytest.mark.xdist_group("servers"))
+
+
+@pytest.fixture(autouse=True)
+def _servers_are_declared(request: pytest.FixtureRequest) -> Iterator[None]:
+    """A test that came to use a server is marked so, or `make test-fast` would need one."""
+    yield
+    used = FIXTURES & set(request.fixturenames)
+    assert not used or request.node.get_closest_marker("server"), f"mark it: it uses {used}"
 
 
 @contextmanager

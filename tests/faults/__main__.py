@@ -26,8 +26,8 @@ ROWS = PROJECT / "build" / "faults"
 PAGE = PROJECT / "docs" / "faults.md"
 FIGURES = PROJECT / "docs" / "faults.json"
 TESTS = ["tests/faults", "tests/security/test_least_privilege.py", "tests/upgrade"]
-SIDE_BY_SIDE = ["-n", "3", "--dist", "loadgroup"]
-"""As in `make test`: what strikes the servers stays in one process, and much of it is waiting."""
+SIDE_BY_SIDE = ["-n", "3", "--dist", "worksteal"]
+"""As in `make test`: each process strikes servers of its own, and much of it is waiting."""
 
 HEAD = """# Faults
 

@@ -25,7 +25,7 @@ from tests.server_processes.pipeline import ROUTES
 from tests.server_processes.rabbitmq import Epmd, Node, RabbitCluster, RabbitMQ
 from tests.servers import absent, started
 
-pytestmark = [pytest.mark.slow, pytest.mark.server, pytest.mark.xdist_group("servers")]
+pytestmark = [pytest.mark.long, pytest.mark.server]
 
 PARTS = 2
 wide = pytest.mark.skipif(not WIDE, reason="minutes; make faults")

@@ -36,7 +36,6 @@ JUMPS = (45.0, -45.0, 3_600.0, -3_600.0, 3 * 86_400.0, -86_400.0)
 
 @wide
 @pytest.mark.slow
-@pytest.mark.xdist_group("one-machine")
 def test_a_clock_that_jumps(one_machine: World, faults: Report) -> None:
     """While the process's clock is wrong, and once it is right again, nothing is lost or stuck."""
     one_machine.keeper.tell("clock", "0")

@@ -18,7 +18,7 @@ from tests.faults.kept import Keeper
 from tests.faults.wire import Mood, Wire
 from tests.server_processes.pipeline import effects, open_units
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 TOTAL = 300 if WIDE else 60
 SOME_MESSAGES = 10_000  # bytes: more than any connection needs to be made

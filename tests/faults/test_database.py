@@ -25,7 +25,7 @@ from tests.server_processes.pipeline import open_bus, open_units
 from tests.server_processes.postgres import Postgres, PostgresPair, Server
 from tests.servers import absent, started
 
-pytestmark = [pytest.mark.slow, pytest.mark.server, pytest.mark.xdist_group("servers")]
+pytestmark = [pytest.mark.long, pytest.mark.server]
 
 wide = pytest.mark.skipif(not WIDE, reason="minutes; make faults")
 

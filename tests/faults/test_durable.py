@@ -11,7 +11,7 @@ from tests.faults.frame import WIDE, Outcome, Report
 from tests.faults.syscalls import Strace
 from tests.faults.world import World
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("one-machine")]
+pytestmark = pytest.mark.long
 
 UPLOADS = 20 if WIDE else 2
 

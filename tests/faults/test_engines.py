@@ -20,9 +20,10 @@ from tests.server_processes.rabbitmq import RabbitCluster
 from tests.servers import started
 
 pytestmark = [
-    pytest.mark.slow, pytest.mark.server, pytest.mark.xdist_group("servers"),
+    pytest.mark.long,
+    pytest.mark.server,
     pytest.mark.skipif(not WIDE, reason="minutes; make faults"),
-]  # fmt: skip
+]
 
 Strike = Callable[[RabbitCluster, PostgresPair], None]
 

@@ -20,7 +20,7 @@ from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.hostile import Hostile, hostile
 from tests.faults.world import World
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("one-machine")]
+pytestmark = pytest.mark.long
 
 GENUINE = 40 if WIDE else 4
 

@@ -20,7 +20,7 @@ from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.world import DEAD_LETTERS, send_again
 from tests.installations import Lockgate, fresh_settings
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(not WIDE, reason="minutes; make faults")]
+pytestmark = [pytest.mark.long, pytest.mark.skipif(not WIDE, reason="minutes; make faults")]
 
 KILLS = 30
 

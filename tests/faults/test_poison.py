@@ -16,7 +16,7 @@ from tests.faults.kept import Keeper
 from tests.faults.world import DEAD_LETTERS, World, send_again
 from tests.server_processes.pipeline import effects, open_bus, open_units
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 TOTAL = 200
 BAD = 66
@@ -53,7 +53,6 @@ def test_among_200_only_the_poisoned_one_is_parked(tmp_path: Path, faults: Repor
 
 
 @pytest.mark.skipif(not WIDE, reason="minutes; make faults")
-@pytest.mark.xdist_group("one-machine")
 def test_a_person_sees_it_and_sends_it_again(one_machine: World, faults: Report) -> None:
     """The administrator finds the one message among the dead letters and replays it."""
     settings = one_machine.place.settings

@@ -12,8 +12,6 @@ from tests.faults.small_disk import found_in_namespace
 MOST = os.environ.get("SMALL_DISK_PAGES", "")
 """Every amount of room up to so many pages is tried; a few of them without it."""
 
-pytestmark = pytest.mark.xdist_group("small-disk")
-
 
 @pytest.fixture(scope="module")
 def found(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:

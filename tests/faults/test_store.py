@@ -20,10 +20,7 @@ from tests.faults.store import BadStore, Mood
 from tests.faults.test_system_calls import Traffic
 from tests.faults.world import World
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.skipif(not WIDE, reason="minutes; make faults"),
-]
+pytestmark = [pytest.mark.long, pytest.mark.skipif(not WIDE, reason="minutes; make faults")]
 BAD = tuple(mood for mood in Mood if mood is not Mood.WELL)
 
 

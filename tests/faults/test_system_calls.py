@@ -19,7 +19,7 @@ from tests.faults.syscalls import GROUPS, Injection, Strace
 from tests.faults.world import World
 from tests.servers import program
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 ERRORS = (
     ("write", "error=ENOSPC"),
@@ -106,7 +106,6 @@ def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:
     return Outcome(landed)
 
 
-@pytest.mark.xdist_group("one-machine")
 def test_one_machine_dies_at_system_calls(
     one_machine: World, tmp_path: Path, faults: Report
 ) -> None:

@@ -51,7 +51,10 @@ def clustered(
 KINDS = os.environ.get("JOURNEYS", "one-machine postgresql apart").split()
 
 
-@pytest.fixture(params=KINDS)
+ONCE_MORE = {"postgresql": pytest.mark.long}
+
+
+@pytest.fixture(params=[pytest.param(kind, marks=ONCE_MORE.get(kind, ())) for kind in KINDS])
 def installation(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Lockgate | Apart]:
     """The same product three ways: files, PostgreSQL alone, and services apart on servers.
 

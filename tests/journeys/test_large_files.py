@@ -29,7 +29,7 @@ from tests.journeys.sending import (
     settled,
 )
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 LARGE = int(os.environ.get("LOCKGATE_TEST_LARGE_BYTES", str(2 << 30)))
 PIECE = 256 << 20

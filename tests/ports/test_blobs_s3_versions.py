@@ -25,7 +25,7 @@ from tests.server_processes.ceph import Ceph
 from tests.servers import started
 from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
 
-pytestmark = [pytest.mark.server, pytest.mark.xdist_group("servers")]
+pytestmark = pytest.mark.server
 
 GUIDE = Path(__file__).resolve().parents[2] / "docs" / "guides" / "object-store.md"
 PART = context(kind="upload-part")

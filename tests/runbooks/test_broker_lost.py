@@ -34,7 +34,6 @@ WORDS = {name: f"the password of {name}" for name in (*SERVICES, OPERATOR)}
 pytestmark = [
     pytest.mark.slow,
     pytest.mark.server,
-    pytest.mark.xdist_group("servers"),
     pytest.mark.skipif(not EVERY, reason="minutes; make runbooks"),
 ]
 

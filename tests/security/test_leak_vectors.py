@@ -32,7 +32,7 @@ from tests.builders.vector_plants import FILES, NEEDLES, source, written_of
 from tests.builders.vectors import Planted, register_of
 from tests.platform_kit import START
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("leak-vectors")]
+pytestmark = pytest.mark.slow
 
 EYES = shutil.which("tesseract") is not None
 ROOT = Path(__file__).resolve().parents[2]

@@ -21,7 +21,6 @@ from tests.fuzz import run
 from tests.fuzz.mutate import mutated
 from tests.fuzz.seeds import seeds
 
-pytestmark = pytest.mark.xdist_group("fuzz")
 ROOT = Path(__file__).parents[2]
 ROUNDS = 24
 FOUND = Path(__file__).parents[1] / "vectors" / "fuzz"

@@ -38,7 +38,7 @@ def _under_way(site: Site) -> int:
     return waiting + sum(site.ground.bus.depth(queue) for queue in QUEUES)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lockgate_at_work_is_backed_up_restored_and_started(full: Installation, tmp_path: Path):
     """Made in the middle of its work, the restored one ends that work: nothing lost or doubled."""
     place, first = tmp_path / "backups", at_work(full)

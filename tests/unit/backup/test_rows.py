@@ -28,12 +28,12 @@ STRANGE = (
 
 
 @pytest.fixture
-def units(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[dict[str, SqlUnits]]:
+def units(postgres_url: str, tmp_path: Path) -> Iterator[dict[str, SqlUnits]]:
     """The same service on SQLite twice and on PostgreSQL."""
     urls = {
         "one": f"sqlite:///{tmp_path / 'one'}",
         "other": f"sqlite:///{tmp_path / 'other'}",
-        "big": request.getfixturevalue("postgres_url"),
+        "big": postgres_url,
     }
     made = dict[str, SqlUnits]()
     for name, url in urls.items():

@@ -1,0 +1,101 @@
+"""A data folder that release 0.1.0 wrote opens, whole.
+
+The release is taken from the repository's history and plays its own demo, so that no key is kept
+here.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tarfile
+import zipfile
+from pathlib import Path
+
+import pytest
+
+from services.demo.client import Player
+from services.demo.command import players, wait_until_up
+from shared.settings import Settings
+from shared.web import assets
+from tests.installations import PROJECT, Lockgate, fresh_settings
+from tests.servers import absent, program
+
+RELEASE = "2006008"
+COMMAND = (sys.executable, "-m", "services.cli")
+
+
+@pytest.fixture
+def release(tmp_path: Path) -> Path:
+    """The source of 0.1.0, with the front-end assets of this checkout."""
+    program("tesseract")  # its demo waits for ever without it
+    taken = subprocess.run(
+        [program("git"), "archive", RELEASE, "services", "shared"],
+        cwd=PROJECT, capture_output=True, check=False,
+    )  # fmt: skip
+    if taken.returncode:
+        absent(f"the repository's history, with commit {RELEASE}")
+    folder = tmp_path / "release"
+    with tarfile.open(fileobj=io.BytesIO(taken.stdout)) as archive:
+        archive.extractall(folder, filter="data")
+    shutil.copytree(assets.FOLDER / "govuk", folder / "shared" / "web" / "static" / "govuk")
+    return folder
+
+
+def environment(settings: Settings) -> dict[str, str]:
+    """The variables of an installation on one machine, and no path to other code."""
+    kept = {k: v for k, v in os.environ.items() if not k.startswith(("LOCKGATE_", "PYTHONPATH"))}
+    return kept | {
+        "LOCKGATE_DATA_DIR": str(settings.data_dir),
+        "LOCKGATE_BASE_URL": settings.base_url,
+        "LOCKGATE_PORT": settings.base_url.rpartition(":")[2],
+    }
+
+
+def lockgate(source: Path, settings: Settings, *words: str) -> str:
+    """What the command of the code in ``source`` prints; it must end well."""
+    done = subprocess.run(
+        [*COMMAND, *words],
+        cwd=source, env=environment(settings), capture_output=True, text=True, check=False,
+    )  # fmt: skip
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
+    return done.stdout
+
+
+def bundle_of(reader: Player) -> bytes:
+    """The one bundle that was released to this person."""
+    (released,) = reader.api("GET", "/library/api/v1/releases")
+    return reader.call("GET", f"/library/api/v1/releases/{released['id']}/bundle").content
+
+
+@pytest.mark.long
+def test_the_data_folder_of_the_first_release_opens_whole(release: Path, tmp_path: Path) -> None:
+    """It migrates, is accounted for, its log verifies, and the reviewer gets the same bytes."""
+    settings = fresh_settings(tmp_path / "data")
+    assert lockgate(release, settings, "--version").split()[-1] == "0.1.0"
+    with subprocess.Popen(
+        [*COMMAND, "run"], cwd=release, env=environment(settings), stdout=subprocess.DEVNULL
+    ) as old:
+        try:
+            wait_until_up(settings, old)
+            lockgate(release, settings, "demo", "--url", settings.base_url, "--out", "received")
+            reviewer = players(settings)["reviewer"]
+            before = bundle_of(reviewer)
+        finally:
+            old.terminate()
+    with zipfile.ZipFile(io.BytesIO(before)) as archive:
+        assert sum(name.endswith(".pdf") for name in archive.namelist()) >= 4
+
+    lockgate(PROJECT, settings, "migrate")
+    account = json.loads(lockgate(PROJECT, settings, "fsck", "--deep", "--json"))
+    assert account["log"]["size"] > 100
+    lockgate(PROJECT, settings, "log", "verify")
+    new = Lockgate(settings)
+    try:
+        assert bundle_of(reviewer) == before
+    finally:
+        new.stop()
