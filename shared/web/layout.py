@@ -12,7 +12,8 @@ from zoneinfo import ZoneInfo
 
 from flask import Flask, current_app, get_flashed_messages, request
 from flask.templating import Environment
-from jinja2 import ChoiceLoader, PackageLoader, PrefixLoader
+from jinja2 import BytecodeCache, ChoiceLoader, PackageLoader, PrefixLoader
+from jinja2.bccache import Bucket
 from jinja2.runtime import Macro
 
 from shared.domain.policy import Role
@@ -63,6 +64,25 @@ class Templates(Environment):
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """What stands in every template as of now, and what is given for this one."""
         return {**self.globals, **(d or {})}
+
+
+class _Compiled(BytecodeCache):
+    """Compiled templates, in memory: the applications of one process share most of theirs."""
+
+    def __init__(self) -> None:
+        self._kept: dict[str, bytes] = {}
+
+    def load_bytecode(self, bucket: Bucket) -> None:
+        """Fill the bucket, which drops what was compiled from another source."""
+        if bucket.key in self._kept:
+            bucket.bytecode_from_string(self._kept[bucket.key])
+
+    def dump_bytecode(self, bucket: Bucket) -> None:
+        """Keep what was compiled."""
+        self._kept[bucket.key] = bucket.bytecode_to_string()
+
+
+_COMPILED = _Compiled()
 
 
 def first_page(roles: frozenset[Role]) -> str:
@@ -132,6 +152,7 @@ def install(app: Flask) -> None:
     own = app.jinja_loader
     govuk = PrefixLoader({"govuk_frontend_jinja": PackageLoader("govuk_frontend_jinja")})
     shared_templates = PackageLoader("shared.web")
+    app.jinja_env.bytecode_cache = _COMPILED
     app.jinja_env.trim_blocks = True
     app.jinja_env.lstrip_blocks = True
     app.jinja_loader = ChoiceLoader(
