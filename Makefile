@@ -6,9 +6,9 @@ BIN := $(VENV)/bin
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # One more than there are cores: a third of the time is spent waiting for servers.
 WORKERS ?= $(shell echo $$(($$(nproc) + 1)))
-# Work stealing keeps a file's tests together, so that what they share is set up once. The tests
-# start Python thousands of times, so bytecode is cached whatever the environment says.
-PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --dist worksteal --durations=15
+# A file's tests stay together (--dist), so that what they share is set up once. The tests start
+# Python thousands of times, so bytecode is cached whatever the environment says.
+PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --durations=15
 
 .DEFAULT_GOAL := help
 .PHONY: help venv dev assets run demo test test-fast test-long bench load faults runbooks fuzz check lint types imports format lock clean up down logs mail administrator sbom \
@@ -56,13 +56,13 @@ demo: venv assets ## Play a whole review, from upload to the Panel's receipt
 	@$(BIN)/lockgate demo
 
 test: dev assets check ## Run every check, and every test but the long ones
-	@$(PYTEST) -m "not long"
+	@$(PYTEST) --dist worksteal -m "not long"
 
 test-fast: dev assets ## Run the tests that are quick and need no server
-	@$(PYTEST) -m "not (long or slow or server)"
+	@$(PYTEST) --dist worksteal -m "not (long or slow or server)"
 
 test-long: dev assets ## Run the rest: large files, exhaustive vectors, faults, installing, upgrading
-	@$(PYTEST) -m long
+	@$(PYTEST) --dist loadfile -m long
 
 bench: $(VENV)/.bench ## Measure speed and quality beside peers (QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
@@ -97,7 +97,7 @@ sbom: dev ## List what is in the image, as CycloneDX, in build/sbom.json; needs 
 
 journey-compose: dev ## Play the journeys against containers; needs Docker
 	@JOURNEYS=compose $(BIN)/python -m pytest tests/compose tests/browser/test_story_by_hand.py \
-	  tests/journeys/test_story.py -m "not slow or slow" -q
+	  tests/journeys/test_story.py -k "not without_ocr" -q
 
 fuzz: dev ## Read 20,000 damaged files in the sandbox (about ten minutes)
 	@$(BIN)/python -m tests.fuzz.run --count 20000 --keep build/fuzz

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import gc
+import os
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
@@ -20,10 +22,34 @@ settings.load_profile("ci")  # the same examples each time, however long one tak
 pytest_plugins = ["tests.servers", "tests.compose.fixture"]
 
 
+def pytest_collection_finish() -> None:
+    """Garbage collection leaves the collected tests alone: looking through them takes seconds."""
+    gc.freeze()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _garbage_of_one_file() -> Iterator[None]:
+    """Collect what a file's tests left open; what libraries still hold is not looked at again."""
+    yield
+    gc.collect()
+    gc.freeze()
+
+
 @pytest.fixture(autouse=True)
 def no_work_under_way() -> None:
     """No test goes on with a trace that one before it began, as a request does that is not read."""
     trace.forget()
+
+
+@pytest.fixture
+def without_ocr(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
+    """Every program of the machine but tesseract, which is half of what a story costs."""
+    programs = tmp_path_factory.mktemp("programs")
+    folders = [Path(folder) for folder in reversed(os.get_exec_path())]
+    found = {one.name: one.absolute() for folder in folders for one in folder.glob("*")}
+    for name in found.keys() - {"tesseract"}:
+        (programs / name).symlink_to(found[name])
+    monkeypatch.setenv("PATH", str(programs))
 
 
 @pytest.fixture

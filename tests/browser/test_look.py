@@ -43,6 +43,7 @@ def test_a_good_page_is_left_alone(visitor):
 
 
 @pytest.mark.parametrize(("part", "instead", "said"), WRONG)
+@pytest.mark.long
 def test_each_fault_is_seen(visitor, part, instead, said):
     """One thing is broken, and that is what is said."""
     visitor.page.set_content(GOOD.replace(part, instead, 1))

@@ -65,6 +65,13 @@ def paths(tmp_path) -> dict[str, list[Path]]:
     return found
 
 
+@pytest.mark.usefixtures("without_ocr")
+def test_the_story_by_hand_without_ocr(people, paths, tmp_path):
+    """The officer withholds the scan, and all else is the same."""
+    test_the_story_by_hand(people, paths, tmp_path)
+
+
+@pytest.mark.long
 def test_the_story_by_hand(people, paths, tmp_path):
     """From the first invitation to the Panel's receipt, nobody needs anything but pages."""
     reference, link = _prepare(people)

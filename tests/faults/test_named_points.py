@@ -35,6 +35,7 @@ def laps_under_fire(world: World, rounds: int, parts: int) -> Outcome:
     return world.settled(len(world.keeper.killed()) - before)
 
 
+@pytest.mark.long
 def test_one_machine_dies_at_every_named_point(one_machine: World, faults: Report) -> None:
     """However often the one process dies on the way of a review, nothing is lost or doubled."""
     outcome = laps_under_fire(one_machine, *((ROUNDS, ROUNDS) if WIDE else (1, 60)))

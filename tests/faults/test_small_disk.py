@@ -9,6 +9,8 @@ import pytest
 
 from tests.faults.small_disk import found_in_namespace
 
+pytestmark = pytest.mark.long
+
 MOST = os.environ.get("SMALL_DISK_PAGES", "")
 """Every amount of room up to so many pages is tried; a few of them without it."""
 

@@ -51,7 +51,7 @@ def clustered(
 KINDS = os.environ.get("JOURNEYS", "one-machine postgresql apart").split()
 
 
-ONCE_MORE = {"postgresql": pytest.mark.long}
+ONCE_MORE = {"postgresql": pytest.mark.long, "apart": pytest.mark.long}
 
 
 @pytest.fixture(params=[pytest.param(kind, marks=ONCE_MORE.get(kind, ())) for kind in KINDS])

@@ -22,7 +22,7 @@ from tests.builders import files
 from tests.installations import Lockgate, fresh_settings
 from tests.journeys.sending import again, announce, begun, send
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.long
 
 PDF = files.pdf_text([["Seen at home.", "No change."]])
 DOCX = files.docx(files.paragraph("Dear colleague"))

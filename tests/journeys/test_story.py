@@ -43,6 +43,13 @@ def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) 
         assert_each_upload_is_one_trace(collector)
 
 
+@pytest.mark.usefixtures("without_ocr")
+@pytest.mark.parametrize("installation", ["apart"], indirect=True)
+def test_the_story_keeps_them_without_ocr(installation, collector, tmp_path: Path) -> None:
+    """The scan is withheld, and all else is the same."""
+    test_the_story_keeps_every_promise(installation, collector, tmp_path)
+
+
 def test_the_scan_of_the_data_folder_can_find(tmp_path: Path) -> None:
     """The scan finds a register value in any case, spacing and encoding."""
     for number, written in enumerate((b"TILLY  grace-Doyle", "Tilly Grace Doyle".encode("utf-16"))):

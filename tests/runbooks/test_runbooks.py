@@ -237,6 +237,7 @@ def test_every_page_says_what_a_person_asks() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("page", [name for name in pages() if EVERY or name in IN_THE_GATE])
+@pytest.mark.long
 def test_a_runbook_can_be_followed(page: str, place: Place) -> None:
     """Every command ends well, in the order of the page, and leaves what it promises."""
     made = ARRANGED.get(page, unchanged)(place)

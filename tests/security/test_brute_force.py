@@ -41,7 +41,7 @@ def guess(site: Site, email: str, password: str, address: str, device: str = "")
     return "in"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_ten_thousand_guesses_are_judged_ten_times(site: Site):
     """However many addresses an attacker has, an account is tried ten times in five minutes."""
     judged = 0

@@ -89,6 +89,7 @@ def readable(room: Room) -> list[bool]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("point", POINTS)
+@pytest.mark.long
 def test_killed_at_a_step_a_new_process_goes_on(tmp_path: Path, point: str):
     """Between the two everything opens or, once it was decided, nothing does; the log verifies."""
     room = open_room(tmp_path)

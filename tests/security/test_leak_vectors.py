@@ -196,6 +196,7 @@ def seen_in(one: Planted, data: bytes) -> bool:  # noqa: PLR0911 - one line for 
 
 
 @pytest.mark.parametrize("slug", NEEDLES)
+@pytest.mark.long
 def test_the_needle_is_in_its_source(outcome: Outcome, slug: str):
     """The control of each case: the same scan finds the needle before anything is done."""
     one = NEEDLES[slug]
@@ -203,6 +204,7 @@ def test_the_needle_is_in_its_source(outcome: Outcome, slug: str):
 
 
 @pytest.mark.parametrize("slug", NEEDLES)
+@pytest.mark.long
 def test_the_needle_does_not_come_out(outcome: Outcome, slug: str):
     """It is in no file that was written, in no name, and not to be seen on a drawn page."""
     one = NEEDLES[slug]
@@ -215,6 +217,7 @@ def test_the_needle_does_not_come_out(outcome: Outcome, slug: str):
 
 
 @pytest.mark.parametrize("file", FILES)
+@pytest.mark.long
 def test_each_file_ends_as_expected(outcome: Outcome, file: str):
     """It is released with a certificate for each output, or held back with its reason and nothing written."""
     row, ends = outcome.rows[file], FILES[file].ends
@@ -227,11 +230,13 @@ def test_each_file_ends_as_expected(outcome: Outcome, file: str):
 
 
 @pytest.mark.parametrize("file", [name for name, file in FILES.items() if file.others])
+@pytest.mark.long
 def test_no_needle_is_in_any_other_edition(outcome: Outcome, file: str):
     """What else can be made of the file holds no needle either, or is held back for its reason."""
     assert outcome.others[file] == FILES[file].others
 
 
+@pytest.mark.long
 def test_only_what_the_report_names_is_written(outcome: Outcome):
     """No list of labels, no key to them, no working file lies beside the editions."""
     named_files = {
@@ -241,6 +246,7 @@ def test_only_what_the_report_names_is_written(outcome: Outcome):
     assert present == named_files | {"report.json", "certificates.pem"}
 
 
+@pytest.mark.long
 def test_editions_keep_what_names_nobody(outcome: Outcome):
     """The outputs are not clean because they are empty."""
     for file, word in {"note.txt": "gate", "letter.docx": "Seen", "around.pdf": "weather",
@@ -249,6 +255,7 @@ def test_editions_keep_what_names_nobody(outcome: Outcome):
         assert all(word in text for text in vector_scan.texts(data)), file
 
 
+@pytest.mark.long
 def test_nothing_is_left_in_temporary_files(outcome: Outcome):
     """The folder for temporary files of the whole run holds no needle afterwards."""
     assert not set().union(set(), *everything_found(outcome.scratch).values())

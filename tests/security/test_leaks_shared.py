@@ -218,6 +218,7 @@ BREAKERS = {
 
 
 @pytest.mark.parametrize("breaker", BREAKERS)
+@pytest.mark.long
 def test_no_evidence_covers_for_a_leak(breaker):
     """Whatever the writer breaks or the evidence leaves out, the name is met by eyes."""
     edition, known = BREAKERS[breaker]()
@@ -238,6 +239,7 @@ def test_no_evidence_covers_for_a_leak(breaker):
     ],
     ids=["cut", "zeros", "size", "one-page", "none"],
 )
+@pytest.mark.long
 def test_pages_without_sound_evidence_are_read_whole(spoil):
     """Evidence that is missing, damaged or does not fit has its page read as it stands."""
     report = proved(built(), spoil(evidence()))

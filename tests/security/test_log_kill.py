@@ -58,7 +58,7 @@ def run_and_kill(base: Path, turn: int, after: int) -> list[str]:
     return [line.strip() for line in said if line.endswith("\n")]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_nothing_acknowledged_is_lost_and_the_public_log_always_verifies(tmp_path: Path):
     """After each kill rows and public files verify, and every receipt given out still holds."""
     chance = random.Random(20260302)

@@ -48,6 +48,7 @@ def ends() -> dict[str, dict[str, dict[str, int]]]:
 
 
 @pytest.mark.parametrize("kind", seeds())
+@pytest.mark.long
 def test_damaged_files_end_well(ends, kind):
     """Every damaged file gives a reading that passed all checks, or a refusal from the list."""
     found = ends["damaged"][kind]

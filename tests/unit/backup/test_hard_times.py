@@ -342,6 +342,7 @@ def test_sent_events_that_nobody_handled_are_sent_again(
     ("point", "left"),
     [("begun", 1), ("files", 1), ("databases", 1), ("object", 2), ("manifest", 1)],
 )
+@pytest.mark.long
 def test_killed_while_making(full: Installation, place: Path, point: str, left: int):
     """Earlier backups stay whole; the next one and pruning leave nothing of it but whole ones."""
     first, _ = command.make(full.settings, place)
@@ -360,6 +361,7 @@ def test_killed_while_making(full: Installation, place: Path, point: str, left: 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("point", "left"), [("backup-removed", 1), ("part-removed", 2)])
+@pytest.mark.long
 def test_killed_while_pruning(full: Installation, place: Path, point: str, left: int):
     """What is kept stays whole, and pruning again ends it."""
     for _ in range(3):
@@ -384,6 +386,7 @@ def test_killed_while_pruning(full: Installation, place: Path, point: str, left:
         ("finished", 1),
     ],
 )
+@pytest.mark.long
 def test_killed_while_restoring(
     full: Installation, tmp_path: Path, place: Path, point: str, left: int
 ):

@@ -266,6 +266,7 @@ command.rekey(load_settings(), Path(place), RecipientSecret.parse(secret), step)
 """
 
 
+@pytest.mark.long
 def test_killed_while_rekeying(full: Installation, recovery: Path, tmp_path: Path):
     """Every backup opens with one of the two keys all the time; the next run does the rest."""
     place, secret = tmp_path / "backups", secret_of(recovery)

@@ -252,6 +252,7 @@ def test_a_scanned_table_is_read_cell_by_cell(read):
 @pytest.mark.parametrize(
     ("builder", "askew"), [(files.pdf_scanned, 1), (files.pdf_scanned, 2), (files.picture_file, 3)]
 )
+@pytest.mark.long
 def test_a_scan_that_lies_askew_is_read_and_shown_upright(read, sandbox, builder, askew):
     """A page scanned sideways or upside down is turned, and its words lie where it is turned."""
     data = builder([*LINES * 4, "Telephone 0113 496 0000"], askew=askew)
@@ -272,6 +273,7 @@ def test_a_scan_that_lies_askew_is_read_and_shown_upright(read, sandbox, builder
 @needs_ocr
 @pytest.mark.parametrize("note", [["Please ring about", "Noah Moss", "today"], ["Noah"]])
 @pytest.mark.parametrize("askew", [1, 2, 3])
+@pytest.mark.long
 def test_a_short_note_that_lies_askew_is_read(read, note, askew):
     """The engine cannot say how a few words lie, and reads them upside down as others."""
     reading = read(files.pdf_scanned(note, askew=askew), ocr=True).reading

@@ -419,6 +419,7 @@ def test_more_ink_than_can_be_told_apart_is_offered_whole():
 
 @needs_ocr
 @pytest.mark.parametrize("kind", ["JPEG", "PDF"])
+@pytest.mark.long
 def test_a_photograph_as_a_telephone_takes_it_waits_for_a_person(read, kind):
     """It says that it has 72 dots to the inch, and would be a page as large as a door."""
     file = io.BytesIO()
@@ -429,6 +430,7 @@ def test_a_photograph_as_a_telephone_takes_it_waits_for_a_person(read, kind):
 
 
 @needs_ocr
+@pytest.mark.long
 def test_a_page_too_large_to_be_searched_waits_for_a_person(read):
     """Drawn smaller, its regions would be offered in the wrong places."""
     file = io.BytesIO()

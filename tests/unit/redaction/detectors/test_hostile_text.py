@@ -86,6 +86,7 @@ def test_a_pattern_that_tries_again_from_every_character_is_noticed() -> None:
 
 
 @pytest.mark.parametrize("unit", UNITS)
+@pytest.mark.long
 def test_a_long_row_of_one_thing_costs_in_step_with_its_length(unit: str) -> None:
     """No pattern tries the same characters again and again."""
     assert [name for name, rule in RULES.items() if not _grows_in_step(rule, unit)] == []
@@ -109,6 +110,7 @@ def _notes(first: int, count: int) -> str:
 
 
 @pytest.mark.parametrize("name", sorted(RULES))
+@pytest.mark.long
 def test_cost_grows_with_the_text_and_no_faster(name: str) -> None:
     """Eight times the text takes about eight times the time, not sixty-four."""
     rule = RULES[name]

@@ -90,6 +90,7 @@ def met(report: Report) -> set[tuple[str, str, int]]:
 
 
 @pytest.mark.parametrize("kind", PAGES)
+@pytest.mark.long
 def test_a_name_astray_is_found(kind):
     """A page that reads well as it stands is not thereby read in full."""
     assert ("file/ocr", "value", 0) in met(proved(PAGES[kind](NAME)[0]))
@@ -106,6 +107,7 @@ def test_evidence_does_not_vouch_for_a_name_astray(monkeypatch, kind):
 
 
 @pytest.mark.parametrize("kind", ["downwards in a cell", "a watermark under print"])
+@pytest.mark.long
 def test_other_words_astray_are_no_finding(kind):
     """Upside down, "Not for" ends in a short name: the way that reads worse does not count."""
     assert met(proved(PAGES[kind]("Not for release")[0])) == set()

@@ -137,6 +137,7 @@ def test_letters_that_spell_a_name_by_chance_are_proposed_wherever_they_stand(
 
 @pytest.mark.parametrize("keep", [True, False])
 @pytest.mark.parametrize(("name", "sentence"), [one[:2] for one in BY_CHANCE])
+@pytest.mark.long
 def test_kept_or_taken_out_they_stop_no_edition(name: str, sentence: str, *, keep: bool):
     """And while nobody has decided, they do."""
     register = register_of(name)

@@ -91,6 +91,7 @@ def released(file: Path) -> bytes:
         ("perspective.jpg", in_perspective()),
     ],
 )
+@pytest.mark.long
 def test_names_go_and_the_lines_beside_them_stay_legible(tmp_path: Path, name, page):
     """A level mask on a sloping page would cut through them; a table round it would cover all."""
     page.save(tmp_path / name, dpi=(150, 150))
