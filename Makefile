@@ -58,8 +58,8 @@ demo: venv assets ## Play a whole review, from upload to the Panel's receipt
 test: dev assets check ## Run every check, and every test but the long ones
 	@$(PYTEST) --dist worksteal -m "not long"
 
-test-fast: dev assets ## Run the tests that are quick and need no server
-	@$(PYTEST) --dist worksteal -m "not (long or slow or server)"
+test-fast: dev assets ## Run the unit tests that are quick and need no server
+	@$(PYTEST) --dist worksteal -m "not (long or slow or server)" tests/unit tests/architecture
 
 test-long: dev assets ## Run the rest: large files, exhaustive vectors, faults, installing, upgrading
 	@$(PYTEST) --dist loadfile -m long

@@ -10,10 +10,11 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
-from shared.adapters.db import create_all, open_engine
+from shared.adapters.db import open_engine
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.observe import trace
 from shared.ports.records import Record
+from tests.databases import make_tables
 from tests.faults.frame import Report
 from tests.platform_kit import FakeClock, fake_sign
 
@@ -77,7 +78,7 @@ def make_database(tmp_path: Path, clock: FakeClock) -> Iterator[MakeDatabase]:
     def make(service: str, records: Sequence[Record]) -> SqlUnits:
         engine = open_engine(f"sqlite:///{tmp_path / 'databases'}", service)
         units = sql_unit_of_work(service, engine, records, fake_sign(service), clock)
-        create_all(engine, service, units.tables.metadata)
+        make_tables(engine, service, units.tables.metadata)
         made.append(units)
         return units
 

@@ -11,6 +11,7 @@ import dataclasses
 import typing
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from sqlalchemy import (
@@ -100,6 +101,11 @@ class ServiceTables:
 
 def service_tables(records: Sequence[Record]) -> ServiceTables:
     """The tables of these records and of the events; TypeError for a field it cannot keep."""
+    return _service_tables(tuple(records))
+
+
+@cache  # statements are cached by table, so the same records are to give the same tables
+def _service_tables(records: tuple[Record, ...]) -> ServiceTables:
     metadata = MetaData(naming_convention=NAMING)
     tables = {record.kind: _record_table(metadata, record) for record in records}
     return ServiceTables(

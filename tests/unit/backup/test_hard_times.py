@@ -29,6 +29,8 @@ from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.runtime.compose import open_blobs, open_database
 from tests.unit.backup.kit import CASES, Installation
 
+pytestmark = pytest.mark.slow
+
 PROJECT = Path(__file__).parents[3]
 CHILD = """
 import os, signal, sys
@@ -337,7 +339,6 @@ def test_sent_events_that_nobody_handled_are_sent_again(
 
 
 # --- interrupted --------------------------------------------------------------------------------
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("point", "left"),
     [("begun", 1), ("files", 1), ("databases", 1), ("object", 2), ("manifest", 1)],
@@ -359,7 +360,6 @@ def test_killed_while_making(full: Installation, place: Path, point: str, left: 
     assert store.sizes().keys() == {part.name for part in last.parts()}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("point", "left"), [("backup-removed", 1), ("part-removed", 2)])
 @pytest.mark.long
 def test_killed_while_pruning(full: Installation, place: Path, point: str, left: int):
@@ -373,7 +373,6 @@ def test_killed_while_pruning(full: Installation, place: Path, point: str, left:
     command.verify(full.settings, place)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("point", "left"),
     [

@@ -26,6 +26,8 @@ from shared.runtime.compose import open_keys
 from tests.unit.backup.kit import CASES, Installation
 from tests.unit.crypto.reference import hpke_open, lp
 
+pytestmark = pytest.mark.slow
+
 PASSPHRASE = "correct horse battery"
 PROJECT = Path(__file__).parents[3]
 

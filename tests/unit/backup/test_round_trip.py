@@ -18,6 +18,8 @@ from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailabl
 from tests.installations import keep_password
 from tests.unit.backup.kit import CASES, Installation
 
+pytestmark = pytest.mark.slow
+
 
 def same(one: Installation, other: Installation) -> None:
     """Every row is the same, every object opens, the account is whole and the log verifies."""

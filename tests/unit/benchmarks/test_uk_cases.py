@@ -30,6 +30,8 @@ from services.redaction.domain.register import (
 )
 from services.redaction.domain.spans import Category, Reason, Span
 
+pytestmark = pytest.mark.slow
+
 _KEPT = re.compile(r"\[[a-z]\|([^\]]+)\]")
 STOCK = open_stock()
 CASES = list(cases(STOCK, 3, 7))

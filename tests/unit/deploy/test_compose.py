@@ -24,6 +24,8 @@ from shared.contracts.events import SERVICES
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.settings import Settings, variable
 
+pytestmark = pytest.mark.slow
+
 PROJECT = Path(__file__).resolve().parents[3]
 TEXT = (PROJECT / "docker-compose.yml").read_text(encoding="utf-8")
 FILE: dict[str, Any] = yaml.safe_load(TEXT)

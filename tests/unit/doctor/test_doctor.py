@@ -39,6 +39,8 @@ from shared.settings import Settings, load_settings
 from tests.platform_kit import START
 from tests.simulators.clamd import FakeClamd
 
+pytestmark = pytest.mark.slow
+
 PROJECT = Path(__file__).resolve().parents[3]
 NOBODY = 1
 """A port on which nobody listens, and which no other test is given."""

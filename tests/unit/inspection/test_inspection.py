@@ -14,6 +14,8 @@ from shared.domain.refusals import REFUSALS
 from shared.ports.source import BytesSource
 from tests.builders import files
 
+pytestmark = pytest.mark.slow
+
 LINES = ["Amelia was seen.", "She was well."]
 PDF = files.pdf_text([LINES])
 DOCX = files.docx(files.paragraph("Dear colleague"))

@@ -47,12 +47,13 @@ from services.intake.people.records import RECORDS as PEOPLE
 from services.intake.people.records import Agency, AgencyKind, Person
 from services.intake.staffing import PeopleStaff
 from shared.adapters import holidays_govuk
-from shared.adapters.db import create_all, open_engine
+from shared.adapters.db import open_engine
 from shared.adapters.uow_sql import sql_unit_of_work
 from shared.contracts.envelope import Event, from_bytes
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
 from shared.ports.scanner import ScanReport, ScanResult
+from tests.databases import make_tables
 from tests.simulators.vault import VaultSimulator
 
 START = datetime(2026, 11, 30, 9, 0, tzinfo=UTC)
@@ -108,7 +109,7 @@ class Room:
         self.units = sql_unit_of_work(
             "intake", self.engine, (*RECORDS, *PEOPLE), lambda _: b"signature", self.clock
         )
-        create_all(self.engine, "intake", self.units.tables.metadata)
+        make_tables(self.engine, "intake", self.units.tables.metadata)
         self.desk = Desk(
             vault=self.vault,
             clock=self.clock,

@@ -22,6 +22,8 @@ from shared.ports.source import BytesSource
 from shared.ports.vault import Actor, ObjectContext
 from tests.unit.intake.room import CHILD, digest
 
+pytestmark = pytest.mark.slow
+
 DATA = b"%PDF-1.7 " + CHILD.encode()
 
 

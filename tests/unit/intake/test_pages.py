@@ -34,6 +34,8 @@ from shared.web.tokens import ACCESS_LIFE
 from tests.platform_kit import lose_race
 from tests.unit.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, POLICE, START
 
+pytestmark = pytest.mark.slow
+
 SECRET = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"
 
 

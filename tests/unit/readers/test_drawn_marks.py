@@ -13,6 +13,8 @@ from shared.ports.source import BytesSource
 from tests.builders import files
 from tests.builders.typeset import typeset
 
+pytestmark = pytest.mark.slow
+
 BOX = "#box(width: 9pt, height: 9pt, stroke: 0.5pt)"
 TICK = "curve(stroke: {}, curve.move((1pt, 5pt)), curve.line((3pt, 8pt)), curve.line((8pt, 1pt)))"
 CROSS = "#place(line(end: (8pt, 8pt)))#place(line(start: (8pt, 0pt), end: (0pt, 8pt)))"

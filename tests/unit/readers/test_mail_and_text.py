@@ -17,6 +17,8 @@ from shared.ports.source import BytesSource
 from tests.builders import files
 from tests.unit.readers.parts import part_of, rows, texts
 
+pytestmark = pytest.mark.slow
+
 
 def test_eml_headers_text_and_attachments(read):
     """Headers are rows, the text follows, and every attached file comes out whole."""

@@ -11,6 +11,8 @@ from shared.domain.errors import Invalid
 from tests.builders import files
 from tests.unit.readers.parts import part_of, rows, texts
 
+pytestmark = pytest.mark.slow
+
 PLACES = {
     "body": "", "inserted": "", "control": "", "nested": "", "link": "", "field": "", "split": "",
     "box": "Text box", "header": "Header", "first-header": "Header", "footer": "Footer",

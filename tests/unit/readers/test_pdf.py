@@ -15,6 +15,8 @@ from shared.ports.source import BytesSource
 from tests.builders import files, vector_pdfs
 from tests.unit.readers.parts import part_of, rows, texts
 
+pytestmark = pytest.mark.slow
+
 NEEDLE = "Zebulon-Quint"
 LINES = ["Amelia Okafor was seen at home by the health visitor.", "She had a bruise on her arm."]
 

@@ -13,6 +13,8 @@ from services.redaction.readers.client import render_pages
 from shared.ports.source import BytesSource
 from tests.builders import files
 
+pytestmark = pytest.mark.slow
+
 LEVEL = "The assessment was not completed within the timescale."
 SAID = "Amy Okafor rang 07700 900417"
 

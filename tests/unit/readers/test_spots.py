@@ -18,6 +18,8 @@ from services.redaction.readers.lines import RawWord
 from services.redaction.readers.spots import drawn_by_pen, find_spots, is_unread
 from tests.builders import files
 
+pytestmark = pytest.mark.slow
+
 A4 = (595, 842)
 FONT = ImageFont.load_default(size=12)
 

@@ -16,7 +16,7 @@ from services.storage.bootstrap import RECORDS, build, consumers
 from services.storage.custody import no_scrub, no_step
 from services.storage.log import Log
 from services.storage.vault import StorageVault
-from shared.adapters.db import create_all, open_engine
+from shared.adapters.db import open_engine
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keys_file import FileKeys
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
@@ -29,6 +29,7 @@ from shared.ports.blobs import BlobInfo
 from shared.ports.vault import Actor, ObjectContext
 from shared.service import Service
 from shared.web.settings import WebSettings
+from tests.databases import make_tables
 from tests.platform_kit import fake_verify
 
 ORIGIN = "lockgate.test/log"
@@ -158,7 +159,7 @@ class Room:
         self.units: SqlUnits = sql_unit_of_work(
             "storage", self.engine, RECORDS, lambda message: b"\x01" * 64, self.clock
         )
-        create_all(self.engine, "storage", self.units.tables.metadata)
+        make_tables(self.engine, "storage", self.units.tables.metadata)
         self.log = Log(NoteSigner(ORIGIN, self.signing), self.clock)
         self.vault = self.fresh_vault(step)
 

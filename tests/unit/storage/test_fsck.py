@@ -23,6 +23,8 @@ from services.storage.fsck.stores import Receivers, folder_blobs, mail_folder, p
 from services.storage.fsck.tables import UnreadableError, open_tables
 from tests.unit.storage.builders import ACTOR, Room, context, sqlite_url
 
+pytestmark = pytest.mark.slow
+
 OWN = ("intake", "redaction", "notification")
 
 

@@ -36,6 +36,8 @@ from tests.simulators.transit import transit_server
 from tests.unit.storage.builders import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
 from tests.unit.storage.builders import own_context as context
 
+pytestmark = pytest.mark.slow
+
 ROOT, CASE, RESEAL = JobKind.ROTATE_ROOT, JobKind.ROTATE_CASE, JobKind.RESEAL
 STEPS = {
     ROOT: ["made", "recorded", "wrapped", "batch", "retired", "finished"],

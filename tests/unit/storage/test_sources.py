@@ -36,6 +36,8 @@ from tests.unit.storage.test_retention import PAGE, REFERENCE, A, B, desk_of
 from tests.unit.storage.test_retention import full as full  # noqa: PLC0414 - a fixture
 from tests.unit.storage.test_web import Site, post
 
+pytestmark = pytest.mark.slow
+
 ORDERED = "erasure-ordered"
 STEPS = ["confirm:recorded", "destroy:begun", "destroy:decided", "destroy:erased", "confirm:erased"]
 

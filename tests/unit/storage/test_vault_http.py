@@ -21,6 +21,8 @@ from shared.web.tokens import service_token
 from tests.platform_kit import fake_sign, fake_verify
 from tests.unit.storage.builders import ACTOR, ORIGIN, READER, Room, context
 
+pytestmark = pytest.mark.slow
+
 DATA = bytes(range(256)) * 5000
 
 

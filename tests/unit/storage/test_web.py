@@ -33,6 +33,8 @@ from tests.platform_kit import fake_sign
 from tests.unit.storage.builders import Room
 from tests.unit.storage.builders import service as made
 
+pytestmark = pytest.mark.slow
+
 HERE = "http://localhost"
 
 

@@ -18,6 +18,8 @@ from shared.ports.vault import Actor, ObjectContext
 from tests.platform_kit import lose_race
 from tests.unit.intake.people.kit import AGENCIES, PEOPLE, Site
 
+pytestmark = pytest.mark.slow
+
 NAME, EMAIL = "Wilhelmina Ashdown", "mina.ashdown@example.org"
 
 

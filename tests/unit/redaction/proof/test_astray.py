@@ -17,6 +17,8 @@ from services.redaction.proof.report import Report
 from shared.domain.errors import Corrupt
 from tests.unit.redaction.proof.test_eyes import engine
 
+pytestmark = pytest.mark.slow
+
 NAME = "Amelia Okafor"
 REGISTER = json.dumps({"entries": [{"kind": "person", "names": [n]} for n in (NAME, "Jo Ng")]})
 _LINE = "The panel heard that the plan was not shared with the school in good time"

@@ -17,6 +17,8 @@ from services.redaction.proof.pdf_pages import page_texts
 from services.redaction.proof.specimen import letters_and_boxes, reads_alike
 from tests.builders.files import picture_file, picture_with_slips
 
+pytestmark = pytest.mark.slow
+
 REGISTER = json.dumps({"entries": [{"kind": "person", "names": ["Amelia Okafor"]}]})
 
 

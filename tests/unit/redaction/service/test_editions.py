@@ -37,6 +37,8 @@ from tests.unit.redaction.service.room import (
     paragraphs,
 )
 
+pytestmark = pytest.mark.slow
+
 TEXT = b"Amelia lives with Becky.\nAunt Carol came to Larch Grove."
 PROVED, BLOCKED, WITHDRAWN = EditionState.PROVED, EditionState.BLOCKED, EditionState.WITHDRAWN
 

@@ -21,6 +21,8 @@ from tests.builders.files import pdf_scanned, picture, zip_of
 from tests.builders.vector_scan import drawn, scan_pixels
 from tests.platform_kit import START
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def run(tmp_path: Path) -> offline.Run:

@@ -26,6 +26,8 @@ from shared.domain.audience import Audience
 from shared.ports.source import BytesSource
 from tests.platform_kit import START
 
+pytestmark = pytest.mark.slow
+
 REVIEWER = Audience.parse("REVIEWER")
 NAMES = (
     "Steven Foster", "Sandra Burns", "Justin Weeks", "Hilda White", "Carrie Page", "Ferenc Strong",

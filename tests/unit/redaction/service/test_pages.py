@@ -17,6 +17,8 @@ from tests.builders.files import eml, pdf_changed, pdf_text, zip_of
 from tests.unit.redaction.service.room import CASE, FOUND, REGISTER
 from tests.unit.redaction.service.site import APPROVER, MANAGER, OFFICER, Site, make_site
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def site(make_database, clock) -> Site:

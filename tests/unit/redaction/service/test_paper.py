@@ -20,7 +20,10 @@ from shared.ports.source import BytesSource
 from tests.builders.vector_scan import drawn, scan_pixels
 from tests.platform_kit import START
 
-pytestmark = pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine"),
+]
 
 FONT = ImageFont.load_default(size=26)
 LINES = (

@@ -34,6 +34,8 @@ from tests.unit.redaction.service.room import (
     worded_pages,
 )
 
+pytestmark = pytest.mark.slow
+
 OPEN, TAKEN, KEPT = ProposalState.OPEN, ProposalState.ACCEPTED, ProposalState.REJECTED
 TEXT = b"Amelia lives with Becky.\nAunt Carol came to Larch Grove."
 

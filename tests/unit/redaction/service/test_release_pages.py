@@ -28,6 +28,8 @@ from tests.unit.redaction.service.site import (
 )
 from tests.unit.redaction.service.test_release_api import LETTER, PLAIN, SPOTS, TELLING
 
+pytestmark = pytest.mark.slow
+
 PATH = "/documents/doc-1"
 ANSWER = re.compile(r'<select[^>]*name="(reason-[0-9a-f]+)"')
 
