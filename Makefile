@@ -55,8 +55,8 @@ run: venv assets ## Start Lockgate on http://127.0.0.1:8080 (keeps its data)
 demo: venv assets ## Play a whole review, from upload to the Panel's receipt
 	@$(BIN)/lockgate demo
 
-test: dev assets check ## Run every check, and every test but the long ones
-	@$(PYTEST) --dist worksteal -m "not long"
+test: dev assets check ## Run every check, and every test but the long ones (MARKER=server: those only)
+	@$(PYTEST) --dist worksteal -m "not long$(if $(MARKER), and $(MARKER))"
 
 test-fast: dev assets ## Run the unit tests that are quick and need no server
 	@$(PYTEST) --dist worksteal -m "not (long or slow or server)" tests/unit tests/architecture

@@ -8,12 +8,14 @@ LOCKGATE_TEST_S3_URL), what is installed on this machine, a container where Dock
 from __future__ import annotations
 
 import os
+import re
 import secrets
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 from typing import NoReturn
 from urllib.parse import unquote, urlsplit
@@ -34,16 +36,24 @@ FIXTURES = {
 }  # fmt: skip
 PARAMETERS = {"postgresql", "rabbitmq", "s3", "folder and s3", "apart"}
 """Those for which a fixture asks for a server only when it runs."""
+_LOOKS = re.compile(r"\b(?:which|program|absent|started)\(|tests\.installations|tesseract")
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark every test that asks for a server, before ``-m`` chooses."""
+    """Mark every test that asks for a server or another program, before ``-m`` chooses."""
     for item in items:
         given = item.callspec.params.values() if hasattr(item, "callspec") else ()
         by_name = any(isinstance(one, str) and one in PARAMETERS for one in given)
         if by_name or FIXTURES & set(getattr(item, "fixturenames", ())):
             item.add_marker(pytest.mark.server)
+        if item.get_closest_marker("server") or _looks_for_programs(item.path):
+            item.add_marker(pytest.mark.outside)
+
+
+@cache
+def _looks_for_programs(file: Path) -> bool:
+    return bool(_LOOKS.search(file.read_text(encoding="utf-8")))
 
 
 @pytest.fixture(autouse=True)

@@ -21,6 +21,8 @@ from tests.fuzz import run
 from tests.fuzz.mutate import mutated
 from tests.fuzz.seeds import seeds
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 ROUNDS = 24
 FOUND = Path(__file__).parents[1] / "vectors" / "fuzz"
@@ -48,7 +50,6 @@ def ends() -> dict[str, dict[str, dict[str, int]]]:
 
 
 @pytest.mark.parametrize("kind", seeds())
-@pytest.mark.long
 def test_damaged_files_end_well(ends, kind):
     """Every damaged file gives a reading that passed all checks, or a refusal from the list."""
     found = ends["damaged"][kind]
