@@ -28,7 +28,7 @@ _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
 _MOST_YEARS = 150
 _PAGE_DPI = (150, 300)
-_THREADS = range(4, 513)
+_LEAST_THREADS, _MOST_THREADS = 4, 512
 _USUAL_PORTS = {"http": ":80", "https": ":443"}
 _FACTORY = re.compile(r"[A-Za-z_][\w.]*:[A-Za-z_]\w*")
 
@@ -254,12 +254,12 @@ def _factories(env: Env, name: str) -> tuple[str, ...]:
     return factories
 
 
-def _port(default: int) -> Callable[[Env, str], int]:
+def _bounded(default: int, most: int, least: int = 0) -> Callable[[Env, str], int]:
     def read(env: Env, name: str) -> int:
-        port: int = env.int(name, default)
-        if not 0 <= port <= _HIGHEST_PORT:
+        number: int = env.int(name, default)
+        if not least <= number <= most:
             raise ValueError(name)
-        return port
+        return number
 
     return read
 
@@ -278,32 +278,8 @@ def _page_dpi(env: Env, name: str) -> int:
     return dpi
 
 
-def _scrub_rate(env: Env, name: str) -> int:
-    rate: int = env.int(name, 16)
-    if not 0 <= rate <= _FASTEST_SCRUB:
-        raise ValueError(name)
-    return rate
-
-
-def _web_threads(env: Env, name: str) -> int:
-    threads: int = env.int(name, WEB_THREADS)
-    if threads not in _THREADS:
-        raise ValueError(name)
-    return threads
-
-
 def _flag(*, default: bool) -> Callable[[Env, str], bool]:
     return lambda env, name: bool(env.bool(name, default))
-
-
-def _kept(default: int, most: int) -> Callable[[Env, str], int]:
-    def read(env: Env, name: str) -> int:
-        time: int = env.int(name, default)
-        if not 0 <= time <= most:
-            raise ValueError(name)
-        return time
-
-    return read
 
 
 def _base_url(env: Env, name: str) -> str:
@@ -343,8 +319,8 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "panel_key_file": _file,
     "base_url": _base_url,
     "host": _text("127.0.0.1"),
-    "port": _port(_PORT),
-    "manage_port": _port(0),
+    "port": _bounded(_PORT, _HIGHEST_PORT),
+    "manage_port": _bounded(0, _HIGHEST_PORT),
     "vault_url": _url("", required_host=True),
     "front_desk_url": _url("", required_host=True),
     "inner_ca_file": _file,
@@ -355,14 +331,14 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "pdf_certificate_password_file": _file,
     "log_witnesses": _listed,
     "log_entries_public": _flag(default=True),
-    "scrub_mib_a_second": _scrub_rate,
-    "sources_from_months": _kept(6, _MOST_YEARS * 12),
-    "sources_due_months": _kept(12, _MOST_YEARS * 12),
-    "case_record_years": _kept(35, _MOST_YEARS),
+    "scrub_mib_a_second": _bounded(16, _FASTEST_SCRUB),
+    "sources_from_months": _bounded(6, _MOST_YEARS * 12),
+    "sources_due_months": _bounded(12, _MOST_YEARS * 12),
+    "case_record_years": _bounded(35, _MOST_YEARS),
     "otlp_url": _url("", required_host=True),
     "log_json": _flag(default=False),
     "mail_token_file": _file,
     "blobs_use_role": _flag(default=False),
-    "web_threads": _web_threads,
+    "web_threads": _bounded(WEB_THREADS, _MOST_THREADS, _LEAST_THREADS),
     "require_landlock": _flag(default=False),
 }
