@@ -10,7 +10,7 @@ from services.intake import api, inner_api, pages
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
-from services.intake.handlers import checking, clockwork, projections, uploads
+from services.intake.handlers import checking, projections, uploads
 from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.desk import Desk, Viewers
 from services.intake.inspection.client import inspect
@@ -18,6 +18,7 @@ from services.intake.people.desk import front_desk
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
+from services.intake.review.handlers import clockwork
 from services.intake.staffing import PeopleStaff
 from shared.contracts.envelope import Event
 from shared.domain.access_tokens import Verify

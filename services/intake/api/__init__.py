@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from flask_smorest import Blueprint
 
-from services.intake.api import cases, decisions, requests, uploads
+from services.intake.api import requests, uploads
 from services.intake.front import Front
+from services.intake.review.api import cases, decisions
 
 
 def blueprint(front: Front) -> Blueprint:

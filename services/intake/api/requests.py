@@ -9,11 +9,12 @@ from flask import Response
 from flask_smorest import Blueprint
 
 from services.intake.api import schemas
-from services.intake.domain.cases import Case
 from services.intake.domain.requests import LEGAL_BASIS, AgencyRequest
 from services.intake.front import Front, actor, own_agency
-from services.intake.handlers import board, case_page, documents, requests
+from services.intake.handlers import documents, requests
 from services.intake.handlers.receipts import receipt_of
+from services.intake.review.domain.cases import Case
+from services.intake.review.handlers import board, case_page
 from shared.domain.errors import Unavailable
 from shared.domain.policy import Action
 from shared.web.guard import guarded, may, subject

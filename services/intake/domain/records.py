@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from services.intake.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
-from services.intake.domain.clocks import ClockFact
-from services.intake.domain.decisions import Appointment, Decision, DecisionVersion, Signature
 from services.intake.domain.documents import (
     DeliveryNote,
     Document,
@@ -14,8 +11,16 @@ from services.intake.domain.documents import (
     ReleaseNote,
 )
 from services.intake.domain.requests import AgencyRequest, Extension, NilReturn
-from services.intake.domain.standing import DueChange, Standing
 from services.intake.domain.uploads import Upload, UploadPart
+from services.intake.review.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
+from services.intake.review.domain.clocks import ClockFact
+from services.intake.review.domain.decisions import (
+    Appointment,
+    Decision,
+    DecisionVersion,
+    Signature,
+)
+from services.intake.review.domain.standing import DueChange, Standing
 from shared.ports.records import Record
 
 RECORDS: tuple[Record, ...] = (

@@ -6,9 +6,6 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from services.intake.domain.cases import NOTHING_DUE, Case, CaseState
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.decisions import Decision
 from services.intake.domain.documents import (
     DeliveryNote,
     Document,
@@ -18,10 +15,13 @@ from services.intake.domain.documents import (
     ReleaseNote,
     WorkStage,
 )
-from services.intake.handlers.clockwork import keep_fact
-from services.intake.handlers.decisions import decision_blocked, decision_cleared
 from services.intake.handlers.desk import Desk
-from services.intake.handlers.signing import dissent_blocked, dissent_cleared
+from services.intake.review.domain.cases import NOTHING_DUE, Case, CaseState
+from services.intake.review.domain.clocks import ClockFact, FactKind
+from services.intake.review.domain.decisions import Decision
+from services.intake.review.handlers.clockwork import keep_fact
+from services.intake.review.handlers.decisions import decision_blocked, decision_cleared
+from services.intake.review.handlers.signing import dissent_blocked, dissent_cleared
 from shared.contracts.envelope import Event
 from shared.domain.errors import Unavailable
 from shared.ports.unit_of_work import UnitOfWork

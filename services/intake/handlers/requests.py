@@ -6,9 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from services.intake.domain import due_dates
-from services.intake.domain.cases import check_text
-from services.intake.domain.clocks import FactKind
 from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.requests import (
     LEGAL_BASIS_VERSION,
@@ -22,9 +19,12 @@ from services.intake.domain.requests import (
     check_period,
     check_systems,
 )
-from services.intake.handlers.clockwork import open_case_record, refresh, timeline
 from services.intake.handlers.desk import Desk
 from services.intake.log_entries import log_made_again
+from services.intake.review.domain import due_dates
+from services.intake.review.domain.cases import check_text
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.handlers.clockwork import open_case_record, refresh, timeline
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id

@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from services.intake.domain.cases import check_key
 from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import (
@@ -27,11 +26,12 @@ from services.intake.domain.uploads import (
     too_large,
     wrong_offset,
 )
-from services.intake.handlers.clockwork import open_case_record
 from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.lasting import lasting
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
+from services.intake.review.domain.cases import check_key
+from services.intake.review.handlers.clockwork import open_case_record
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id, scattered_id
 from shared.ports.unit_of_work import UnitOfWork

@@ -7,27 +7,39 @@ from typing import Any
 from flask import Blueprint
 
 from services.intake.front import Front
-from services.intake.pages import (
+from services.intake.pages import documents, issuing, requests
+from services.intake.pages.shown import clock_tag, drawn, file_size
+from services.intake.review.pages import (
     board,
     case,
     decision,
     facts,
     holidays,
-    issuing,
-    requests,
     signatories,
     threshold,
 )
-from services.intake.pages.shown import clock_tag, drawn, file_size
 from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
-ROOMS = (board, case, facts, threshold, issuing, requests, decision, signatories, holidays)
+ROOMS = (
+    board,
+    case,
+    documents,
+    facts,
+    threshold,
+    issuing,
+    requests,
+    decision,
+    signatories,
+    holidays,
+)
 
 
 def blueprint(front: Front) -> Blueprint:
     """Every page of the service but those of the front desk."""
     pages = Blueprint("intake", __name__, template_folder="../templates")
+    review = Blueprint("review", __name__, template_folder="../review/templates")
+    pages.register_blueprint(review)
     pages.add_app_template_filter(file_size, "file_size")
     pages.add_app_template_global(clock_tag, "clock_tag")
     pages.add_app_template_global(drawn, "drawn")

@@ -6,14 +6,14 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain import due_dates
-from services.intake.domain.clocks import FactKind
 from services.intake.domain.requests import LEGAL_BASIS, AgencyRequest, RequestState, ReturnType
 from services.intake.front import Front, actor
 from services.intake.handlers import requests
-from services.intake.handlers.clockwork import timeline
 from services.intake.pages.times import TypedWrongError, needed_day, typed_day
 from services.intake.people.handlers import directory
+from services.intake.review.domain import due_dates
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.handlers.clockwork import timeline
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action
 from shared.web.forms import Form

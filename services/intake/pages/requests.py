@@ -18,9 +18,10 @@ from services.intake.domain.requests import (
 )
 from services.intake.domain.uploads import MAX_SIZE, Upload, UploadState
 from services.intake.front import Front, actor, own_agency
-from services.intake.handlers import board, case_page, requests, uploads
+from services.intake.handlers import requests, uploads
 from services.intake.handlers.documents import file_name
 from services.intake.pages.multipart import FilePart, file_parts
+from services.intake.review.handlers import board, case_page
 from services.intake.words import refusal_help
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id

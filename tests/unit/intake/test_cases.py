@@ -4,12 +4,12 @@ from datetime import date, datetime, timedelta
 
 import pytest
 
-from services.intake.domain.cases import Case, Guidance, Threshold
-from services.intake.domain.clocks import ClockFact, ClockState, FactKind
-from services.intake.domain.due_dates import RuleSet
-from services.intake.domain.standing import DueChange, Standing
-from services.intake.handlers import board, cases, clockwork
 from services.intake.people.records import CaseMembership
+from services.intake.review.domain.cases import Case, Guidance, Threshold
+from services.intake.review.domain.clocks import ClockFact, ClockState, FactKind
+from services.intake.review.domain.due_dates import RuleSet
+from services.intake.review.domain.standing import DueChange, Standing
+from services.intake.review.handlers import board, cases, clockwork
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from tests.unit.intake.room import CHILD, MANAGER, START
 from tests.unit.notification.room import make_room

@@ -4,9 +4,6 @@ from datetime import timedelta
 
 import pytest
 
-from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import ClockFact, ClockState, FactKind
-from services.intake.domain.decisions import Decision, DecisionState, SignatureState
 from services.intake.domain.documents import (
     DeliveryNote,
     DocumentProgress,
@@ -15,9 +12,13 @@ from services.intake.domain.documents import (
     ReleaseNote,
     WorkStage,
 )
-from services.intake.domain.standing import DueChange, Standing
-from services.intake.handlers import clockwork, decisions, projections
-from services.intake.handlers.board import board_row
+from services.intake.handlers import projections
+from services.intake.review.domain.cases import Case, CaseState
+from services.intake.review.domain.clocks import ClockFact, ClockState, FactKind
+from services.intake.review.domain.decisions import Decision, DecisionState, SignatureState
+from services.intake.review.domain.standing import DueChange, Standing
+from services.intake.review.handlers import clockwork, decisions
+from services.intake.review.handlers.board import board_row
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
 from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START

@@ -6,8 +6,9 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.clocks import ClockFact, ClockState, FactKind
-from services.intake.domain.decisions import (
+from services.intake.people.records import CaseMembership
+from services.intake.review.domain.clocks import ClockFact, ClockState, FactKind
+from services.intake.review.domain.decisions import (
     Decision,
     DecisionState,
     Outcome,
@@ -15,9 +16,8 @@ from services.intake.domain.decisions import (
     Signature,
     SignatureState,
 )
-from services.intake.domain.standing import Standing
-from services.intake.handlers import signing
-from services.intake.people.records import CaseMembership
+from services.intake.review.domain.standing import Standing
+from services.intake.review.handlers import signing
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.ports.vault import Actor, ObjectContext
 from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START

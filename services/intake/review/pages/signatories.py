@@ -6,11 +6,11 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.decisions import Seat
 from services.intake.front import Front, actor
-from services.intake.handlers import signing
 from services.intake.pages.times import TypedWrongError, typed_day
 from services.intake.people.handlers import directory
+from services.intake.review.domain.decisions import Seat
+from services.intake.review.handlers import signing
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -67,7 +67,7 @@ def _page(front: Front, case: str, form: Form) -> str:
         ]
     names = {one.id: one.name for one in people}
     return render_template(
-        "intake/signatories.html",
+        "review/signatories.html",
         serving=sorted(serving, key=lambda one: one[0]),
         names=names,
         choices=[("", "Choose a person"), *((p.id, p.called) for p in people if p.active)],

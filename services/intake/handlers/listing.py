@@ -1,4 +1,4 @@
-"""What the page of one case shows: its row of the board, its documents and its record."""
+"""Documents as lists show them, with what redaction reports about each."""
 
 from __future__ import annotations
 
@@ -6,9 +6,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockFact
-from services.intake.domain.decisions import Decision
 from services.intake.domain.documents import (
     Document,
     DocumentProgress,
@@ -17,16 +14,10 @@ from services.intake.domain.documents import (
     EditionState,
     WorkStage,
 )
-from services.intake.domain.standing import DueChange
-from services.intake.domain.uploads import Upload, UploadState
-from services.intake.handlers.board import BoardRow, ShownRequest, board_row, requests_of
-from services.intake.handlers.decisions import current_decision
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.uploads import FILE_NAME
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
-
-DOCUMENTS = 50
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,28 +44,15 @@ class ShownDocument:
         return self.stage.called
 
 
-@dataclass(frozen=True, slots=True)
-class CasePage:
-    """Everything the case page shows. ``number`` is the page of documents, of ``pages``."""
-
-    row: BoardRow
-    requests: tuple[ShownRequest, ...]
-    documents: tuple[ShownDocument, ...]
-    number: int
-    pages: int
-    uploads: tuple[Upload, ...]
-    facts: tuple[ClockFact, ...]
-    moved: tuple[DueChange, ...]
-    decision: Decision | None
-
-
 def documents_of(*, uow: UnitOfWork, desk: Desk, **which: str) -> tuple[ShownDocument, ...]:
     """The documents of a ``case``, of a ``request`` or with an ``id``, oldest first."""
     equals: dict[str, Any] = {**which}
-    return _shown(uow.find(Document, order_by="accepted_at", **equals), uow, desk)
+    return shown_documents(uow.find(Document, order_by="accepted_at", **equals), uow, desk)
 
 
-def _shown(documents: Sequence[Document], uow: UnitOfWork, desk: Desk) -> tuple[ShownDocument, ...]:
+def shown_documents(
+    documents: Sequence[Document], uow: UnitOfWork, desk: Desk
+) -> tuple[ShownDocument, ...]:
     """Documents of one case."""
     if not documents:
         return ()
@@ -99,30 +77,3 @@ def _shown(documents: Sequence[Document], uow: UnitOfWork, desk: Desk) -> tuple[
 def _audiences(editions: Iterable[EditionNote]) -> tuple[str, ...]:
     """In words, each once: an edition of every file that came with a document bears a note."""
     return tuple(dict.fromkeys(Audience.parse(note.audience).called for note in editions))
-
-
-def case_page(case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1) -> CasePage:
-    """Everything about one case that its page shows, with one page of its documents."""
-    case = uow.get(Case, case_id)
-    row = board_row(case, uow=uow, desk=desk)
-    pages = max(1, -(-uow.count(Document, case=case_id) // DOCUMENTS))
-    number = min(max(number, 1), pages)
-    documents = uow.find(
-        Document,
-        case=case_id,
-        order_by="accepted_at",
-        limit=DOCUMENTS,
-        skip=(number - 1) * DOCUMENTS,
-    )
-    pending = (UploadState.OPEN, UploadState.RECEIVED, UploadState.WAITING)
-    return CasePage(
-        row=row,
-        requests=requests_of(case_id, uow=uow, desk=desk),
-        documents=_shown(documents, uow, desk),
-        number=number,
-        pages=pages,
-        uploads=tuple(uow.find(Upload, case=case_id, state=pending, order_by="started_at")),
-        facts=tuple(uow.find(ClockFact, case=case_id, order_by="recorded_at")),
-        moved=tuple(uow.find(DueChange, case=case_id, order_by="changed_at")),
-        decision=current_decision(case_id, uow),
-    )

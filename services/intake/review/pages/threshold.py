@@ -8,9 +8,9 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.cases import Threshold
 from services.intake.front import Front, actor
-from services.intake.handlers import cases
+from services.intake.review.domain.cases import Threshold
+from services.intake.review.handlers import cases
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -79,7 +79,7 @@ def _page(front: Front, case: str, form: Form) -> str:
         for one in kept
     ]
     return render_template(
-        "intake/threshold.html",
+        "review/threshold.html",
         parts=PARTS,
         earlier=earlier,
         names=names,

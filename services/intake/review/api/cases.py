@@ -9,10 +9,10 @@ from flask_smorest import Blueprint
 from flask_smorest.pagination import PaginationParameters
 
 from services.intake.api import schemas
-from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockFact
 from services.intake.front import Front, actor
-from services.intake.handlers import board, cases, clockwork
+from services.intake.review.domain.cases import Case
+from services.intake.review.domain.clocks import ClockFact
+from services.intake.review.handlers import board, cases, clockwork
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
 from shared.web.guard import guarded

@@ -6,11 +6,11 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.cases import Guidance
 from services.intake.front import Front, actor
-from services.intake.handlers import board, cases
 from services.intake.pages.paging import page_number, pagination
 from services.intake.pages.times import PARTS, TypedWrongError, typed_instant
+from services.intake.review.domain.cases import Guidance
+from services.intake.review.handlers import board, cases
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
@@ -109,7 +109,7 @@ def _board(front: Front, first: board.FirstPage, form: Form) -> str:
     else:
         page = first.read()
     return render_template(
-        "intake/board.html",
+        "review/board.html",
         page=page,
         ways=pagination("/cases", page.number, page.pages),
         today=front.desk.today(),
@@ -120,5 +120,5 @@ def _board(front: Front, first: board.FirstPage, form: Form) -> str:
 
 def _form(form: Form) -> str:
     return render_template(
-        "intake/new_case.html", form=form, errors=form.errors, guidance=GUIDANCE, back="/cases"
+        "review/new_case.html", form=form, errors=form.errors, guidance=GUIDANCE, back="/cases"
     )

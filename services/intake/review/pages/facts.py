@@ -7,10 +7,10 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.clocks import FactKind
 from services.intake.front import Front, actor
-from services.intake.handlers import cases, clockwork
 from services.intake.pages.times import TypedWrongError, as_typed, typed_day, typed_instant
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.handlers import cases, clockwork
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -149,7 +149,7 @@ def _field(code: str) -> str:
 
 def _form(case: str, kind: FactKind, form: Form) -> str:
     return render_template(
-        "intake/fact.html",
+        "review/fact.html",
         asks=FORMS[kind],
         form=form,
         errors=form.errors,

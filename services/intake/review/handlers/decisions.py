@@ -6,7 +6,9 @@ from collections.abc import Collection
 from dataclasses import replace
 from hashlib import sha256
 
-from services.intake.domain.decisions import (
+from services.intake.domain.documents import Document, DocumentState
+from services.intake.handlers.desk import Desk
+from services.intake.review.domain.decisions import (
     Content,
     Decision,
     DecisionState,
@@ -15,10 +17,8 @@ from services.intake.domain.decisions import (
     read_content,
     version_id,
 )
-from services.intake.domain.documents import Document, DocumentState
-from services.intake.handlers.cases import sin_reference
-from services.intake.handlers.clockwork import open_case_record
-from services.intake.handlers.desk import Desk
+from services.intake.review.handlers.cases import sin_reference
+from services.intake.review.handlers.clockwork import open_case_record
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork

@@ -14,8 +14,17 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any, TypeVar
 
-from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import (
+from services.intake.domain.documents import (
+    DeliveryNote,
+    Document,
+    DocumentProgress,
+    DocumentState,
+    WorkStage,
+)
+from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.handlers.desk import Desk
+from services.intake.review.domain.cases import Case, CaseState
+from services.intake.review.domain.clocks import (
     ClockFact,
     ClockState,
     ClockView,
@@ -24,7 +33,7 @@ from services.intake.domain.clocks import (
     explain,
     headline,
 )
-from services.intake.domain.decisions import (
+from services.intake.review.domain.decisions import (
     Decision,
     DecisionState,
     DecisionVersion,
@@ -33,17 +42,8 @@ from services.intake.domain.decisions import (
     missing_seats,
     version_id,
 )
-from services.intake.domain.documents import (
-    DeliveryNote,
-    Document,
-    DocumentProgress,
-    DocumentState,
-    WorkStage,
-)
-from services.intake.domain.next_step import CaseNow, Step, next_step
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.handlers.clockwork import return_clock
-from services.intake.handlers.desk import Desk
+from services.intake.review.domain.next_step import CaseNow, Step, next_step
+from services.intake.review.handlers.clockwork import return_clock
 from shared.domain.calendar import Calendar
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
-from services.intake.domain.clocks import ClockCode, ClockState, ClockView
-from services.intake.domain.decisions import DecisionState, Seat
+from services.intake.review.domain.clocks import ClockCode, ClockState, ClockView
+from services.intake.review.domain.decisions import DecisionState, Seat
 
 
 class Place(StrEnum):

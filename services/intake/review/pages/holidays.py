@@ -6,10 +6,10 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.cases import ProclaimedHoliday
 from services.intake.front import Front, actor
-from services.intake.handlers import clockwork
 from services.intake.pages.times import TypedWrongError, needed_day
+from services.intake.review.domain.cases import ProclaimedHoliday
+from services.intake.review.handlers import clockwork
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -60,7 +60,7 @@ def _page(front: Front, form: Form) -> str:
     today = front.desk.today()
     coming = [(on, name) for on, name in sorted(calendar.holidays.items()) if on >= today]
     return render_template(
-        "intake/holidays.html",
+        "review/holidays.html",
         coming=coming[:12],
         proclaimed=proclaimed,
         known_until=calendar.known_until,

@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from services.intake.domain.cases import (
+from services.intake.handlers.desk import Desk
+from services.intake.review.domain.cases import (
     Case,
     Guidance,
     Threshold,
@@ -14,9 +15,13 @@ from services.intake.domain.cases import (
     check_sin_reference,
     check_text,
 )
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.handlers.clockwork import NewFact, open_case_record, record_fact, timeline
-from services.intake.handlers.desk import Desk
+from services.intake.review.domain.clocks import ClockFact, FactKind
+from services.intake.review.handlers.clockwork import (
+    NewFact,
+    open_case_record,
+    record_fact,
+    timeline,
+)
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id

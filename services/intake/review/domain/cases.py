@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from services.intake.domain.due_dates import RuleSet
+from services.intake.review.domain.due_dates import RuleSet
 from shared.domain.errors import Invalid
 
 MAX_TEXT = 20_000

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from services.intake.domain.clocks import ClockState, ClockView
+from services.intake.review.domain.clocks import ClockState, ClockView
 
 
 class Reminder(StrEnum):

@@ -7,9 +7,12 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 from werkzeug.datastructures import MultiDict
 
-from services.intake.domain.cases import Case
-from services.intake.domain.clocks import FactKind
-from services.intake.domain.decisions import (
+from services.intake.domain.documents import DocumentState
+from services.intake.front import Front, actor
+from services.intake.handlers.lasting import lasting
+from services.intake.review.domain.cases import Case
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.domain.decisions import (
     Answer,
     Content,
     Criterion,
@@ -24,11 +27,8 @@ from services.intake.domain.decisions import (
     missing_seats,
     version_id,
 )
-from services.intake.domain.documents import DocumentState
-from services.intake.front import Front, actor
-from services.intake.handlers import case_page, decisions, signing
-from services.intake.handlers.clockwork import timeline
-from services.intake.handlers.lasting import lasting
+from services.intake.review.handlers import case_page, decisions, signing
+from services.intake.review.handlers.clockwork import timeline
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
@@ -96,7 +96,7 @@ def _own(front: Front) -> str:
             decision = decisions.current_decision(case.id, uow)
             if decision:
                 found.append((case, decision))
-    return render_template("intake/decisions.html", found=found, states=STATES)
+    return render_template("review/decisions.html", found=found, states=STATES)
 
 
 def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
@@ -121,7 +121,7 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         else None
     )
     return render_template(
-        "intake/decision.html",
+        "review/decision.html",
         case=kept,
         decision=decision,
         received=received,
@@ -192,7 +192,7 @@ def _edit(front: Front, case: str, form: Form | None) -> str:
         )
         form = Form(typed={**_typed(content), "based_on": based_on})
     return render_template(
-        "intake/decision_edit.html",
+        "review/decision_edit.html",
         case=case,
         based_on=based_on,  # what is typed can be saved once the person knows of the other version
         overtaken=form.typed.get("based_on", "0") != based_on,

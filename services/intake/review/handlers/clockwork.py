@@ -11,14 +11,17 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from services.intake.domain.cases import (
+from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.handlers.desk import Desk
+from services.intake.log_entries import log_made_again
+from services.intake.review.domain.cases import (
     NOTHING_DUE,
     Case,
     CaseState,
     ProclaimedHoliday,
     check_text,
 )
-from services.intake.domain.clocks import (
+from services.intake.review.domain.clocks import (
     ClockCode,
     ClockFact,
     ClockState,
@@ -29,10 +32,7 @@ from services.intake.domain.clocks import (
     case_clocks,
     check_fact,
 )
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.domain.standing import DueChange, Reminder, Standing, reminder_for
-from services.intake.handlers.desk import Desk
-from services.intake.log_entries import log_made_again
+from services.intake.review.domain.standing import DueChange, Reminder, Standing, reminder_for
 from shared.domain.calendar import Calendar, local_date
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id

@@ -13,9 +13,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256
 
-from services.intake.domain.cases import check_text
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.decisions import (
+from services.intake.handlers.desk import Desk, service_actor
+from services.intake.log_entries import log_made_again
+from services.intake.review.domain.cases import check_text
+from services.intake.review.domain.clocks import ClockFact, FactKind
+from services.intake.review.domain.decisions import (
     Appointment,
     Decision,
     DecisionState,
@@ -29,16 +31,14 @@ from services.intake.domain.decisions import (
     missing_seats,
     version_id,
 )
-from services.intake.handlers.cases import sin_reference
-from services.intake.handlers.clockwork import keep_fact, open_case_record
-from services.intake.handlers.decisions import (
+from services.intake.review.handlers.cases import sin_reference
+from services.intake.review.handlers.clockwork import keep_fact, open_case_record
+from services.intake.review.handlers.decisions import (
     ask_to_sign,
     check_annexes,
     current_decision,
     decision_blocked,
 )
-from services.intake.handlers.desk import Desk, service_actor
-from services.intake.log_entries import log_made_again
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Refused
 from shared.domain.ids import new_id

@@ -14,8 +14,8 @@ from datetime import date, datetime
 from enum import StrEnum
 from functools import lru_cache
 
-from services.intake.domain import due_dates
-from services.intake.domain.due_dates import Due, RuleSet
+from services.intake.review.domain import due_dates
+from services.intake.review.domain.due_dates import Due, RuleSet
 from shared.domain.calendar import (
     Calendar,
     Holiday,

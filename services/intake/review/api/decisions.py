@@ -8,7 +8,9 @@ from typing import Any
 from flask_smorest import Blueprint
 
 from services.intake.api import schemas
-from services.intake.domain.decisions import (
+from services.intake.front import Front, actor
+from services.intake.handlers.lasting import lasting
+from services.intake.review.domain.decisions import (
     Answer,
     Content,
     Decision,
@@ -17,9 +19,7 @@ from services.intake.domain.decisions import (
     missing_seats,
     version_id,
 )
-from services.intake.front import Front, actor
-from services.intake.handlers import decisions, signing
-from services.intake.handlers.lasting import lasting
+from services.intake.review.handlers import decisions, signing
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.web.guard import guarded, subject

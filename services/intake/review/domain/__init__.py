@@ -1,0 +1,1 @@
+"""The rules of the review process; no input or output."""

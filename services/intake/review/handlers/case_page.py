@@ -1,0 +1,64 @@
+"""What the page of one case shows: its row of the board, its documents and its record."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from services.intake.domain.documents import (
+    Document,
+)
+from services.intake.domain.uploads import Upload, UploadState
+from services.intake.handlers.desk import Desk
+from services.intake.handlers.listing import ShownDocument, documents_of, shown_documents
+from services.intake.review.domain.cases import Case
+from services.intake.review.domain.clocks import ClockFact
+from services.intake.review.domain.decisions import Decision
+from services.intake.review.domain.standing import DueChange
+from services.intake.review.handlers.board import BoardRow, ShownRequest, board_row, requests_of
+from services.intake.review.handlers.decisions import current_decision
+from shared.ports.unit_of_work import UnitOfWork
+
+__all__ = ["DOCUMENTS", "CasePage", "ShownDocument", "case_page", "documents_of"]
+DOCUMENTS = 50
+
+
+@dataclass(frozen=True, slots=True)
+class CasePage:
+    """Everything the case page shows. ``number`` is the page of documents, of ``pages``."""
+
+    row: BoardRow
+    requests: tuple[ShownRequest, ...]
+    documents: tuple[ShownDocument, ...]
+    number: int
+    pages: int
+    uploads: tuple[Upload, ...]
+    facts: tuple[ClockFact, ...]
+    moved: tuple[DueChange, ...]
+    decision: Decision | None
+
+
+def case_page(case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1) -> CasePage:
+    """Everything about one case that its page shows, with one page of its documents."""
+    case = uow.get(Case, case_id)
+    row = board_row(case, uow=uow, desk=desk)
+    pages = max(1, -(-uow.count(Document, case=case_id) // DOCUMENTS))
+    number = min(max(number, 1), pages)
+    documents = uow.find(
+        Document,
+        case=case_id,
+        order_by="accepted_at",
+        limit=DOCUMENTS,
+        skip=(number - 1) * DOCUMENTS,
+    )
+    pending = (UploadState.OPEN, UploadState.RECEIVED, UploadState.WAITING)
+    return CasePage(
+        row=row,
+        requests=requests_of(case_id, uow=uow, desk=desk),
+        documents=shown_documents(documents, uow, desk),
+        number=number,
+        pages=pages,
+        uploads=tuple(uow.find(Upload, case=case_id, state=pending, order_by="started_at")),
+        facts=tuple(uow.find(ClockFact, case=case_id, order_by="recorded_at")),
+        moved=tuple(uow.find(DueChange, case=case_id, order_by="changed_at")),
+        decision=current_decision(case_id, uow),
+    )

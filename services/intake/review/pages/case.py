@@ -1,0 +1,84 @@
+"""The case page: clocks, requests and returns, documents, decision, people."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from flask import Blueprint, render_template
+
+from services.intake.front import Front
+from services.intake.pages.paging import page_number, pagination
+from services.intake.review.domain.clocks import ClockCode, FactKind
+from services.intake.review.domain.decisions import missing_seats
+from services.intake.review.handlers import case_page
+from services.intake.review.handlers.case_page import CasePage
+from services.intake.review.handlers.clockwork import REASON
+from services.intake.review.handlers.signing import signatures_on
+from shared.domain.policy import Action
+from shared.web.guard import guarded
+
+FACTS = {
+    FactKind.AWARE: "Became aware",
+    FactKind.SIN_SENT: "Notification sent to the Panel",
+    FactKind.SIN_WITHDRAWN: "Notification withdrawn",
+    FactKind.PANEL_RECEIVED: "Panel received the pack",
+    FactKind.REVIEW_LATE_REASON: "Reason for a late rapid review",
+    FactKind.LCSPR_DECIDED: "Local review commissioned",
+    FactKind.LCSPR_PUBLISHED: "Local review published",
+    FactKind.DELAY_NOTICE: "Delay notice",
+}
+
+
+def add(pages: Blueprint, front: Front) -> None:
+    """The case's routes."""
+
+    @pages.get("/cases/<case>")
+    @guarded(Action.CASE_SEE, target=front.of_case)
+    def the_case(case: str) -> str:
+        return _page(front, case)
+
+    @pages.get("/cases/<case>/documents")
+    @guarded(Action.CASE_SEE, target=front.of_case)
+    def case_documents(case: str) -> str:
+        with front.units() as uow:
+            page = case_page.case_page(case, uow=uow, desk=front.desk, number=page_number())
+        return render_template("intake/_documents.html", page=page, document_ways=_ways)
+
+
+def _page(front: Front, case: str) -> str:
+    with front.units() as uow:
+        page = case_page.case_page(case, uow=uow, desk=front.desk, number=page_number())
+        signatures = signatures_on(page.decision, uow) if page.decision else []
+        managers, seats = front.staff.managers(case, uow), front.staff.signatories(case, uow)
+        recorders = [one.recorded_by for one in page.facts]
+        names = front.staff.person_names({*managers, *dict(seats), *recorders}, uow)
+    sealed = {one.id: one.sealed_reason for one in page.facts if one.sealed_reason}
+    opened = front.desk.open_texts(case, REASON, list(sealed.values()))
+    reasons = dict(zip(sealed, opened, strict=True))
+    return render_template(
+        "review/case.html",
+        page=page,
+        document_ways=_ways,
+        moved_names=_moved_names(page),
+        facts=FACTS,
+        reasons=reasons,
+        recorders=names,
+        managers=[names[one] for one in managers],
+        seats=[(seat.called, names[person]) for person, seat in seats],
+        missing=missing_seats(signatures),
+        back="/cases",
+    )
+
+
+def _ways(page: CasePage) -> dict[str, Any]:
+    return pagination(f"/cases/{page.row.case.id}", page.number, page.pages)
+
+
+def _moved_names(page: CasePage) -> dict[str, str]:
+    """What each moved date was for: the clock, and the agency where it is one's return."""
+    agencies = {f"{one.request.id}.{ClockCode.C6}": one.agency for one in page.requests}
+    return {
+        one.id: f"{ClockCode(one.code).called}"
+        + (f", {agencies[one.clock]}" if one.clock in agencies else "")
+        for one in page.moved
+    }
