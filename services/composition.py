@@ -34,7 +34,7 @@ from services.identity import (
     rewrap_secrets,
     signing_key,
 )
-from services.intake.handlers.desk import Viewers, Viewing
+from services.intake.handlers.desk import Partnership, Viewers, Viewing
 from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
@@ -275,6 +275,11 @@ def build_intake(
         verify=ground.identity.verify,
         viewers=viewers,
         serve_inner=serve_inner,
+        partnership=Partnership(
+            ground.settings.partnership_name,
+            ground.settings.partnership_area,
+            ground.settings.panel_name,
+        ),
     )
 
 

@@ -23,6 +23,7 @@ PREFIX = "LOCKGATE_"
 TEST_PREFIX = "LOCKGATE_TEST_"
 BENCH_PREFIX = "LOCKGATE_BENCH_"
 WEB_THREADS = 32
+PANEL_NAME = "Child Safeguarding Practice Review Panel"
 _PORT = 8080
 _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
@@ -132,6 +133,12 @@ class Settings:
     """Requests that one process answers at once; uploads and downloads get only some of them."""
     require_landlock: bool = False
     """Whether no file is read on a kernel that has no Landlock."""
+    partnership_name: str = ""
+    """The safeguarding partnership whose installation this is."""
+    partnership_area: str = ""
+    """The local authority area that it covers."""
+    panel_name: str = PANEL_NAME
+    """What the body that gets rapid reviews is called."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -341,4 +348,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "blobs_use_role": _flag(default=False),
     "web_threads": _bounded(WEB_THREADS, _MOST_THREADS, _LEAST_THREADS),
     "require_landlock": _flag(default=False),
+    "partnership_name": _text(""),
+    "partnership_area": _text(""),
+    "panel_name": _text(PANEL_NAME),
 }

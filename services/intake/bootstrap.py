@@ -10,15 +10,16 @@ from services.intake import api, inner_api, pages
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
-from services.intake.handlers import checking, projections, uploads
+from services.intake.handlers import checking, naming, projections, uploads
 from services.intake.handlers.checking import Checkers, Inspection
-from services.intake.handlers.desk import Desk, Viewers
+from services.intake.handlers.desk import Desk, Partnership, Viewers
 from services.intake.inspection.client import inspect
 from services.intake.people.desk import front_desk
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import clockwork
+from services.intake.review.handlers import case_records, clockwork
+from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
 from shared.contracts.envelope import Event
 from shared.domain.access_tokens import Verify
@@ -56,6 +57,7 @@ def build(
     viewers: Viewers | None = None,
     serve_inner: bool = False,
     passwords: Passwords | None = None,
+    partnership: Partnership | None = None,
 ) -> Service:
     """The service, ready to be run.
 
@@ -75,7 +77,9 @@ def build(
     )
     staff = PeopleStaff(vault, clock)
     max_upload = min(MAX_SIZE, scanner.max_bytes or MAX_SIZE)
-    desk = Desk(vault, clock, calendar, staff, signing_key, max_upload)
+    desk = Desk(
+        vault, clock, calendar, staff, signing_key, max_upload, partnership or Partnership()
+    )
     front = Front(units, desk, staff, people, viewers)
     entrance = front_desk(people)
     inner = [inner_api.blueprint(people)] if serve_inner else []
@@ -154,6 +158,11 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
             while uploads.sweep_parts(uow=uow, desk=desk):
                 uow.commit()
 
+    def remind() -> None:
+        with units() as uow:
+            case_records.remind(declared(), uow=uow, desk=desk)
+            uow.commit()
+
     old = frozenset[str]()
 
     def abandon() -> None:
@@ -167,4 +176,6 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         Tick("intake.ask-scanner-again", SWEEP_SECONDS, ask_again),
         Tick("intake.sweep-parts", SWEEP_SECONDS, sweep),
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),
+        Tick("intake.reminders", CLOCK_SECONDS, remind),
+        Tick("intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units)),
     )

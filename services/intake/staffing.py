@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
+from services.intake.domain.documents import PARTNERSHIP
 from services.intake.people.handlers import directory
 from services.intake.people.records import Agency, CaseMembership, Person
 from services.intake.review.domain.decisions import Seat
@@ -53,7 +54,8 @@ class PeopleStaff:
 
     def agency_names(self, agencies: Collection[str], uow: UnitOfWork) -> dict[str, str]:
         """What several are called."""
-        return {one.id: one.name for one in uow.find(Agency, id=tuple(agencies))}
+        own = {PARTNERSHIP: "The partnership"} if PARTNERSHIP in agencies else {}
+        return own | {one.id: one.name for one in uow.find(Agency, id=tuple(agencies))}
 
     def person_names(self, people: Collection[str], uow: UnitOfWork) -> dict[str, str]:
         """What people are called on pages; an id that is nobody's is shown as it is."""

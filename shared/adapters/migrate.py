@@ -29,7 +29,7 @@ from alembic.script import ScriptDirectory
 from alembic.util.exc import CommandError
 from sqlalchemy import Connection, Engine, MetaData
 
-from shared.adapters.columns import TEXT
+from shared.adapters.columns import TEXT, Bytes
 from shared.adapters.db import (
     act_as_owner,
     create_room,
@@ -204,6 +204,8 @@ def _render_item(kind: str, item: Any, _context: Any) -> str | Literal[False]:
         return "TEXT"
     if kind == "type" and item is POSITION:
         return "POSITION"
+    if kind == "type" and isinstance(item, Bytes):
+        return "sa.LargeBinary()"
     return False
 
 

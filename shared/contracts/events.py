@@ -97,6 +97,16 @@ _FACTS = ("redaction.facts", "storage.facts", "notification.facts")
 # --- intake -----------------------------------------------------------------------------------
 _event("case.opened", "intake", _FACTS, reference=_id())
 _event(
+    "case.notice",
+    "intake",
+    ("notification.facts",),  # behind the memberships that it relies on
+    about=_id(),
+    notice=_code(),
+    roles=_ids(),
+    people=_ids(),
+    due_on=_day(),
+)
+_event(
     "person.access-changed",
     "intake",
     _FACTS,
@@ -154,6 +164,15 @@ _event(
     request=_maybe_id(),
     person=_id(),
     replaces=_maybe_id(),
+)
+_event(
+    "document.named",
+    "intake",
+    ("redaction.facts", "storage.facts"),
+    document=_id(),
+    reference=_id(),
+    purpose=_code(),
+    audience=_audience(),
 )
 _event(
     "document.refused",

@@ -84,6 +84,8 @@ class Action(StrEnum):
     DEAD_LETTERS_REPLAY = "dead-letters.replay"
     SERVICE_CALL = "service.call"  # another service, by its own key
     LINK_AGREE = "link.agree"  # or stop it: the link of somebody on the case
+    REVIEW_WRITE = "review.write"  # the rapid review, and what goes with it
+    RETURN_READ = "return.read"
 
 
 _R, _S, _A = Role, Scope, Action
@@ -121,6 +123,8 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.NIL_RETURN_SIGN: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.DECISION_EDIT: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.DECISION_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
+    _A.REVIEW_WRITE: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
+    _A.RETURN_READ: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
     _A.DECISION_SIGN: frozenset({(_R.SIGNATORY, _S.CASE)}),
     _A.REGISTER_SEE: frozenset(
         {

@@ -6,13 +6,14 @@ from flask_smorest import Blueprint
 
 from services.intake.api import requests, uploads
 from services.intake.front import Front
-from services.intake.review.api import cases, decisions
+from services.intake.review.api import case_records, cases, decisions
 
 
 def blueprint(front: Front) -> Blueprint:
     """Every API route of the service but those of the front desk."""
     api = Blueprint("intake_api", __name__, url_prefix="/api/v1")
     cases.add(api, front)
+    case_records.add(api, front)
     requests.add(api, front)
     uploads.add(api, front)
     decisions.add(api, front)

@@ -6,6 +6,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from shared.domain.document_names import title_of
+
+PARTNERSHIP = "partnership"
+"""Stands for the agency of a document that the partnership wrote or uploaded; it has no request."""
+
 
 class DocumentState(StrEnum):
     """Whether the document may be worked with. A withdrawn one is quarantined at once."""
@@ -70,6 +75,41 @@ class Document:
     withdrawn_by: str = ""
     withdraw_reason: str = ""
     revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class OwnDocument:
+    """What the partnership made a document for, and for whom; there from the start of its upload.
+
+    ``id`` is the document's, ``purpose`` one of ``shared.domain.document_names``.
+    """
+
+    id: str
+    case: str
+    purpose: str
+    audience: str
+    upload: str
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentName:
+    """What people call a document; ``id`` is the document's."""
+
+    id: str
+    case: str
+    letter: str
+    number: int
+    purpose: str
+
+    @property
+    def reference(self) -> str:
+        """``H-03``."""
+        return f"{self.letter}-{self.number:02d}"
+
+    @property
+    def called(self) -> str:
+        """``H-03 Health return``."""
+        return f"{self.reference} {title_of(self.purpose)}"
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,13 +5,16 @@ from __future__ import annotations
 from services.intake.domain.documents import (
     DeliveryNote,
     Document,
+    DocumentName,
     DocumentProgress,
     EditionNote,
+    OwnDocument,
     Receipt,
     ReleaseNote,
 )
 from services.intake.domain.requests import AgencyRequest, Extension, NilReturn
 from services.intake.domain.uploads import Upload, UploadPart
+from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
 from services.intake.review.domain.clocks import ClockFact
 from services.intake.review.domain.decisions import (
@@ -51,6 +54,11 @@ RECORDS: tuple[Record, ...] = (
         "document",
         unique=(("upload",),),
         indexed=(("case", "state"), ("request",), ("case", "sha256"), ("replaces",)),
+    ),
+    Record(DocumentName, "document_name", indexed=(("case", "letter"),)),
+    Record(OwnDocument, "own_document", indexed=(("case",),)),
+    Record(
+        CaseRecord, "case_record", indexed=(("case", "record_kind"), ("record_kind", "reminded"))
     ),
     Record(Receipt, "receipt", indexed=(("case",), ("about",))),
     Record(DocumentProgress, "document_progress", indexed=(("case", "stage"),)),

@@ -25,6 +25,7 @@ from services.intake.domain.documents import (
 from services.intake.domain.uploads import PartState, Upload, UploadPart, UploadState
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.handlers.lasting import lasting
+from services.intake.handlers.naming import name_document
 from services.intake.handlers.receipts import ReceiptFacts, make_receipt
 from services.intake.handlers.requests import settle_request
 from services.intake.handlers.uploads import FILE_NAME, log_facts, part_context
@@ -281,6 +282,7 @@ def _accept(
     if replaced and replaced.state is DocumentState.ACCEPTED:
         uow.save(replace(replaced, state=DocumentState.REPLACED))
     uow.save(replace(fresh, state=UploadState.ACCEPTED, reason="", touched_at=now))
+    name_document(document, uow)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)
 

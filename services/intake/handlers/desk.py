@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Protocol
 
@@ -17,6 +17,7 @@ from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
+from shared.settings import PANEL_NAME
 
 SERVICE = "intake"
 
@@ -73,6 +74,15 @@ class Viewers(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
+class Partnership:
+    """Whose installation this is, and what it calls the body that gets its rapid reviews."""
+
+    name: str = ""
+    area: str = ""
+    panel: str = PANEL_NAME
+
+
+@dataclass(frozen=True, slots=True)
 class Desk:
     """The ports of intake's handlers. ``published`` are the bank holidays as published.
 
@@ -85,6 +95,7 @@ class Desk:
     staff: Staff
     receipt_key: Ed25519PrivateKey
     max_upload: int = MAX_SIZE
+    partnership: Partnership = field(default_factory=Partnership)
 
     def today(self) -> date:
         """The London date now."""

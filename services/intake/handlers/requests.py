@@ -249,6 +249,8 @@ def settle_request(request_id: str, *, uow: UnitOfWork, desk: Desk) -> None:
     A version that was replaced stands while any document does. A document accepted after a nil
     return supersedes it; when the last one is withdrawn, the request is open again.
     """
+    if not request_id:  # the partnership's own document
+        return
     request = uow.get(AgencyRequest, request_id)
     if request.state is RequestState.CANCELLED:
         return

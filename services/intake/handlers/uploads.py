@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from services.intake.domain.documents import Document, DocumentState
+from services.intake.domain.documents import PARTNERSHIP, Document, DocumentState, OwnDocument
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import (
     ABANDONED_AFTER,
@@ -70,7 +70,7 @@ def start_upload(
         return _same(known, given, name, desk)
     request = _check_may_start(given, uow)
     uow.commit()  # a transaction that waited for the vault would lose every race
-    upload = _new(given, request, name, person, desk)
+    upload = _new(given, request.case, request.agency, name, person, desk)
     _check_may_start(given, uow)
     try:
         uow.add(upload)
@@ -80,26 +80,52 @@ def start_upload(
     return upload
 
 
+def start_own_upload(
+    case: str,
+    given: NewUpload,
+    purpose: str,
+    *,
+    audience: str = "",
+    person: str,
+    uow: UnitOfWork,
+    desk: Desk,
+) -> Upload:
+    """Announce a file of the partnership's own, which answers no request; raises as above."""
+    name = check_name(given.name)
+    check_size(given.size, desk.max_upload)
+    check_key(given.idempotency_key)
+    given = replace(given, request="", idempotency_key=f"{case}.{given.idempotency_key}")
+    known = _known(given, PARTNERSHIP, uow)
+    if known:
+        return _same(known, given, name, desk)
+    open_case_record(case, uow)
+    _check_replaces(given.replaces, case, PARTNERSHIP, uow)
+    upload = _new(given, case, PARTNERSHIP, name, person, desk)
+    uow.add(upload)
+    uow.add(OwnDocument(upload.document, case, purpose, audience, upload.id))
+    return upload
+
+
 def _check_may_start(given: NewUpload, uow: UnitOfWork) -> AgencyRequest:
     request = uow.get(AgencyRequest, given.request)
     open_case_record(request.case, uow)
     if request.state is RequestState.CANCELLED:
         raise Conflict("request-cancelled", "This request was taken back.")
-    _check_replaces(given.replaces, request, uow)
+    _check_replaces(given.replaces, request.case, request.agency, uow)
     return request
 
 
-def _new(given: NewUpload, request: AgencyRequest, name: str, person: str, desk: Desk) -> Upload:
+def _new(given: NewUpload, case: str, agency: str, name: str, person: str, desk: Desk) -> Upload:
     now = desk.clock.now()
     return Upload(
         id=scattered_id("upl"),
-        case=request.case,
-        request=request.id,
-        agency=request.agency,
+        case=case,
+        request=given.request,
+        agency=agency,
         person=person,
         idempotency_key=given.idempotency_key,
         declared_size=given.size,
-        sealed_name=desk.seal_text(request.case, FILE_NAME, name),
+        sealed_name=desk.seal_text(case, FILE_NAME, name),
         document=new_id("doc"),
         object=new_id("obj"),
         started_at=now,
@@ -132,10 +158,10 @@ def _same(known: Upload, given: NewUpload, name: str, desk: Desk) -> Upload:
     return known
 
 
-def _check_replaces(replaces: str, request: AgencyRequest, uow: UnitOfWork) -> None:
+def _check_replaces(replaces: str, case: str, agency: str, uow: UnitOfWork) -> None:
     if not replaces:
         return
-    found = uow.find(Document, id=replaces, agency=request.agency, case=request.case)
+    found = uow.find(Document, id=replaces, agency=agency, case=case)
     if not found or found[0].state is DocumentState.REPLACED:
         raise Invalid("replaces-unknown", "Choose a document that you sent for this case.")
 

@@ -12,6 +12,7 @@ from services.intake.pages.shown import clock_tag, drawn, file_size
 from services.intake.review.pages import (
     board,
     case,
+    case_records,
     decision,
     facts,
     holidays,
@@ -24,6 +25,7 @@ from shared.web.guard import may
 ROOMS = (
     board,
     case,
+    case_records,
     documents,
     facts,
     threshold,

@@ -123,6 +123,10 @@ _TEMPLATES: dict[str, Words] = {
         "account was reset. If a system still needs it, make a new one.",
         "/api-tokens",
     ),
+    "case-changed": Words(
+        "One of your cases needs your attention",
+        "Something was recorded on one of your cases. The site says what.",
+    ),
     "request-issued": Words(
         "Records are requested from your agency",
         "A safeguarding partnership asks your agency for records, or for a nil return if you hold "

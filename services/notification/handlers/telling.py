@@ -41,6 +41,9 @@ class Telling:
 
 TELLINGS: dict[str, Telling] = {
     "account.changed": Telling("account-changed", "person", people=("people",), named="notice"),
+    "case.notice": Telling(
+        "case-changed", "about", people=("people",), dates={"due_on": "due_on"}, named="notice"
+    ),
     "request.issued": Telling(
         "request-issued", "request", people=("people",), dates={"due_on": "due_on"}
     ),
@@ -131,7 +134,8 @@ def recipients(event: Event, telling: Telling, uow: UnitOfWork) -> set[str]:
     for field in telling.people:
         value = event.body[field]
         found |= {value} if isinstance(value, str) else set(value)
-    told = _let_in(found, uow) | people_with(telling.roles, event.case, uow)
+    roles = (*telling.roles, *event.body.get("roles", ()))
+    told = _let_in(found, uow) | people_with(roles, event.case, uow)
     return {person for person in told if not person.startswith(_SYSTEM)}
 
 

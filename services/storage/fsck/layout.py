@@ -95,6 +95,7 @@ INBOXES = tuple(Table(one, "event_inbox", ("id", "queue")) for one in SERVICES)
 ROUTES: dict[str, tuple[str, ...]] = {
     "account.changed": ("notification.facts",),
     "case.destroyed": ("intake.facts",),
+    "case.notice": ("notification.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),
     "clock.changed": ("notification.facts",),
     "decision.blocked": ("intake.work", "notification.work"),
@@ -106,6 +107,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "delivery.failed": ("intake.facts",),
     "delivery.settled": ("intake.facts",),
     "document.accepted": ("redaction.work", "notification.work"),
+    "document.named": ("redaction.facts", "storage.facts"),
     "document.progress": ("intake.facts",),
     "document.proposed": ("intake.facts", "notification.work"),
     "document.proved": ("notification.facts", "intake.facts"),

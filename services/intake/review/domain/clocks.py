@@ -40,6 +40,17 @@ class FactKind(StrEnum):
     LCSPR_DECIDED = "lcspr-decided"
     LCSPR_PUBLISHED = "lcspr-published"
     DELAY_NOTICE = "delay-notice"
+    THRESHOLD_MET = "threshold-met"
+    THRESHOLD_NOT_MET = "threshold-not-met"
+    SERIOUS_INCIDENT = "serious-incident"
+    DEATH_WITHOUT_REVIEW = "death-without-review"
+    PARTNERS_TOLD = "partners-told"
+    REQUESTS_ISSUED = "requests-issued"
+    SIGNED_OFF = "signed-off"
+    PANEL_SENT = "panel-sent"
+    LCSPR_DROPPED = "lcspr-dropped"
+    CASE_CLOSED = "case-closed"
+    CASE_REOPENED = "case-reopened"
 
 
 @dataclass(frozen=True, slots=True)

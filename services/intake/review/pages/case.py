@@ -26,6 +26,15 @@ FACTS = {
     FactKind.LCSPR_DECIDED: "Local review commissioned",
     FactKind.LCSPR_PUBLISHED: "Local review published",
     FactKind.DELAY_NOTICE: "Delay notice",
+    FactKind.THRESHOLD_MET: "Threshold met",
+    FactKind.THRESHOLD_NOT_MET: "Threshold not met",
+    FactKind.SERIOUS_INCIDENT: "To be notified as a serious incident",
+    FactKind.DEATH_WITHOUT_REVIEW: "To be notified as a death, with no rapid review",
+    FactKind.PARTNERS_TOLD: "Safeguarding partners told",
+    FactKind.PANEL_SENT: "Pack sent to the Panel",
+    FactKind.LCSPR_DROPPED: "Local review no longer commissioned",
+    FactKind.CASE_CLOSED: "Case closed",
+    FactKind.CASE_REOPENED: "Case opened again",
 }
 
 

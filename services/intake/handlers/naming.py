@@ -1,0 +1,64 @@
+"""Every document gets a short reference, such as H-03, which the other services learn."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from services.intake.domain.documents import Document, DocumentName, OwnDocument
+from services.intake.people.records import Agency
+from shared.domain.document_names import PURPOSES
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+
+
+def name_document(document: Document, uow: UnitOfWork) -> None:
+    """Give it the next reference of its letter; a new version keeps that of the one before."""
+    own = uow.find(OwnDocument, id=document.id)
+    purpose = own[0].purpose if own else uow.get(Agency, document.agency).kind.value
+    letter = PURPOSES[purpose][0]
+    before = uow.find(DocumentName, id=document.replaces) if document.replaces else []
+    if before:
+        number = before[0].number
+    else:
+        last = uow.find(
+            DocumentName,
+            case=document.case,
+            letter=letter,
+            order_by="number",
+            descending=True,
+            limit=1,
+        )
+        number = last[0].number + 1 if last else 1
+    name = DocumentName(document.id, document.case, letter, number, purpose)
+    uow.add(name)
+    uow.emit(
+        "document.named",
+        case=document.case,
+        aggregate=f"{document.id}.name",
+        body={
+            "document": document.id,
+            "reference": name.reference,
+            "purpose": purpose,
+            "audience": own[0].audience if own else "",
+        },
+    )
+
+
+def name_the_rest(units: UnitOfWorkFactory) -> None:
+    """Name the documents that an earlier release accepted, a case at a time."""
+    with units() as uow:
+        if uow.count(Document) == uow.count(DocumentName):
+            return
+        named = uow.tally(DocumentName, ("case",))
+        cases = [k[0] for k, n in uow.tally(Document, ("case",)).items() if n > named.get(k, 0)]
+    for case in cases:
+        with units() as uow:
+            done = {one.id for one in uow.find(DocumentName, case=case)}
+            for document in uow.find(Document, case=case, order_by="accepted_at"):
+                if document.id not in done:
+                    name_document(document, uow)
+            uow.commit()
+
+
+def names_of(documents: Collection[str], uow: UnitOfWork) -> dict[str, DocumentName]:
+    """By id; a document of an earlier release has none for a minute after the upgrade."""
+    return {one.id: one for one in uow.find(DocumentName, id=tuple(documents))}
