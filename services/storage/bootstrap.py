@@ -44,13 +44,13 @@ from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.service import Consumer, Service, Tick
-from shared.web import projection
+from shared.web import projection, titles
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 
 NAME = "storage"
 MOUNT = "/library"
-RECORDS = (*OWN_RECORDS, *projection.RECORDS)
+RECORDS = (*OWN_RECORDS, *projection.RECORDS, *titles.RECORDS)
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
 KEY_JOBS_SECONDS = 5.0
@@ -162,4 +162,5 @@ def consumers(log: Log, clock: Clock) -> dict[str, Consumer]:
         **projection.consumers(),
         **{name: partial(consumer, log=log, clock=clock) for name, consumer in settling.items()},
         "case.opened": facts.on_case_opened,
+        "document.named": titles.on_document_named,
     }

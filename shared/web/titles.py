@@ -1,0 +1,55 @@
+"""What documents are called, as redaction and storage know it from the front desk's events."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from shared.contracts.envelope import Event
+from shared.domain.document_names import title_of
+from shared.ports.records import Record
+from shared.ports.unit_of_work import UnitOfWork
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentTitle:
+    """A document's short reference and what it is; ``id`` is the document's.
+
+    ``audience`` is whom the partnership wrote it for, where that is one recipient.
+    """
+
+    id: str
+    case: str
+    reference: str = ""
+    purpose: str = ""
+    audience: str = ""
+
+    @property
+    def title(self) -> str:
+        """``Health return``."""
+        return title_of(self.purpose)
+
+    @property
+    def called(self) -> str:
+        """``H-03 Health return``."""
+        return f"{self.reference} {self.title}".strip()
+
+
+RECORDS: tuple[Record, ...] = (Record(DocumentTitle, "document_title", indexed=(("case",),)),)
+
+
+def on_document_named(event: Event, uow: UnitOfWork) -> None:
+    """Keep the name; a document is named once, so a repetition changes nothing."""
+    body = event.body
+    if not uow.count(DocumentTitle, id=body["document"]):
+        uow.add(
+            DocumentTitle(
+                body["document"], event.case, body["reference"], body["purpose"], body["audience"]
+            )
+        )
+
+
+def titles_of(documents: Collection[str], uow: UnitOfWork) -> dict[str, DocumentTitle]:
+    """By id, for each of them; one whose name was not heard of yet is just a ``Document``."""
+    known = uow.find(DocumentTitle, id=tuple(documents)) if documents else []
+    return {one: DocumentTitle(one, "") for one in documents} | {one.id: one for one in known}
