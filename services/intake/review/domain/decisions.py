@@ -1,8 +1,10 @@
 """The partners' decision: rapid review, outcome, rationale, national view; one signature per seat.
 
-    draft ──prepare──▶ checking ──cleared──▶ open ──last signature──▶ complete
-      ▲                   │ blocked              │
-      └───── any edit ────┴──────────────────────┘   (a new version; signatures so far are void)
+    draft ──prepare──▶ checking ──cleared──▶ (waiting ──▶) open ──last signature──▶ complete
+      ▲                   │ blocked             │            │
+      └───── any edit ────┴─────────────────────┴────────────┘   (a new version voids signatures)
+
+A cleared version waits while the Panel's copy of its rapid review document is not approved.
 
 Rules kept here: a version that is not cleared is never signed; a signature binds one seat to one
 content hash; a complete decision never changes; without the notification's reference nothing is
@@ -21,11 +23,13 @@ from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused
 
 FORMAT = "lockgate-decision/1"
+FORMAT_WITH_DOCUMENT = "lockgate-decision/2"
 MAX_ANNEXES = 500
+MAX_COVER_LINE = 100
 
 
 class Seat(StrEnum):
-    """The three safeguarding partners. Three roles, not three rows: one signature each."""
+    """The three safeguarding partners. Every case has one seat of each, and may have more."""
 
     LA = "la"
     ICB = "icb"
@@ -47,6 +51,37 @@ _SEATS = {
     Seat.ICB: "Integrated care board",
     Seat.POLICE: "Police",
 }
+
+
+@dataclass(frozen=True, slots=True)
+class CaseSeat:
+    """One seat of one case: a partner's first, which every case has, or a further one.
+
+    ``body`` is the name of the organisation; a further seat has one. A first seat has a row only
+    once it is named. The number of a seat that was ``removed`` is not given again.
+    """
+
+    id: str
+    case: str
+    partner: Seat
+    number: int = 1
+    body: str = ""
+    removed: bool = False
+
+    @property
+    def value(self) -> str:
+        """Its code: ``icb`` for the first care board, ``icb-2`` for the second."""
+        return seat_code(self.partner, self.number)
+
+    @property
+    def called(self) -> str:
+        """The seat for people."""
+        return f"{self.partner.called} ({self.body})" if self.body else self.partner.called
+
+
+def seat_code(partner: Seat, number: int | None) -> str:
+    """The code of a partner's seat; without a number, of the first."""
+    return partner.value if number in {None, 1} else f"{partner.value}-{number}"
 
 
 class Outcome(StrEnum):
@@ -125,7 +160,10 @@ class Answer:
 
 @dataclass(frozen=True, slots=True)
 class Content:
-    """Everything that is signed. Text holds labels from the register, never identifiers."""
+    """Everything that is signed. Text holds labels from the register, never identifiers.
+
+    The rapid review is either text, or the document ``review_document``, the first of the annexes.
+    """
 
     rapid_review: str
     outcome: Outcome
@@ -134,11 +172,16 @@ class Content:
     national_reason: str
     answers: tuple[Answer, ...]
     annexes: tuple[str, ...] = ()
+    review_document: str = ""
 
     def check(self) -> None:
         """Raises Invalid for what a decision cannot go without."""
         for text, code, what in (
-            (self.rapid_review, "rapid-review-required", "the rapid review"),
+            (
+                self.rapid_review or self.review_document,
+                "rapid-review-required",
+                "the rapid review",
+            ),
             (self.rationale, "rationale-required", "the rationale"),
             (self.national_reason, "national-reason-required", "why"),
         ):
@@ -158,6 +201,7 @@ class DecisionState(StrEnum):
     DRAFT = "draft"
     CHECKING = "checking"
     BLOCKED = "blocked"
+    WAITING = "waiting"
     OPEN = "open"
     COMPLETE = "complete"
 
@@ -168,6 +212,7 @@ class Decision:
 
     ``blocked_places`` is how often the text, or a dissent's reasons, were found to identify
     somebody. That may be after the last signature: by a name that was registered since.
+    ``checked_fully`` is None for a text that was only compared with the register.
     """
 
     id: str
@@ -181,6 +226,7 @@ class Decision:
     signatures: str = ""
     receipt: str = ""
     revision: int = 0
+    checked_fully: bool | None = None
 
     @property
     def must_change(self) -> bool:
@@ -202,6 +248,7 @@ class DecisionVersion:
     outcome: Outcome
     made_by: str
     made_at: datetime
+    review_document: str | None = None
 
 
 class SignatureState(StrEnum):
@@ -235,6 +282,12 @@ class Signature:
     as_delegate: bool = False
     reason_object: str = ""
     revision: int = 0
+    seat_number: int | None = None
+
+    @property
+    def seat_code(self) -> str:
+        """The code of the case's seat."""
+        return seat_code(self.seat, self.seat_number)
 
 
 @dataclass(frozen=True, slots=True)
@@ -250,11 +303,26 @@ class Appointment:
     valid_until: date | None
     recorded_by: str
     recorded_at: datetime
+    seat_number: int | None = None
+    sealed_post: bytes | None = None
+
+    @property
+    def seat_code(self) -> str:
+        """The code of the case's seat."""
+        return seat_code(self.seat, self.seat_number)
 
 
 def version_id(decision: str, version: int) -> str:
     """The key of one version."""
     return f"{decision}.{version}"
+
+
+def check_cover_line(untrusted: str, code: str, what: str) -> str:
+    """A post or the name of a body as one line of the pack's cover; raises Invalid ``code``."""
+    line = " ".join(untrusted.split())
+    if len(line) > MAX_COVER_LINE or not line.isprintable():
+        raise Invalid(code, f"Enter {what} as plain text of at most {MAX_COVER_LINE} characters.")
+    return line
 
 
 def check_valid(appointment: Appointment, today: date) -> None:
@@ -278,16 +346,24 @@ def check_signable(decision: Decision, version: int, content_hash: str) -> None:
 
 
 def missing_seats(signatures: Iterable[Signature]) -> tuple[Seat, ...]:
-    """The seats without a signature that stands and is checked."""
-    signed = {one.seat for one in signatures if one.state is SignatureState.SIGNED}
-    return tuple(seat for seat in Seat if seat not in signed)
+    """The partners whose first seat has no signature that stands and is checked."""
+    firsts = [CaseSeat("", "", partner) for partner in Seat]
+    return tuple(one.partner for one in unsigned(firsts, signatures))
+
+
+def unsigned(seats: Iterable[CaseSeat], signatures: Iterable[Signature]) -> tuple[CaseSeat, ...]:
+    """Those of a case's seats without a signature that stands and is checked."""
+    signed = {one.seat_code for one in signatures if one.state is SignatureState.SIGNED}
+    return tuple(seat for seat in seats if seat.value not in signed)
 
 
 def content_json(case: str, content: Content) -> bytes:
     """The canonical bytes that are hashed, sealed, checked for identifiers and signed."""
+    document = {"review_document": content.review_document} if content.review_document else {}
     return canonical(
         {
-            "format": FORMAT,
+            **document,
+            "format": FORMAT_WITH_DOCUMENT if document else FORMAT,
             "case": case,
             "rapid_review": content.rapid_review,
             "outcome": content.outcome.value,
@@ -318,6 +394,7 @@ def read_content(data: bytes) -> Content:
                 for one in raw["answers"]
             ),
             annexes=tuple(raw["annexes"]),
+            review_document=raw.get("review_document", ""),
         )
     except (ValueError, KeyError, TypeError) as error:
         raise Corrupt("decision-content", "The decision cannot be read.") from error

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from hashlib import sha256
 
-from services.intake.domain.documents import Document, DocumentState
+from services.intake.domain.documents import OwnDocument
 from services.intake.handlers.desk import Desk
 from services.intake.review.domain.decisions import (
     Content,
@@ -15,10 +15,18 @@ from services.intake.review.domain.decisions import (
     DecisionVersion,
     content_json,
     read_content,
+    unsigned,
     version_id,
 )
+from services.intake.review.domain.signed_texts import PanelCopy
+from services.intake.review.handlers.annexes import check_annexes, is_approved
 from services.intake.review.handlers.cases import sin_reference
 from services.intake.review.handlers.clockwork import open_case_record
+from services.intake.review.handlers.completing import complete_if_signed, draft_pack
+from services.intake.review.handlers.seats import seats_of, serving, signatures_on
+from shared.contracts.envelope import Event
+from shared.domain.audience import AudienceKind
+from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
@@ -43,9 +51,11 @@ def save_decision(
 
     ``based_on`` is the version that was edited (0 for none). Raises Conflict ``decision-changed``
     when that is no longer the current one, Invalid ``annex-unknown`` for a document that is not an
-    accepted one of this case.
+    accepted one of this case, Invalid ``review-document`` for one that is not its rapid review or
+    comes with a text besides.
     """
     open_case_record(case, uow)
+    content = _review_first(case, content, uow)
     check_annexes(case, content.annexes, uow)
     current = current_decision(case, uow)
     if current and current.state is DecisionState.COMPLETE:
@@ -59,15 +69,14 @@ def save_decision(
     return version
 
 
-def check_annexes(case: str, annexes: tuple[str, ...], uow: UnitOfWork) -> None:
-    """Raises Invalid ``annex-unknown`` for one that is not, or no longer, an accepted document."""
-    known = {one.id for one in uow.find(Document, case=case, state=DocumentState.ACCEPTED)}
-    if not known.issuperset(annexes):
-        raise Invalid(
-            "annex-unknown",
-            "An annex was taken back or replaced. Choose the annexes again among the accepted "
-            "documents of this case.",
-        )
+def _review_first(case: str, content: Content, uow: UnitOfWork) -> Content:
+    review = content.review_document
+    if not review:
+        return content
+    known = uow.count(OwnDocument, id=review, case=case, purpose=RAPID_REVIEW)
+    if not known or content.rapid_review:
+        raise Invalid("review-document", "Give either this case's rapid review document or a text.")
+    return replace(content, annexes=(review, *(one for one in content.annexes if one != review)))
 
 
 def _seal_version(
@@ -89,6 +98,7 @@ def _seal_version(
         outcome=content.outcome,
         made_by=by,
         made_at=desk.clock.now(),
+        review_document=content.review_document or None,
     )
     desk.vault.seal(version.object, decision_context(version), [data], Actor(by, "write-decision"))
     return version
@@ -144,34 +154,78 @@ def prepare_decision(
     check_annexes(found.case, found.annexes, uow)
     content_of(found, by=by, purpose="prepare-decision", desk=desk).check()
     _log(found, "decision-prepared", by, desk)
-    uow.save(replace(decision, state=DecisionState.CHECKING, blocked_places=0))
-    uow.emit(
-        "decision.prepared",
-        case=decision.case,
-        aggregate=decision_id,
-        body={
-            "decision": decision_id,
-            "version": version,
-            "object": found.object,
-            "content_hash": found.content_hash,
-        },
-    )
+    _check(decision, uow)
     return uow.get(Decision, decision_id)
+
+
+def _check(decision: Decision, uow: UnitOfWork) -> None:
+    uow.save(replace(decision, state=DecisionState.CHECKING, blocked_places=0, checked_fully=True))
+    uow.emit(
+        "decision.prepared", case=decision.case, aggregate=decision.id, body=to_check(decision, uow)
+    )
+
+
+def current_version(decision: Decision, uow: UnitOfWork) -> DecisionVersion:
+    """The version that a decision stands at."""
+    return uow.get(DecisionVersion, version_id(decision.id, decision.version))
+
+
+def to_check(decision: Decision, uow: UnitOfWork) -> dict[str, str | int]:
+    """What redaction needs to find the current version's text."""
+    return {
+        "decision": decision.id,
+        "version": decision.version,
+        "object": current_version(decision, uow).object,
+        "content_hash": decision.content_hash,
+    }
 
 
 def decision_cleared(
     decision_id: str, version: int, content_hash: str, *, uow: UnitOfWork, desk: Desk
 ) -> None:
-    """Open a checked version for signature; an older version's clearance changes nothing."""
+    """Open a checked version for signature; an older version's clearance changes nothing.
+
+    It waits while the Panel's copy of its rapid review is not approved: partners sign what leaves.
+    """
     decision = uow.get(Decision, decision_id)
     if (decision.version, decision.content_hash) != (version, content_hash):
         return
     if decision.state is not DecisionState.CHECKING:
         return
     found = uow.get(DecisionVersion, version_id(decision_id, version))
+    if found.review_document and not is_approved(found.review_document, uow):
+        uow.save(replace(decision, state=DecisionState.WAITING))
+        return
     _log(found, "decision-opened", "intake", desk)
     uow.save(replace(decision, state=DecisionState.OPEN))
-    ask_to_sign(decision, dict(desk.staff.signatories(decision.case, uow)), uow)
+    # Signatures are there already where a version was blocked after it had opened.
+    missing = {
+        one.value for one in unsigned(seats_of(found.case, uow), signatures_on(decision, uow))
+    }
+    if not missing:
+        complete_if_signed(decision_id, uow, desk)
+        return
+    asked = [one.person for one in serving(found.case, uow, desk) if one.seat_code in missing]
+    ask_to_sign(decision, asked, uow)
+    draft_pack(decision, uow, desk)
+
+
+def on_document_proved(event: Event, uow: UnitOfWork) -> None:
+    """``document.proved``: keep the Panel's copy, and check again a decision that waited for it."""
+    body = event.body
+    if body["audience"] != AudienceKind.PANEL:
+        return
+    copy = PanelCopy(body["document"], event.case, tuple(body["editions"]), event.occurred_at)
+    known = uow.find(PanelCopy, id=copy.id)
+    if not known:
+        uow.add(copy)
+    elif known[0].told_at <= copy.told_at:
+        uow.save(copy)
+    # One that is being checked is asked for again too: its clearance may be passing this event.
+    states = (DecisionState.WAITING, DecisionState.CHECKING)
+    for decision in uow.find(Decision, case=event.case, state=states):
+        if current_version(decision, uow).review_document == copy.id:
+            _check(decision, uow)
 
 
 def ask_to_sign(decision: Decision, people: Collection[str], uow: UnitOfWork) -> None:

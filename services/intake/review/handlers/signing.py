@@ -1,52 +1,78 @@
-"""Three seats sign one content hash; the last one completes the decision and sends it on its way.
+"""Every seat signs one content hash; the last completes the decision and sends it on its way.
 
 A dissent signs with reasons. The reasons leave with the pack, so they are checked for identifiers
 like the decision itself: until cleared the signature is being checked, and if they are blocked the
-same seat signs again in other words. That may be after they were cleared, as long as a seat is
-missing: a name that was registered since is found then.
+same seat signs again in other words, or a second reader passes them. They may be blocked after they
+were cleared, as long as a seat is missing: a name that was registered since is found then.
 """
 
 from __future__ import annotations
 
-import json
 from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256
 
-from services.intake.handlers.desk import Desk, service_actor
+from services.intake.handlers.desk import Desk
 from services.intake.log_entries import log_made_again
 from services.intake.review.domain.cases import check_text
-from services.intake.review.domain.clocks import ClockFact, FactKind
 from services.intake.review.domain.decisions import (
     Appointment,
     Decision,
     DecisionState,
-    DecisionVersion,
-    Outcome,
     Seat,
     Signature,
     SignatureState,
+    check_cover_line,
     check_signable,
     check_valid,
-    missing_seats,
+    seat_code,
+    unsigned,
     version_id,
 )
+from services.intake.review.handlers.annexes import check_annexes, is_approved
 from services.intake.review.handlers.cases import sin_reference
-from services.intake.review.handlers.clockwork import keep_fact, open_case_record
+from services.intake.review.handlers.clockwork import open_case_record
+from services.intake.review.handlers.completing import (
+    SIGNATURES_FORMAT,
+    complete_if_signed,
+    draft_pack,
+    reason_context,
+    reason_of,
+)
 from services.intake.review.handlers.decisions import (
     ask_to_sign,
-    check_annexes,
     current_decision,
+    current_version,
     decision_blocked,
+)
+from services.intake.review.handlers.seats import (
+    POST,
+    appointment_of,
+    seat_called,
+    seats_of,
+    serving,
+    signatures_on,
 )
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import Actor, LogEntry, ObjectContext
+from shared.ports.vault import Actor, LogEntry
 
-SIGNATURES_FORMAT = "lockgate-signatures/1"
+__all__ = [
+    "SIGNATURES_FORMAT",
+    "Signing",
+    "appoint",
+    "appointment_of",
+    "dissent_blocked",
+    "dissent_cleared",
+    "reason_context",
+    "reason_of",
+    "reasons_to_check",
+    "sign_decision",
+    "signatures_on",
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,16 +107,21 @@ def appoint(
     desk: Desk,
     delegate: bool = False,
     valid_until: date | None = None,
+    number: int = 1,
+    post: str = "",
 ) -> Appointment:
     """Let a person sign for a seat on a case, a delegate until a last day that is included.
 
-    A new appointment for the same person replaces the earlier one; both stay on record. Where a
+    ``number`` says which of the partner's seats; ``post`` stands beside their name in the pack. A
+    new appointment for the same person replaces the earlier one; both stay on record. Where a
     decision waits for the seat already, the person is told. Raises Conflict ``seat-held`` when the
-    person already signs for another seat of the case.
+    person already signs for another seat of the case; Invalid ``seat-unknown`` or ``post``.
     """
     open_case_record(case, uow)
+    code = seat_called(case, seat_code(seat, number), uow).value
+    post = check_cover_line(post, "post", "the post")
     held = appointment_of(case, person, uow)
-    if held and held.seat is not seat:
+    if held and held.seat_code in {one.value for one in seats_of(case, uow)} - {code}:
         raise Conflict("seat-held", "This person already signs for another partner.")
     appointment = Appointment(
         id=new_id("apt"),
@@ -102,6 +133,8 @@ def appoint(
         valid_until=valid_until,
         recorded_by=by,
         recorded_at=desk.clock.now(),
+        seat_number=number,
+        sealed_post=desk.seal_text(case, POST, post) if post else None,
     )
     desk.vault.log(
         LogEntry(
@@ -111,7 +144,7 @@ def appoint(
             {
                 "actor": by,
                 "person": person,
-                "seat": seat.value,
+                "seat": code,
                 "delegate": int(delegate),
                 "until": str(valid_until or ""),
             },
@@ -119,51 +152,46 @@ def appoint(
     )
     uow.add(appointment)
     desk.staff.grant(case, person, Role.SIGNATORY, seat.audience, by=by, uow=uow)
-    _ask_late(appointment, uow)
+    _ask_late(appointment, uow, desk)
     return appointment
 
 
-def _ask_late(appointment: Appointment, uow: UnitOfWork) -> None:
+def _ask_late(appointment: Appointment, uow: UnitOfWork, desk: Desk) -> None:
     """Ask whoever is appointed after a decision was opened for signature."""
     decision = current_decision(appointment.case, uow)
     if decision is None or decision.state is not DecisionState.OPEN:
         return
-    if appointment.seat in missing_seats(signatures_on(decision, uow)):
+    missing = unsigned(seats_of(decision.case, uow), signatures_on(decision, uow))
+    if appointment.seat_code in {one.value for one in missing}:
         ask_to_sign(decision, [appointment.person], uow)
-
-
-def appointment_of(case: str, person: str, uow: UnitOfWork) -> Appointment | None:
-    """The person's last appointment on the case."""
-    found = uow.find(
-        Appointment, case=case, person=person, order_by="recorded_at", descending=True, limit=1
-    )
-    return found[0] if found else None
-
-
-def signatures_on(decision: Decision, uow: UnitOfWork) -> list[Signature]:
-    """The signatures on the current version, in order of signing."""
-    return uow.find(Signature, decision=decision.id, version=decision.version, order_by="signed_at")
+    draft_pack(decision, uow, desk)
 
 
 def sign_decision(given: Signing, *, uow: UnitOfWork, desk: Desk) -> Signature:
     """Sign or dissent for the person's seat; the last seat completes the decision.
 
     Raises Refused ``sign-in-again``, ``not-a-signatory``, ``delegation-expired`` or
-    ``delegation-not-yet``; Conflict ``decision-not-open``, ``decision-changed``, ``seat-signed`` or
-    ``notification-unrecorded``; Invalid ``annex-unknown`` for an annex that was taken back.
+    ``delegation-not-yet``; Conflict ``decision-not-open``, ``decision-changed``, ``seat-signed``,
+    ``notification-unrecorded`` or ``review-not-approved``; Invalid ``annex-unknown`` for an annex
+    that was taken back.
     """
     decision = uow.get(Decision, given.decision)
     appointment = _entitled(decision, given, uow, desk)
     check_signable(decision, given.version, given.content_hash)
     sin_reference(decision.case, uow)
-    version = uow.get(DecisionVersion, version_id(decision.id, decision.version))
+    version = current_version(decision, uow)
     check_annexes(decision.case, version.annexes, uow)
-    voided = _voided(decision, appointment.seat, uow)
+    if version.review_document and not is_approved(version.review_document, uow):
+        raise Conflict(
+            "review-not-approved", "The Panel's copy of the rapid review must be approved again."
+        )
+    voided = _voided(decision, appointment.seat_code, uow)
     uow.save(decision)  # of two signatures at once one waits here, before it is on the log
     signature = _make(decision, appointment, given, voided, desk)
     uow.add(signature)
     if signature.state is SignatureState.CHECKING:
-        _send_to_check(signature, given.reason, uow)
+        body = reasons_to_check(signature, given.reason)
+        uow.emit("decision.prepared", case=signature.case, aggregate=signature.id, body=body)
     else:
         _count(signature, uow, desk)
     return signature
@@ -173,16 +201,17 @@ def _entitled(decision: Decision, given: Signing, uow: UnitOfWork, desk: Desk) -
     if not given.reauthenticated:
         raise Refused("sign-in-again", "Prove that it is you, then sign.")
     appointment = appointment_of(decision.case, given.person, uow)
-    serving = dict(desk.staff.signatories(decision.case, uow))
-    if appointment is None or serving.get(given.person) is not appointment.seat:
+    people = dict(desk.staff.signatories(decision.case, uow))
+    seats = {one.value for one in seats_of(decision.case, uow)}
+    if appointment is None or given.person not in people or appointment.seat_code not in seats:
         raise Refused("not-a-signatory", "You do not sign for a partner on this case.")
     check_valid(appointment, desk.today())
     return appointment
 
 
-def _voided(decision: Decision, seat: Seat, uow: UnitOfWork) -> int:
+def _voided(decision: Decision, seat: str, uow: UnitOfWork) -> int:
     """How many dissents of the seat were blocked; raises Conflict ``seat-signed`` for any other."""
-    earlier = [one for one in signatures_on(decision, uow) if one.seat is seat]
+    earlier = [one for one in signatures_on(decision, uow) if one.seat_code == seat]
     if any(one.state is not SignatureState.BLOCKED for one in earlier):
         raise Conflict("seat-signed", "Your partner agency has already signed this version.")
     return len(earlier)
@@ -196,13 +225,13 @@ def _make(
         "actor": given.person,
         "decision": decision.id,
         "version": decision.version,
-        "seat": appointment.seat.value,
+        "seat": appointment.seat_code,
         "content_hash": decision.content_hash,
         "dissents": int(given.dissents),
         "delegate": int(appointment.delegate),
     }
     # a seat whose dissent was voided signs anew, perhaps with the same facts
-    about = f"signed-{version_id(decision.id, decision.version)}-{appointment.seat.value}-{voided}"
+    about = f"signed-{version_id(decision.id, decision.version)}-{appointment.seat_code}-{voided}"
     logged = log_made_again(about, "decision-signed", decision.case, facts, desk.vault)
     signature = Signature(
         id=new_id("sig"),
@@ -217,13 +246,9 @@ def _make(
         log_index=logged.index,
         entry_hash=logged.entry_hash,
         as_delegate=appointment.delegate,
+        seat_number=appointment.seat_number,
     )
     return _with_reasons(signature, reasons, desk) if reasons else signature
-
-
-def reason_context(signature: Signature) -> ObjectContext:
-    """What a dissent's reasons are bound to."""
-    return ObjectContext(signature.case, signature.id, signature.version, "decision")
 
 
 def _with_reasons(signature: Signature, reasons: bytes, desk: Desk) -> Signature:
@@ -240,18 +265,14 @@ def _reason_json(reason: str) -> bytes:
     return canonical({"reason": check_text(reason, "reason-required", "why you dissent")})
 
 
-def _send_to_check(signature: Signature, reason: str, uow: UnitOfWork) -> None:
-    uow.emit(
-        "decision.prepared",
-        case=signature.case,
-        aggregate=signature.id,
-        body={
-            "decision": signature.id,
-            "version": signature.version,
-            "object": signature.reason_object,
-            "content_hash": sha256(_reason_json(reason)).hexdigest(),
-        },
-    )
+def reasons_to_check(signature: Signature, reason: str) -> dict[str, str | int]:
+    """What redaction needs to find the reasons of a dissent."""
+    return {
+        "decision": signature.id,
+        "version": signature.version,
+        "object": signature.reason_object,
+        "content_hash": sha256(_reason_json(reason)).hexdigest(),
+    }
 
 
 def dissent_cleared(signature_id: str, *, uow: UnitOfWork, desk: Desk) -> None:
@@ -281,8 +302,9 @@ def dissent_blocked(signature_id: str, places: int, *, uow: UnitOfWork, desk: De
     uow.save(replace(signature, state=SignatureState.BLOCKED))
     uow.save(decision)  # a last signature at the same time is told to try again
     if decision.version == signature.version and decision.state is DecisionState.OPEN:
-        serving = desk.staff.signatories(decision.case, uow)
-        ask_to_sign(decision, [one for one, seat in serving if seat is signature.seat], uow)
+        people = serving(decision.case, uow, desk)
+        asked = [one.person for one in people if one.seat_code == signature.seat_code]
+        ask_to_sign(decision, asked, uow)
 
 
 def _count(signature: Signature, uow: UnitOfWork, desk: Desk) -> None:
@@ -293,98 +315,8 @@ def _count(signature: Signature, uow: UnitOfWork, desk: Desk) -> None:
         body={
             "decision": signature.decision,
             "version": signature.version,
-            "seat": signature.seat.value,
+            "seat": signature.seat_code,
             "person": signature.person,
         },
     )
-    decision = uow.get(Decision, signature.decision)
-    if not missing_seats(signatures_on(decision, uow)):
-        _complete(decision, uow, desk)
-
-
-def _complete(decision: Decision, uow: UnitOfWork, desk: Desk) -> None:
-    version = uow.get(DecisionVersion, version_id(decision.id, decision.version))
-    reference = sin_reference(decision.case, uow)
-    now = desk.clock.now()
-    sealed = _seal_signatures(decision, uow, desk)
-    facts: dict[str, str | int] = {
-        "actor": "intake",
-        "decision": decision.id,
-        "version": decision.version,
-        "content_hash": decision.content_hash,
-        "signatures": sealed,
-        "sin_reference": reference,
-    }
-    log_made_again(
-        f"completed-{version.id}", "decision-completed", decision.case, facts, desk.vault
-    )
-    uow.save(replace(decision, state=DecisionState.COMPLETE, completed_at=now, signatures=sealed))
-    uow.emit(
-        "decision.completed",
-        case=decision.case,
-        aggregate=decision.id,
-        body={
-            "decision": decision.id,
-            "version": decision.version,
-            "object": version.object,
-            "signatures": sealed,
-            "content_hash": decision.content_hash,
-            "sin_reference": reference,
-            "annexes": list(version.annexes),
-        },
-    )
-    if version.outcome is Outcome.COMMISSION:
-        _start_review_clock(decision, uow, desk)
-
-
-def _seal_signatures(decision: Decision, uow: UnitOfWork, desk: Desk) -> str:
-    """Seal the standing signatures as one object whose id follows what is signed and by whom."""
-    standing = [one for one in signatures_on(decision, uow) if one.state is SignatureState.SIGNED]
-    data = canonical(
-        {
-            "format": SIGNATURES_FORMAT,
-            "decision": decision.id,
-            "version": decision.version,
-            "content_hash": decision.content_hash,
-            "signatures": [_signature_json(one, desk) for one in standing],
-        }
-    )
-    context = ObjectContext(decision.case, decision.id, decision.version, "receipt")
-    key = f"{version_id(decision.id, decision.version)}.sig.{sha256(data).hexdigest()[:16]}"
-    return desk.vault.seal(key, context, [data], service_actor("complete-decision")).object
-
-
-def _signature_json(one: Signature, desk: Desk) -> dict[str, object]:
-    reason = reason_of(one, service_actor("complete-decision"), desk) if one.dissents else ""
-    return {
-        "id": one.id,
-        "seat": one.seat.value,
-        "person": one.person,
-        "signed_at": one.signed_at.isoformat(),
-        "content_hash": one.content_hash,
-        "dissents": one.dissents,
-        "as_delegate": one.as_delegate,
-        "log_index": one.log_index,
-        "entry_hash": one.entry_hash,
-        "reason": reason,
-    }
-
-
-def reason_of(signature: Signature, actor: Actor, desk: Desk) -> str:
-    """A dissent's reasons; the opening is on the log."""
-    reason = desk.vault.read(signature.reason_object, reason_context(signature), actor)
-    return str(json.loads(reason)["reason"])
-
-
-def _start_review_clock(decision: Decision, uow: UnitOfWork, desk: Desk) -> None:
-    now = desk.clock.now()
-    fact = ClockFact(
-        id=f"fact-{decision.id}",
-        case=decision.case,
-        kind=FactKind.LCSPR_DECIDED,
-        happened_at=now,
-        recorded_at=now,
-        recorded_by="intake",
-        evidence=decision.id,
-    )
-    keep_fact(fact, uow=uow, desk=desk)
+    complete_if_signed(signature.decision, uow, desk)

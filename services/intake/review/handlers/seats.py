@@ -1,0 +1,87 @@
+"""The seats of a case: one for each partner, and further ones where a case crosses borders."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+
+from services.intake.handlers.desk import Desk
+from services.intake.review.domain.decisions import (
+    Appointment,
+    CaseSeat,
+    Decision,
+    Seat,
+    Signature,
+    seat_code,
+)
+from shared.domain.errors import Invalid
+from shared.ports.unit_of_work import UnitOfWork
+
+POST = "signatory-post"
+"""The purpose under which an appointment's post is sealed."""
+
+
+def seat_id(case: str, partner: Seat, number: int) -> str:
+    """The key of one seat."""
+    return f"{case}.{seat_code(partner, number)}"
+
+
+def seats_of(case: str, uow: UnitOfWork) -> tuple[CaseSeat, ...]:
+    """Every seat that must sign, in the order of the partners."""
+    return seats_by_case([case], uow)[case]
+
+
+def seats_by_case(cases: Collection[str], uow: UnitOfWork) -> dict[str, tuple[CaseSeat, ...]]:
+    """The seats of several cases, in one question to the database."""
+    kept = uow.find(CaseSeat, case=tuple(cases), removed=False)
+    return {case: _with_firsts(case, [one for one in kept if one.case == case]) for case in cases}
+
+
+def _with_firsts(case: str, kept: Iterable[CaseSeat]) -> tuple[CaseSeat, ...]:
+    firsts = (CaseSeat(seat_id(case, partner, 1), case, partner) for partner in Seat)
+    seats = {one.id: one for one in (*firsts, *kept)}.values()
+    return tuple(sorted(seats, key=lambda one: (list(Seat).index(one.partner), one.number)))
+
+
+def seat_called(case: str, code: str, uow: UnitOfWork) -> CaseSeat:
+    """The seat with this code; raises Invalid ``seat-unknown``."""
+    for seat in seats_of(case, uow):
+        if seat.value == code:
+            return seat
+    raise Invalid("seat-unknown", "Choose one of the seats of this case.")
+
+
+def seats_that_signed(
+    case: str, signatures: Iterable[Signature], uow: UnitOfWork
+) -> tuple[CaseSeat, ...]:
+    """The seats of a complete decision, whatever was added or removed since."""
+    signed = {one.seat_code for one in signatures}
+    ever = _with_firsts(case, uow.find(CaseSeat, case=case))
+    return tuple(one for one in ever if one.value in signed)
+
+
+def appointment_of(case: str, person: str, uow: UnitOfWork) -> Appointment | None:
+    """The person's last appointment on the case."""
+    found = uow.find(
+        Appointment, case=case, person=person, order_by="recorded_at", descending=True, limit=1
+    )
+    return found[0] if found else None
+
+
+def serving(case: str, uow: UnitOfWork, desk: Desk) -> list[Appointment]:
+    """The appointments of those who are signatories now: the latest first, delegates last."""
+    people = dict(desk.staff.signatories(case, uow))
+    last = {one.person: one for one in uow.find(Appointment, case=case, order_by="recorded_at")}
+    found = sorted(last.values(), key=lambda one: one.recorded_at, reverse=True)
+    return sorted((one for one in found if one.person in people), key=lambda one: one.delegate)
+
+
+def posts_of(appointments: Sequence[Appointment], desk: Desk) -> dict[str, str]:
+    """By person, the post that their appointment on one case names, where it names one."""
+    sealed = {one.person: one.sealed_post for one in appointments if one.sealed_post}
+    opened = desk.open_texts(appointments[0].case, POST, list(sealed.values())) if sealed else []
+    return dict(zip(sealed, opened, strict=True))
+
+
+def signatures_on(decision: Decision, uow: UnitOfWork) -> list[Signature]:
+    """The signatures on the current version, in order of signing."""
+    return uow.find(Signature, decision=decision.id, version=decision.version, order_by="signed_at")

@@ -1,0 +1,15 @@
+"""Words of a text for signature that a second reader found to identify nobody."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class PassedWords:
+    """One false alarm. ``sealed`` is the words in their paragraph: elsewhere they are not passed."""
+
+    id: str
+    case: str
+    person: str
+    sealed: bytes

@@ -1,0 +1,37 @@
+"""Where a text that partners sign identifies somebody: offsets and a code, never the words."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+REGISTERED = "register"
+"""The category of a value that stands in the case's register; nobody can pass it."""
+MAX_MARKS = 500
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Mark:
+    """Characters ``start`` to ``end`` of one text of a JSON document.
+
+    ``field`` is the way to that text, such as ``rationale`` or ``answers-0-reason``. An empty range
+    stands for something in the text that cannot be placed.
+    """
+
+    field: str
+    start: int
+    end: int
+    category: str
+
+    @classmethod
+    def parse(cls, text: str) -> Mark:
+        """Read what ``str`` wrote; raises ValueError for anything else."""
+        field, start, end, category = text.split(".")
+        return cls(field, int(start), int(end), category)
+
+    @property
+    def passable(self) -> bool:
+        """Whether a second reader may call it a false alarm."""
+        return self.category != REGISTERED
+
+    def __str__(self) -> str:
+        return f"{self.field}.{self.start}.{self.end}.{self.category}"
