@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from services.intake.domain.uploads import Channel
 from shared.domain.document_names import title_of
 
 PARTNERSHIP = "partnership"
@@ -75,6 +76,7 @@ class Document:
     withdrawn_by: str = ""
     withdraw_reason: str = ""
     revision: int = 0
+    channel: Channel | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,6 +132,8 @@ class WorkStage(StrEnum):
     WAITING = "waiting"
     READING = "reading"
     PROPOSED = "proposed"
+    SUBMITTED = "submitted"
+    APPROVED = "approved"
     PROVED = "proved"
     BLOCKED = "blocked"
     QUARANTINED = "quarantined"
@@ -144,9 +148,11 @@ _STAGES = {
     WorkStage.WAITING: "Waiting to be read",
     WorkStage.READING: "Being read",
     WorkStage.PROPOSED: "Ready for redaction",
-    WorkStage.PROVED: "Redacted and proved",
-    WorkStage.BLOCKED: "Blocked: needs a redaction officer",
-    WorkStage.QUARANTINED: "Quarantined: needs a person",
+    WorkStage.SUBMITTED: "Waits for approval",
+    WorkStage.APPROVED: "Approved: the redacted copy is being made",
+    WorkStage.PROVED: "Redacted and checked",
+    WorkStage.BLOCKED: "Stopped at the last check: needs a redaction officer",
+    WorkStage.QUARANTINED: "Held back: needs a redaction officer",
 }
 
 

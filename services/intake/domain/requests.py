@@ -66,8 +66,8 @@ class RequestState(StrEnum):
 class AgencyRequest:
     """One agency asked on one case. ``day0`` starts its clock; ``sealed_asked`` is the letter.
 
-    ``batch`` ties together what was issued in one action. ``answered_at`` is the first accepted
-    document that still stands, or the nil return.
+    ``batch`` ties together what was issued in one action. ``answered_at`` is when the return was
+    made; ``completed_at`` when somebody said that what came by a page is everything.
     """
 
     id: str
@@ -86,6 +86,21 @@ class AgencyRequest:
     state: RequestState = RequestState.OPEN
     answered_at: datetime | None = None
     revision: int = 0
+    completed_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class RequestDetails:
+    """Who a request is about, whom to ask about it, and what to fill in; ``id`` is the request's.
+
+    ``people`` are labels of the register, ``forms`` uploads of the partnership's own.
+    """
+
+    id: str
+    case: str
+    people: tuple[str, ...] = ()
+    sealed_contact: bytes = b""
+    forms: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

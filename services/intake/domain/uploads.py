@@ -42,6 +42,16 @@ class UploadState(StrEnum):
         return self in {UploadState.ACCEPTED, UploadState.REFUSED, UploadState.ABANDONED}
 
 
+class Channel(StrEnum):
+    """How a person sent a file. Its request stays open until they say that this is everything.
+
+    A program names no channel: its first accepted file answers the request.
+    """
+
+    PAGE = "page"
+    EMAIL = "email"
+
+
 @dataclass(frozen=True, slots=True)
 class Upload:
     """One file on its way in. ``received`` is the offset the next byte belongs at.
@@ -72,6 +82,7 @@ class Upload:
     finished_by: str = ""
     ending: str | None = None
     revision: int = 0
+    channel: Channel | None = None
 
 
 class PartState(StrEnum):

@@ -11,6 +11,7 @@ from datetime import datetime
 from services.redaction.domain.decisions import fingerprint
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import (
+    EntryKind,
     Register,
     check_relatives,
     dump_register,
@@ -18,13 +19,16 @@ from services.redaction.domain.register import (
 )
 from services.redaction.handlers.withdrawals import withdraw_outdated
 from shared.contracts.envelope import Event
-from shared.domain.errors import Conflict
+from shared.domain.errors import Conflict, Refused
 from shared.ports.clock import Clock
-from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 SALT = "redaction-salt"
 LABELS = "redaction-labels"
+MOST_LISTED = 300
+"""As many labels as fit into an event."""
+_LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +93,7 @@ def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
         sealed_labels=b"",
         changed_by="",
         changed_at=at,
+        listed=True,
     )
 
 
@@ -136,16 +141,17 @@ def save_register(
         [text.encode()],
         actor,
     )
-    uow.save(
-        replace(
-            record,
-            version=version,
-            object=sealed.object,
-            entries=len(register.entries),
-            changed_by=person,
-            changed_at=clock.now(),
-        )
+    saved = replace(
+        record,
+        version=version,
+        object=sealed.object,
+        entries=len(register.entries),
+        changed_by=person,
+        changed_at=clock.now(),
+        listed=True,
     )
+    uow.save(saved)
+    _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
     withdraw_outdated(case, before.register, register, uow)
     vault.log(
@@ -157,3 +163,44 @@ def save_register(
         )
     )
     return version
+
+
+def list_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Tell intake the people of the registers that an earlier release kept, each once."""
+    with units() as uow:
+        unlisted = uow.find(CaseRegister, listed=None)
+    for record in unlisted:
+        register = _unless_destroyed(record, vault) if record.version else None
+        with units() as uow:
+            current = uow.get(CaseRegister, record.id)
+            if current.listed:
+                continue
+            uow.save(replace(current, listed=True))
+            if register:
+                _list_people(current, register, uow)
+            uow.commit()
+
+
+def _unless_destroyed(record: CaseRegister, vault: Vault) -> Register | None:
+    try:
+        return open_register(record, vault, Actor("redaction", "list-people")).register
+    except Refused as error:
+        if error.code != "case-key-destroyed":
+            raise
+        return None
+
+
+def _list_people(record: CaseRegister, register: Register, uow: UnitOfWork) -> None:
+    people = [entry for entry in register.entries if entry.kind is EntryKind.PERSON]
+    people.sort(key=lambda entry: _LISTED_AS.get(entry.role, 2))
+    uow.emit(
+        "register.people-listed",
+        case=record.id,
+        aggregate=f"{record.id}.people",
+        body={
+            "version": record.version,
+            "object": record.object,
+            "changed_at": record.changed_at.isoformat(),
+            "labels": [entry.label for entry in people[:MOST_LISTED]],
+        },
+    )
