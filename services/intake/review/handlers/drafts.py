@@ -1,0 +1,134 @@
+"""Saving and reading what several people write. The log gets one entry a sitting, not a key."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from services.intake.handlers.desk import Desk
+from services.intake.log_entries import log_made_again
+from services.intake.review.domain.drafts import Draft, check_text, fingerprint
+from services.intake.review.handlers.case_records import Recording
+from services.intake.review.handlers.clockwork import open_case_record
+from shared.contracts.envelope import canonical
+from shared.domain.ids import new_id
+from shared.ports.unit_of_work import UnitOfWork
+
+_PURPOSE = "draft"
+
+
+@dataclass(frozen=True, slots=True)
+class Typed:
+    """What a form sends: ``seen`` is the fingerprint of the text that it began from.
+
+    ``opening`` is the same for every save from one opening of the page.
+    """
+
+    untrusted_text: str
+    seen: str
+    opening: str
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """One part as it is read: its text, and each colleague's words that were set aside."""
+
+    key: str
+    heading: str
+    hint: str = ""
+    text: str = ""
+    draft: Draft | None = None
+    asides: tuple[tuple[Draft, str], ...] = ()
+
+
+def parts_of(case: str, *, uow: UnitOfWork, desk: Desk) -> dict[str, Part]:
+    """Everything that was written on a case, by part."""
+    drafts = uow.find(Draft, case=case, order_by="aside")
+    opened = _opened(drafts, desk)
+    parts: dict[str, Part] = {}
+    for draft, words in zip(drafts, opened, strict=True):
+        if draft.aside:
+            part = parts[draft.part]
+            parts[draft.part] = replace(part, asides=(*part.asides, (draft, words["text"])))
+        else:
+            parts[draft.part] = Part(draft.part, words["heading"], "", words["text"], draft)
+    return parts
+
+
+def _opened(drafts: Sequence[Draft], desk: Desk) -> list[dict[str, str]]:
+    sealed = [one.sealed for one in drafts]
+    opened = desk.open_texts(drafts[0].case, _PURPOSE, sealed) if drafts else []
+    return [json.loads(one) for one in opened]
+
+
+def write(part: Part, typed: Typed, at: Recording) -> bool:
+    """Keep the text; False where a colleague wrote meanwhile, and it was set aside instead.
+
+    Raises Invalid ``draft-too-long``, Conflict ``case-destroyed``.
+    """
+    open_case_record(at.case, at.uow)
+    text = check_text(typed.untrusted_text)
+    sitting = fingerprint(f"{at.by} {typed.opening}")[:32]
+    found = {one.aside: one for one in at.uow.find(Draft, case=at.case, part=part.key)}
+    standing, own = found.get(""), found.get(sitting)
+    present = _opened([standing], at.desk)[0]["text"] if standing else ""
+    # The same sitting may name an older text: the answer to its last save was lost.
+    unopposed = not standing or standing.sitting == sitting or fingerprint(present) == typed.seen
+    has_news = text != present and (unopposed or fingerprint(text) != typed.seen)
+    if has_news and not unopposed:
+        _keep(own, part, text, sitting, sitting, at)
+        return False
+    if has_news:
+        _keep(standing, part, text, sitting, "", at)
+    if own:
+        at.uow.remove(Draft, own.id)
+    return True
+
+
+def _keep(
+    before: Draft | None, part: Part, text: str, sitting: str, aside: str, at: Recording
+) -> None:
+    words = canonical({"heading": part.heading, "text": text})
+    draft = Draft(
+        id=before.id if before else new_id("dft"),
+        case=at.case,
+        part=part.key,
+        aside=aside,
+        sealed=at.desk.vault.seal_value(at.case, _PURPOSE, words),
+        sitting=sitting,
+        written_by=at.by,
+        written_at=at.desk.clock.now(),
+        authors=tuple(sorted({at.by, *(before.authors if before else ())})),
+        revision=before.revision if before else 0,
+    )
+    if before:
+        at.uow.save(draft)
+    else:
+        at.uow.add(draft)
+    if not before or before.sitting != sitting:
+        facts = {"actor": at.by, "part": part.key, "set_aside": "yes" if aside else "no"}
+        log_made_again(f"{at.case}-{sitting}", "draft-written", at.case, facts, at.desk.vault)
+
+
+def aside_name(draft: Draft) -> str:
+    """How a form names words that were set aside, as they are now."""
+    return f"{draft.id}.{draft.revision}"
+
+
+def settle(part: Part, names: Collection[str], at: Recording) -> None:
+    """Delete the words that were set aside under these names; what changed since stays."""
+    found = at.uow.find(Draft, case=at.case, part=part.key, order_by="aside")
+    gone = [one for one in found if one.aside and aside_name(one) in names]
+    for one in gone:
+        at.uow.remove(Draft, one.id)
+        facts = {"actor": at.by, "part": part.key, "written_by": one.written_by}
+        log_made_again(f"settled-{one.id}", "draft-settled", at.case, facts, at.desk.vault)
+    if gone:  # their words may have been copied
+        authors = {*found[0].authors, *(one.written_by for one in gone)}
+        at.uow.save(replace(found[0], authors=tuple(sorted(authors))))
+
+
+def authors_of(parts: Collection[Part]) -> set[str]:
+    """Everybody who wrote in these."""
+    return {person for one in parts if one.draft for person in one.draft.authors}

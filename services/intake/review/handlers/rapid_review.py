@@ -1,0 +1,146 @@
+"""The rapid review: its sections and safety actions as they stand, and sending it for redaction."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import date
+from pathlib import PurePath
+
+from services.intake.review.domain.case_records import CaseRecord, Values, WrongFields
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.domain.drafts import fingerprint
+from services.intake.review.domain.sections import EQUALITY, SAFETY
+from services.intake.review.handlers.case_records import Recording, holding, values_of
+from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.drafts import Part, Typed, authors_of, parts_of, write
+from services.intake.review.handlers.own_documents import Sending, send_file, send_text
+from services.intake.review.handlers.word_files import Passage
+from shared.domain.audience import AudienceKind
+from shared.domain.document_names import RAPID_REVIEW
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.ids import new_id
+
+SAFETY_ACTION = "safety-action"
+SAFETY_SHARED = "safety-actions-shared"
+
+_REASON = "_without-equality"
+"""The part that holds why nothing stands under equality; no section can have this key."""
+_NO_SECTIONS = (_REASON, f"{AudienceKind.FAMILY}:")
+_REMOVED = "This heading is not on the partnership's list any more. Empty it to leave it out."
+
+
+@dataclass(frozen=True, slots=True)
+class RapidReview:
+    """The draft. ``reason`` says why the section on equality is empty."""
+
+    sections: tuple[Part, ...]
+    actions: tuple[tuple[CaseRecord, Values], ...]
+    reason: Part
+
+    def section(self, key: str) -> Part:
+        """Raises Invalid ``section-missing``."""
+        for one in self.sections:
+            if one.key == key:
+                return one
+        raise Invalid("section-missing", "The rapid review has no such section.")
+
+    @property
+    def is_begun(self) -> bool:
+        """Whether anything stands in a section."""
+        return any(one.text for one in self.sections)
+
+    @property
+    def authors(self) -> set[str]:
+        """Everybody whose words it holds."""
+        recorders = {record.recorded_by for record, _ in self.actions}
+        return authors_of((*self.sections, self.reason)) | recorders
+
+    @property
+    def passages(self) -> list[Passage]:
+        """What its document says: every section in which something stands."""
+        return [one for one in map(self._passage, self.sections) if one.text or one.table]
+
+    def _passage(self, part: Part) -> Passage:
+        if part.key == SAFETY and self.actions:
+            rows = (_row(values) for _, values in self.actions)
+            return Passage(part.heading, part.text, (("Action", "Owner", "By", "Done"), *rows))
+        if part.key == EQUALITY and not part.text and self.reason.text:
+            return Passage(part.heading, f"This section is empty. The reason: {self.reason.text}")
+        return Passage(part.heading, part.text)
+
+
+def _row(action: Values) -> tuple[str, ...]:
+    day = date.fromisoformat(action["due"])
+    done = "Yes" if action["done"] == "yes" else "Not yet"
+    return action["what"], action["owner"], f"{day.day} {day:%B %Y}", done
+
+
+def rapid_review(at: Recording) -> RapidReview:
+    """The partnership's sections, then what was written under headings that it has removed."""
+    written = parts_of(at.case, uow=at.uow, desk=at.desk)
+    sections = [
+        replace(written.pop(one.key, Part(one.key, "")), heading=one.heading, hint=one.hint)
+        for one in at.desk.partnership.sections
+    ]
+    sections += [
+        replace(one, hint=_REMOVED)
+        for one in written.values()
+        if not one.key.startswith(_NO_SECTIONS) and (one.text or one.asides)
+    ]
+    records = holding(SAFETY_ACTION, at.case, at.uow)
+    actions = sorted(zip(records, values_of(records, at.desk), strict=True), key=_by_day)
+    return RapidReview(tuple(sections), tuple(actions), written.get(_REASON, Part(_REASON, "")))
+
+
+def _by_day(action: tuple[CaseRecord, Values]) -> tuple[str, str]:
+    return action[1]["due"], action[1]["what"]
+
+
+def is_needed(at: Recording) -> bool:
+    """False for the kind of notification that starts no rapid review."""
+    return timeline(at.case, at.uow).fact(FactKind.DEATH_WITHOUT_REVIEW) is None
+
+
+def require_needed(at: Recording) -> None:
+    """Raises Conflict ``no-rapid-review``."""
+    if not is_needed(at):
+        raise Conflict("no-rapid-review", "This kind of notification has no rapid review.")
+
+
+def send_review(untrusted_reason: str, at: Recording) -> None:
+    """Send the draft for redaction; commits. The reason counts where equality is empty.
+
+    Raises WrongFields for what must be written or settled first, Conflict ``no-rapid-review``, and
+    what ``send_text`` raises.
+    """
+    require_needed(at)
+    review = rapid_review(at)
+    errors = {
+        f"section-{one.key}": f"Choose between the two wordings of {one.heading}"
+        for one in review.sections
+        if one.asides
+    }
+    if not review.is_begun:
+        errors[f"section-{SAFETY}"] = "Write the rapid review before you send it"
+    equality = review.section(EQUALITY)
+    if not equality.text and not untrusted_reason.strip():
+        errors["reason"] = f"Write the section {equality.heading}, or say why it is empty"
+    if errors:
+        raise WrongFields(errors)
+    if not equality.text:
+        typed = Typed(untrusted_reason, fingerprint(review.reason.text), new_id("key"))
+        write(review.reason, typed, at)
+        review = rapid_review(at)
+    send_text(Sending(RAPID_REVIEW, authors=review.authors), review.passages, at)
+
+
+def upload_review(name: str, chunks: Iterable[bytes], at: Recording) -> None:
+    """Take in a review that was written elsewhere, perhaps from the draft; commits.
+
+    Raises Invalid ``review-file``, Conflict ``no-rapid-review``, and what ``send_file`` raises.
+    """
+    require_needed(at)
+    if PurePath(name.strip()).suffix.lower() != ".docx":
+        raise Invalid("review-file", "Choose a Word file. In Word, use Save As and choose .docx")
+    send_file(Sending(RAPID_REVIEW, authors=rapid_review(at).authors), name, chunks, at)

@@ -1,0 +1,144 @@
+"""Each relative gets a letter with the reasons, or it is on record why not yet."""
+
+import pytest
+
+from services.intake.domain.uploads import Upload
+from services.intake.people.handlers import directory
+from services.intake.review.domain.decisions import Outcome
+from services.intake.review.domain.letters import HEADINGS, TELEPHONE, Letterhead, suggested
+from shared.domain.policy import Role
+from tests.unit.intake.room import CONTENT, ICB, LA, MANAGER, POLICE
+from tests.unit.intake.test_rapid_review import Writing
+from tests.unit.intake.writers import OpenPage, said, standing, word_of
+
+MOTHER, FATHER = "per-mother", "per-father"
+AGAIN = {"again-day": "7", "again-month": "12", "again-year": "2026"}
+
+
+class Family(Writing):
+    """A case with two relatives."""
+
+    def __init__(self, folder) -> None:
+        super().__init__(folder)
+        self.here = f"/cases/{self.case}/family"
+        self.places = {
+            person: self.relative(person, label)
+            for person, label in ((MOTHER, "Mother"), (FATHER, "Father A"))
+        }
+
+    def relative(self, person: str, label: str) -> str:
+        """Somebody new on the case; the id of their membership."""
+        self.add_person(person)
+        with self.unit() as uow:
+            ports = {"uow": uow, "vault": self.vault, "clock": self.clock, "by": MANAGER}
+            return directory.grant(self.case, person, "family", audience=f"FAMILY:{label}", **ports)
+
+    def letter(self, person: str, query: str = "") -> OpenPage:
+        """Their letter, opened now."""
+        return OpenPage(self.manager, f"{self.here}/{self.places[person]}{query}")
+
+    def send_letter(self, person: str):
+        """The suggested letter with a telephone number."""
+        page = self.letter(person)
+        return page.press(page.text.replace(TELEPHONE, "01632 960001"), then="send")
+
+    def not_yet(self, who: str, **changes: str):
+        """Record why somebody is not told."""
+        form = {"who": who, "reason": "The police ask for time", **AGAIN, **changes}
+        return self.manager.send(f"/cases/{self.case}/family-not-told", form)
+
+    def sign_all(self) -> None:
+        """A decision that every partner signed."""
+        self.notify(self.case)
+        version = self.open_for_signature(self.case)
+        for person in (LA, ICB, POLICE):
+            self.sign(version, person)
+
+    def notices(self) -> list[tuple[str, list[str]]]:
+        """Those about the family."""
+        return [one for one in super().notices() if one[0] == "family-not-told"]
+
+
+@pytest.fixture
+def site(tmp_path):
+    """Intake, with a case and its family."""
+    made = Family(tmp_path)
+    yield made
+    made.close()
+
+
+def test_the_suggested_letter_gives_the_decision_only_once_it_is_signed(site) -> None:
+    """A letter that was begun before is kept until its writer starts again."""
+    early = site.letter(MOTHER)
+    assert early.text.startswith(f"Dear Name of {MOTHER},")
+    assert f"You can ring Name of {MANAGER}" in early.text
+    assert "We have not yet decided" in early.text
+    early.type("My own words")
+    site.sign_all()
+    assert site.letter(MOTHER).text == "My own words"
+    assert CONTENT.rationale in site.letter(MOTHER, "?anew=yes").text
+    assert CONTENT.rationale in site.letter(FATHER).text
+    assert site.letter(MOTHER).text == "My own words"
+
+
+def test_every_outcome_has_wording_of_its_own_in_the_partnerships_name() -> None:
+    """Each has every heading."""
+    head = Letterhead("Northshire Partnership", "Ann", "Bea")
+    letters = {
+        suggested(head, type(CONTENT)("", one, "Why.", CONTENT.national_view, "", ()))
+        for one in Outcome
+    }
+    assert len(letters) == len(Outcome)
+    for letter in letters:
+        assert "We are Northshire Partnership" in letter
+        assert set(HEADINGS) <= set(letter.splitlines())
+
+
+def test_a_letter_is_a_document_for_its_relative_only_and_is_not_sent_with_gaps(site) -> None:
+    """What was typed is saved although it is not sent."""
+    page = site.letter(MOTHER)
+    refused = page.press(f"{page.text}\nPS", then="send")
+    assert (refused.status_code, site.find(Upload)) == (422, [])
+    assert f"Fill in {TELEPHONE}" in said(refused)
+    assert site.send_letter(MOTHER).status_code == 303
+    made = word_of(site, standing(site, site.case, "family-letter", "FAMILY:Mother"))
+    headings = [one.text for one in made.paragraphs if one.style.name == "Heading 1"]
+    assert headings == [one for one in HEADINGS if one != "Our reasons"]
+    assert made.paragraphs[-1].text == "PS"
+    assert site.events("document.written")[0].body["audience"] == "FAMILY:Mother"
+    assert "has changed since" not in site.page()
+    site.letter(MOTHER).type("Other words")
+    assert "The letter has changed since it was sent" in site.page()
+
+
+def test_a_letter_of_another_case_or_of_somebody_who_is_no_relative_is_not_there(site) -> None:
+    """A relative does not see the page either."""
+    other = site.open_case()
+    assert site.manager.get(f"/cases/{other}/family/{site.places[MOTHER]}").status_code == 404
+    assert site.browser(MOTHER, Role.FAMILY).get(site.here).status_code == 404
+
+
+def test_the_reason_for_not_telling_has_a_date_on_which_a_reminder_comes(site) -> None:
+    """The letter's page warns of it."""
+    assert "must be in the future" in site.not_yet(FATHER, **{"again-month": "11"}).text
+    assert site.not_yet(FATHER).location == site.here
+    assert "To be looked at again on 7 December 2026" in site.page()
+    assert "The police ask for time" in site.letter(FATHER).source
+    assert "The police ask for time" not in site.letter(MOTHER).source
+    assert b"police ask" not in site.database()
+    site.remind(days=6)
+    assert not site.notices()
+    site.remind(days=1)
+    assert site.notices() == [("family-not-told", [Role.MANAGER])]
+
+
+def test_a_reason_ends_when_those_whom_it_is_about_have_their_letters(site) -> None:
+    """That for the whole family holds until the last of them has one."""
+    site.not_yet("family", reason="Too soon")
+    site.not_yet(MOTHER)
+    site.send_letter(MOTHER)
+    assert "The police ask for time" not in site.page()
+    assert "Too soon" in site.page()
+    site.send_letter(FATHER)
+    site.remind(days=30)
+    assert not site.notices()
