@@ -226,6 +226,6 @@ def test_every_reminder_is_an_email(room, make_database, clock):
     post, told = make_room(make_database, clock), room.events("clock.changed")
     for event in told:
         post.again(event)
-    states = [event.body["state"] for event in told]
+    states = [event.body["state"] for event in told if event.body["code"] == "C1"]
     assert states == ["running", "due-soon", "due-soon", "due-today", "late"]
-    assert len(post.deliveries(template="clock-reminder", person=MANAGER)) == 4
+    assert len(post.deliveries(template="clock-reminder-c1", person=MANAGER)) == 4

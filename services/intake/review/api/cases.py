@@ -7,15 +7,23 @@ from typing import Any
 from flask import request
 from flask_smorest import Blueprint
 from flask_smorest.pagination import PaginationParameters
+from marshmallow import Schema, fields
 
 from services.intake.api import schemas
 from services.intake.front import Front, actor
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.clocks import ClockFact
 from services.intake.review.handlers import board, cases, clockwork
+from services.intake.review.handlers.threshold import check_decides
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
 from shared.web.guard import guarded
+
+
+class WhichClocksSchema(Schema):
+    """With ``all``, every clock that applies to the case; else C1, C5 and C10."""
+
+    all = fields.Boolean(load_default=False)
 
 
 def add(api: Blueprint, front: Front) -> None:
@@ -82,21 +90,24 @@ def _cases(api: Blueprint, front: Front) -> None:
 
     @api.get("/cases/<case>/clocks")
     @guarded(Action.CASE_SEE, target=front.of_case)
+    @api.arguments(WhichClocksSchema, location="query")
     @api.response(200, schemas.ClockSchema(many=True))
-    def see_clocks(case: str) -> Any:
+    def see_clocks(which: dict[str, bool], case: str) -> Any:
         """The clocks of a case, each explaining itself."""
+        clocks_of = clockwork.all_clocks_of if which["all"] else clockwork.clocks_of
         with front.units() as uow:
-            views = clockwork.clocks_of(uow.get(Case, case), uow, front.desk)
+            views = clocks_of(uow.get(Case, case), uow, front.desk)
         return [board.ShownClock(view) for view in views]
 
     @api.post("/cases/<case>/threshold")
-    @guarded(Action.CASE_MANAGE, target=front.of_case)
+    @guarded(Action.REVIEW_WRITE, target=front.of_case)
     @api.arguments(schemas.ThresholdSchema)
     @api.response(201)
     def record_threshold(sent: dict[str, Any], case: str) -> Any:
-        """Add a reasoned threshold decision."""
+        """Add the local authority's reasoned threshold decision; "not met" ends the clocks."""
         met = sent.pop("met")
         with front.units() as uow:
+            check_decides(case, actor(), uow, front.desk)
             made = cases.record_threshold(
                 case, cases.ThresholdText(**sent), met=met, by=actor(), uow=uow, desk=front.desk
             )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 
 from services.intake.handlers.desk import Desk
@@ -10,18 +10,23 @@ from services.intake.review.domain.cases import (
     Case,
     Guidance,
     Threshold,
-    YearCount,
-    check_key,
     check_sin_reference,
     check_text,
 )
 from services.intake.review.domain.clocks import ClockFact, FactKind
+from services.intake.review.handlers.case_records import Recording, holding
 from services.intake.review.handlers.clockwork import (
     NewFact,
     open_case_record,
     record_fact,
+    refresh,
     timeline,
 )
+from services.intake.review.handlers.notices import send_notice
+from services.intake.review.handlers.opening import found_or_opened
+from services.intake.review.handlers.partners import tell_partners
+from services.intake.review.handlers.reading import allow_names
+from services.intake.review.handlers.referrals import tell_referrer
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
@@ -30,6 +35,7 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
 THRESHOLD = "threshold"
+PARTNER_VIEW = "partner-view"
 
 
 def open_case(
@@ -49,39 +55,14 @@ def open_case(
     Conflict ``idempotency-key-reused`` for the same one with other details, and what
     ``record_fact`` raises.
     """
-    check_key(idempotency_key)
-    case_id = new_id("case")
-    known = uow.find(Case, opened_by=by, idempotency_key=idempotency_key)
-    if not known:
-        uow.commit()  # a transaction that waited for the vault would lose every race
-        desk.vault.create_case(case_id)
-        known = uow.find(Case, opened_by=by, idempotency_key=idempotency_key)
-    if known:
-        return _same(known[0], guidance, aware_at, uow)
-    now = desk.clock.now()
-    case = Case(
-        id=case_id,
-        reference=_next_reference(str(desk.today().year), uow),
-        opened_at=now,
-        opened_by=by,
-        guidance_version=guidance,
-        rule_set=guidance.rule_set,
-        idempotency_key=idempotency_key,
-    )
-    uow.add(case)
-    desk.vault.log(
-        LogEntry(
-            f"open-{case_id}",
-            "case-opened",
-            case_id,
-            {"actor": by, "reference": case.reference, "guidance": guidance.value},
-        )
-    )
-    uow.emit("case.opened", case=case_id, aggregate=case_id, body={"reference": case.reference})
-    desk.staff.grant(case_id, by, Role.MANAGER, "", by=by, uow=uow)
+    case, fresh = found_or_opened(guidance, idempotency_key, by=by, uow=uow, desk=desk)
+    if not fresh:
+        return _same(case, guidance, aware_at, uow)
+    desk.staff.grant(case.id, by, Role.MANAGER, "", by=by, uow=uow)
+    allow_names(Recording(case.id, by, uow, desk))
     if aware_at:
         given = NewFact(FactKind.AWARE, aware_at, reason)
-        record_fact(case_id, given, by=by, uow=uow, desk=desk)
+        record_fact(case.id, given, by=by, uow=uow, desk=desk)
     return case
 
 
@@ -99,7 +80,7 @@ def _same(known: Case, guidance: Guidance, aware_at: datetime | None, uow: UnitO
 
 
 def take_on(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
-    """Manage a case that nobody manages any more, because who did has left.
+    """Manage a case that nobody manages: a referral, or one whose managers have left.
 
     Raises Conflict ``case-managed`` while somebody else does.
     """
@@ -107,16 +88,7 @@ def take_on(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
     if managers and by not in managers:
         raise Conflict("case-managed", "Somebody manages this case. Ask them to add you to it.")
     desk.staff.grant(case, by, Role.MANAGER, "", by=by, uow=uow)
-
-
-def _next_reference(year: str, uow: UnitOfWork) -> str:
-    known = uow.find(YearCount, id=year)
-    if not known:
-        first = YearCount(year, 1)
-        uow.add(first)
-        return first.reference
-    uow.save(replace(known[0], opened=known[0].opened + 1))
-    return replace(known[0], opened=known[0].opened + 1).reference
+    refresh(case, "taken-on", uow=uow, desk=desk)
 
 
 def record_notification(
@@ -131,19 +103,34 @@ def record_notification(
 ) -> ClockFact:
     """Record that a person sent the notification to the Panel: its reference and when.
 
-    Nothing is sent by this. A correction is a second record; a case whose pack the Panel already
-    received takes none. Raises Invalid ``sin-reference``, Conflict ``pack-received``.
+    Nothing goes to the Panel by this; the case's partners are told. A correction is a second
+    record, and tells nobody; a case whose pack the Panel already received takes none. Raises
+    Invalid ``sin-reference``, Conflict ``pack-received``.
     """
     checked = check_sin_reference(reference)
-    if timeline(case, uow).fact(FactKind.PANEL_RECEIVED):
+    before = timeline(case, uow)
+    if before.fact(FactKind.PANEL_RECEIVED):
         raise Conflict("pack-received", "The Panel already holds the pack of this case.")
     given = NewFact(FactKind.SIN_SENT, sent_at, reason, evidence=checked)
-    return record_fact(case, given, by=by, uow=uow, desk=desk)
+    fact = record_fact(case, given, by=by, uow=uow, desk=desk)
+    if before.fact(FactKind.SIN_SENT) is None or before.withdrawal():
+        tell_partners(case, fact.id, by=by, uow=uow, desk=desk)
+        tell_referrer(case, uow)
+    return fact
 
 
 def sin_reference(case: str, uow: UnitOfWork) -> str:
-    """The notification's reference; raises Conflict ``notification-unrecorded`` without one."""
+    """The reference of the notification that a rapid review answers.
+
+    Raises Conflict ``no-rapid-review`` for a kind that starts none, ``notification-unrecorded``.
+    """
     times = timeline(case, uow)
+    if times.fact(FactKind.DEATH_WITHOUT_REVIEW):
+        raise Conflict(
+            "no-rapid-review",
+            "This death is notified to the Secretary of State and Ofsted, and has no rapid review. "
+            "If abuse or neglect is suspected, change the kind of notification.",
+        )
     sent = times.fact(FactKind.SIN_SENT)
     if sent is None or times.withdrawal():
         raise Conflict(
@@ -166,7 +153,11 @@ class ThresholdText:
 def record_threshold(
     case: str, text: ThresholdText, *, met: bool, by: str, uow: UnitOfWork, desk: Desk
 ) -> Threshold:
-    """Add a reasoned threshold decision; earlier ones stay. Raises Invalid ``threshold-text``."""
+    """Add a reasoned threshold decision; earlier ones stay. "Not met" ends the clocks.
+
+    The partners and whoever referred the case are told. The partners' views may be left out once a
+    partner's own is on record. Raises Invalid ``threshold-text``.
+    """
     open_case_record(case, uow)
     fields = {
         "abuse_or_neglect": text.abuse_or_neglect,
@@ -174,8 +165,10 @@ def record_threshold(
         "partners_views": text.partners_views,
         "reasons": text.reasons,
     }
+    spare = {"partners_views"} if holding(PARTNER_VIEW, case, uow) else set()
+    what = "each part of the threshold record"
     checked = {
-        name: check_text(value, "threshold-text", "each part of the threshold record")
+        name: check_text(value, "threshold-text", what, required=name not in spare)
         for name, value in fields.items()
     }
     threshold = Threshold(
@@ -190,4 +183,10 @@ def record_threshold(
         LogEntry(threshold.id, "threshold-recorded", case, {"actor": by, "met": int(met)})
     )
     uow.add(threshold)
+    kind = FactKind.THRESHOLD_MET if met else FactKind.THRESHOLD_NOT_MET
+    decided = NewFact(kind, threshold.recorded_at, evidence=threshold.id)
+    record_fact(case, decided, by=by, uow=uow, desk=desk)
+    staff = {*desk.staff.managers(case, uow), *dict(desk.staff.signatories(case, uow))}
+    send_notice("threshold-decided", case, threshold.id, uow, people=staff - {by})
+    tell_referrer(case, uow)
     return threshold

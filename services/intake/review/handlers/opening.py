@@ -1,0 +1,59 @@
+"""A new case and its reference, made once for each idempotency key."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.intake.handlers.desk import Desk
+from services.intake.review.domain.cases import Case, Guidance, YearCount, check_key
+from shared.domain.ids import new_id
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import LogEntry
+
+
+def found_or_opened(
+    guidance: Guidance, idempotency_key: str, *, by: str, uow: UnitOfWork, desk: Desk
+) -> tuple[Case, bool]:
+    """The case of this person's key, and whether it is new. Nobody manages a new one yet.
+
+    The case's key exists before the case does. Raises Invalid ``idempotency-key``.
+    """
+    check_key(idempotency_key)
+    case_id = new_id("case")
+    known = uow.find(Case, opened_by=by, idempotency_key=idempotency_key)
+    if not known:
+        uow.commit()  # a transaction that waited for the vault would lose every race
+        desk.vault.create_case(case_id)
+        known = uow.find(Case, opened_by=by, idempotency_key=idempotency_key)
+    if known:
+        return known[0], False
+    case = Case(
+        id=case_id,
+        reference=_next_reference(str(desk.today().year), uow),
+        opened_at=desk.clock.now(),
+        opened_by=by,
+        guidance_version=guidance,
+        rule_set=guidance.rule_set,
+        idempotency_key=idempotency_key,
+    )
+    uow.add(case)
+    desk.vault.log(
+        LogEntry(
+            f"open-{case_id}",
+            "case-opened",
+            case_id,
+            {"actor": by, "reference": case.reference, "guidance": guidance.value},
+        )
+    )
+    uow.emit("case.opened", case=case_id, aggregate=case_id, body={"reference": case.reference})
+    return case, True
+
+
+def _next_reference(year: str, uow: UnitOfWork) -> str:
+    known = uow.find(YearCount, id=year)
+    if not known:
+        first = YearCount(year, 1)
+        uow.add(first)
+        return first.reference
+    uow.save(replace(known[0], opened=known[0].opened + 1))
+    return replace(known[0], opened=known[0].opened + 1).reference

@@ -1,0 +1,176 @@
+"""What the notification pack is made of, and telling the partners of the notification."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from services.intake.review.domain import notification_form as form
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.handlers.case_records import Kind, Recording
+from services.intake.review.handlers.clockwork import NewFact, record_fact, timeline
+from services.intake.review.handlers.notification_pack import answers, children
+from services.intake.review.handlers.partners import empty_seats, tell_partners
+from shared.domain.policy import Action
+
+_PACK = "/notification-pack"
+_LATER = "Save what you know. You can add the rest later."
+
+
+def _check_ages(field: str, at: Recording, **new: Values) -> None:
+    """Whichever of kind, child and incident comes last is held against the other two."""
+    ports = (at.case, at.uow, at.desk)
+    kind = new.get("kind") or answers("notification-kind", *ports)
+    incident = new.get("incident") or answers("incident", *ports)
+    people = [new["child"]] if "child" in new else children(*ports).values()
+    wrong = form.too_old(kind.get("kind", ""), people, incident)
+    if wrong:
+        raise WrongFields({field: wrong})
+
+
+def _check_child(child: Values, at: Recording) -> None:
+    if child["part"] == form.BY_MISTAKE:
+        return
+    if child["born_on"] and child["expected_on"]:
+        raise WrongFields({"expected_on": "Enter a date of birth or an expected date, not both"})
+    if child["died_on"] and child["died_on"] < child["born_on"]:
+        raise WrongFields({"died_on": "The date of death cannot be before the date of birth"})
+    _check_ages("born_on", at, child=child)
+
+
+def _check_kind(kind: Values, at: Recording) -> None:
+    signed = timeline(at.case, at.uow).first((FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED))
+    if signed and form.NOTIFICATION_FACTS[kind["kind"]] is FactKind.DEATH_WITHOUT_REVIEW:
+        raise WrongFields(
+            {"kind": "The rapid review has gone to the Panel. Choose a kind with one"}
+        )
+    _check_ages("kind", at, kind=kind)
+
+
+def _check_telling(told: Values, at: Recording) -> None:
+    if told["way"] == "email":
+        empty = ", ".join(one.called for one in empty_seats(at.case, at.uow, at.desk))
+        if empty:
+            wrong = f"Nobody is named for: {empty}. Name who signs, or tell them another way"
+            raise WrongFields({"way": wrong})
+        return
+    missing = {"told_at": "Enter when they were told", "how": "Enter who was told, and how"}
+    errors = {name: said for name, said in missing.items() if not told[name]}
+    if errors:
+        raise WrongFields(errors)
+    aware = timeline(at.case, at.uow).fact(FactKind.AWARE)
+    if aware and datetime.fromisoformat(told["told_at"]) < aware.happened_at:
+        raise WrongFields({"told_at": "This cannot be before the local authority became aware"})
+
+
+def _tell(record: CaseRecord, told: Values, at: Recording) -> None:
+    if told["way"] == "email":
+        tell_partners(at.case, record.id, by=at.by, uow=at.uow, desk=at.desk)
+        return
+    when = datetime.fromisoformat(told["told_at"])
+    fact = NewFact(FactKind.PARTNERS_TOLD, when, evidence=record.id)
+    record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+
+
+AWARENESS = Kind(
+    "awareness",
+    "Who knew, and how",
+    "The days for the notification count from when this officer knew.",
+    form.AWARENESS,
+    writes=Action.CLOCK_RECORD,
+    reads=Action.DECISION_SEE,
+    shown_on=_PACK,
+)
+
+KINDS = (
+    AWARENESS,
+    Kind(
+        "notifier",
+        "Who notifies",
+        "The officer of the local authority whom the Department for Education can contact.",
+        form.NOTIFIER,
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        shown_on=_PACK,
+    ),
+    Kind(
+        "notification-kind",
+        "Kind of notification",
+        "This decides who is notified and whether a rapid review follows. If something new comes "
+        "to light after you notified, first record when the local authority became aware of it, "
+        "so that the days count from then.",
+        form.NOTIFICATION_KIND,
+        writes=Action.CLOCK_RECORD,
+        reads=Action.DECISION_SEE,
+        outcome="kind",
+        facts=form.NOTIFICATION_FACTS,
+        check=_check_kind,
+        shown_on=_PACK,
+    ),
+    Kind(
+        "incident",
+        "The incident",
+        _LATER,
+        form.INCIDENT,
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        check=lambda values, at: _check_ages("happened_on", at, incident=values),
+        shown_on=_PACK,
+    ),
+    Kind(
+        "child",
+        "The children",
+        f"Add each child or care leaver whom the notification is about. {_LATER} Add them to the "
+        "register too, so that their names are found in documents.",
+        form.CHILD,
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        many=True,
+        check=_check_child,
+        shown_on=_PACK,
+        again="Add another child",
+    ),
+    Kind(
+        "circumstances",
+        "Family, agencies and action",
+        _LATER,
+        form.CIRCUMSTANCES,
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        shown_on=_PACK,
+    ),
+    Kind(
+        "partners-told",
+        "Tell the safeguarding partners",
+        "They must be told within 5 working days of the local authority becoming aware. Lockgate "
+        "emails them when you record the notification. Use this page if some were not on the case "
+        "then, or if they were told another way.",
+        (
+            Field(
+                "way",
+                "How are they told?",
+                FieldType.CHOICE,
+                "Choose how they are told",
+                options=(
+                    ("email", "Email them now", "The email holds no case details"),
+                    ("otherwise", "They were told another way", "Say when and how below"),
+                ),
+            ),
+            Field("told_at", "If another way, when was the last of them told?", FieldType.INSTANT),
+            Field("how", "If another way, who was told, and how?", FieldType.TEXT),
+        ),
+        writes=Action.CLOCK_RECORD,
+        reads=Action.DECISION_SEE,
+        button="Continue",
+        done="It is on the record that the partners are told.",
+        outcome="way",
+        check=_check_telling,
+        then=_tell,
+    ),
+)

@@ -1,0 +1,154 @@
+"""The start of a case and its end: the referral, the partners' views on the threshold, closing."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.domain.clocks import is_over
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.handlers.case_records import Kind, Notice, Recording
+from services.intake.review.handlers.cases import PARTNER_VIEW
+from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.notices import send_notice
+from services.intake.review.handlers.partners import speakers
+from services.intake.review.handlers.referrals import REFERRAL, tell_referrer
+from services.intake.review.handlers.seats import seats_of
+from shared.domain.policy import Action, Role
+
+VIEW = Field(
+    "view",
+    "Is the threshold for a notification met?",
+    FieldType.CHOICE,
+    "Choose whether the threshold is met",
+    options=(("met", "Met"), ("not-met", "Not met"), ("unsure", "Cannot say yet")),
+)
+_REASONS = Field("reasons", "What are the reasons?", FieldType.TEXT, "Enter the reasons")
+_SEAT = Field("seat", "Which partner's view are you noting?", FieldType.CHOICE)
+_GIVEN_BY = Field(
+    "given_by",
+    "Who gave this view, and how?",
+    hint="For example, DI Shah by telephone on 3 March. It is shown as noted by you",
+)
+
+
+def _asks_view(at: Recording) -> tuple[Field, ...]:
+    """A partner speaks for its own seat only. The manager says whose view she notes."""
+    if at.by in speakers(at.case, at.uow, at.desk):
+        return VIEW, _REASONS
+    seats = tuple((one.value, one.called) for one in seats_of(at.case, at.uow))
+    return (
+        replace(_SEAT, options=seats, missing="Choose the partner"),
+        replace(_GIVEN_BY, missing="Enter who gave this view, and how"),
+        VIEW,
+        _REASONS,
+    )
+
+
+def _seat_of_view(view: Values, at: Recording) -> str:
+    return str(view.get("seat") or speakers(at.case, at.uow, at.desk)[at.by].value)
+
+
+def _speaks_for_nobody(at: Recording) -> str:
+    ports = (at.case, at.uow)
+    if at.by in speakers(*ports, at.desk) or at.by in at.desk.staff.managers(*ports):
+        return ""
+    return "You do not speak for a partner on this case today. Ask its manager to name you."
+
+
+def _tell_of_view(record: CaseRecord, view: Values, at: Recording) -> None:
+    if "given_by" not in view:
+        send_notice("view-given", at.case, record.id, at.uow, roles=[Role.MANAGER])
+
+
+def _nobody_to_ask(at: Recording) -> str:
+    named = speakers(at.case, at.uow, at.desk)
+    return "" if named else "No partner is on this case yet. First name who signs for each."
+
+
+def _check_closing(closing: Values, at: Recording) -> None:
+    times = timeline(at.case, at.uow)
+    closed = times.fact(FactKind.CASE_CLOSED) is not None
+    if closed != (closing["state"] == "closed"):
+        return
+    wrong = f"This case is {'closed' if closed else 'open'} already"
+    if not closed and is_over(times):
+        wrong += ". To start its clocks again, record that the threshold is met"
+    raise WrongFields({"state": wrong})
+
+
+KINDS = (
+    REFERRAL,
+    Kind(
+        "views-wanted",
+        "Ask the partners for their views",
+        "Each partner on the case gets an email with no case details. They read what you write "
+        "here on the threshold page.",
+        (
+            Field(
+                "known",
+                "What is known so far, and by when do you need their views?",
+                FieldType.TEXT,
+                "Enter what is known so far",
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Ask the partners",
+        done="The partners are asked for their views.",
+        tells=Notice("view-wanted", (Role.SIGNATORY,)),
+        barred=_nobody_to_ask,
+        shown_on="/threshold",
+    ),
+    Kind(
+        PARTNER_VIEW,
+        "A partner's view on the threshold",
+        "The threshold is met if abuse or neglect of a child is known or suspected, and the child "
+        "has died or been seriously harmed. Every partner can read this view. The local authority "
+        "decides.",
+        (_SEAT, _GIVEN_BY, VIEW, _REASONS),
+        writes=Action.REVIEW_WRITE,
+        reads=Action.DECISION_SEE,
+        button="Record this view",
+        done="The view is on the record.",
+        outcome="view",
+        asks=_asks_view,
+        about=_seat_of_view,
+        barred=_speaks_for_nobody,
+        then=_tell_of_view,
+        shown_on="/threshold",
+    ),
+    Kind(
+        "closing",
+        "Close the case, or open it again",
+        "Closing stops every clock and reminder. Nothing is deleted. If a notification was sent, "
+        "the Panel expects a rapid review until the notification is withdrawn. When a case is "
+        "opened again, its clocks count from their old start dates.",
+        (
+            Field(
+                "state",
+                "What do you want to do?",
+                FieldType.CHOICE,
+                "Choose whether to close the case or open it again",
+                options=(("closed", "Close the case"), ("reopened", "Open it again")),
+            ),
+            Field("reason", "What is the reason?", FieldType.TEXT, "Enter the reason"),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Record",
+        done="Recorded. The clocks were counted again.",
+        outcome="state",
+        facts={"closed": FactKind.CASE_CLOSED, "reopened": FactKind.CASE_REOPENED},
+        about=lambda *_: "",  # so that the form does not begin with the last reason
+        check=_check_closing,
+        then=lambda _record, _values, at: tell_referrer(at.case, at.uow),
+        again="Record a change",
+    ),
+)

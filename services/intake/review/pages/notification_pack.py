@@ -1,0 +1,40 @@
+"""The notification pack, to copy into the government's form or to print."""
+
+from __future__ import annotations
+
+from flask import Blueprint, render_template
+
+from services.intake.front import Front
+from services.intake.review.domain.cases import Case
+from services.intake.review.domain.facts import ClockFact, FactKind
+from services.intake.review.handlers.case_records import holding
+from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.notification_pack import notification_pack
+from services.intake.review.handlers.referrals import REFERRAL
+from shared.domain.policy import Action
+from shared.web.guard import guarded
+
+
+def add(pages: Blueprint, front: Front) -> None:
+    """The pack's route."""
+
+    @pages.get("/cases/<case>/notification-pack")
+    @guarded(Action.DECISION_SEE, target=front.of_case)
+    def the_notification_pack(case: str) -> str:
+        with front.units() as uow:
+            found, times = uow.get(Case, case), timeline(case, uow)
+            sections = notification_pack(case, uow, front.desk)
+            sent = uow.find(ClockFact, case=case, kind=FactKind.SIN_SENT, order_by="recorded_at")
+            referred = bool(holding(REFERRAL.name, case, uow))
+        return render_template(
+            "review/notification_pack.html",
+            case=found,
+            sections=sections,
+            sent=sent[::-1],
+            standing=None if times.withdrawal() else times.fact(FactKind.SIN_SENT),
+            no_review=times.fact(FactKind.DEATH_WITHOUT_REVIEW),
+            not_met=times.fact(FactKind.THRESHOLD_NOT_MET),
+            told=times.fact(FactKind.PARTNERS_TOLD),
+            referred=referred,
+            back=f"/cases/{case}",
+        )
