@@ -24,13 +24,13 @@ def add(pages: Blueprint, front: Front) -> None:
         with front.units() as uow:
             found, times = uow.get(Case, case), timeline(case, uow)
             sections = notification_pack(case, uow, front.desk)
-            sent = uow.find(ClockFact, case=case, kind=FactKind.SIN_SENT, order_by="recorded_at")
+            facts = uow.find(ClockFact, case=case, order_by="recorded_at")
             referred = bool(holding(REFERRAL.name, case, uow))
         return render_template(
             "review/notification_pack.html",
             case=found,
             sections=sections,
-            sent=sent[::-1],
+            sent=[one for one in reversed(facts) if one.kind is FactKind.SIN_SENT],
             standing=None if times.withdrawal() else times.fact(FactKind.SIN_SENT),
             no_review=times.fact(FactKind.DEATH_WITHOUT_REVIEW),
             not_met=times.fact(FactKind.THRESHOLD_NOT_MET),
