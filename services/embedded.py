@@ -1,4 +1,4 @@
-"""``lockgate run``: all of Lockgate in one process, with the reference Panel receiver beside it.
+"""``lockgate run``: all of Lockgate in one process, and a receiver where no Panel is set.
 
 The receiver is a real separate program with keys and a folder of its own; it ends when this process
 ends, however that happens. Stopping (Ctrl-C, SIGTERM) lets work in hand finish; kill -9 loses
@@ -48,8 +48,11 @@ _PROJECT = Path(__file__).resolve().parent.parent
 
 @contextmanager
 def panel_receiver(settings: Settings) -> Iterator[Settings]:
-    """Settings that know a Panel: those given, or a receiver of our own started for this run."""
-    if settings.panel_key_file is not None:
+    """Settings that know a Panel: those given, or for a rehearsal a receiver of our own."""
+    if settings.panel_mailbox:
+        with data_folder():
+            write_sender_key(settings)  # what the Panel can check a manifest with
+    if settings.panel_mailbox or settings.panel_key_file is not None:
         yield settings
         return
     data = settings.under_data("panel-gateway")
@@ -74,7 +77,9 @@ def panel_receiver(settings: Settings) -> Iterator[Settings]:
         address = process.stdout.readline().decode().strip()
         if not address:
             raise Unavailable("panel-receiver", "The reference Panel receiver did not start.")
-        yield replace(settings, panel_url=address, panel_key_file=data / "public-keys.json")
+        yield replace(
+            settings, panel_url=address, panel_key_file=data / "public-keys.json", rehearsal=True
+        )
     finally:
         for pipe in (process.stdin, process.stdout):
             assert pipe is not None

@@ -108,7 +108,9 @@ def _outside(settings: Settings, service: str) -> Iterator[Check]:
     if _of("notification", service):
         do = "docs/runbooks/delivery-parked.md"
         yield tried("mail", partial(outside.mail, settings), do)
-        if settings.panel_key_file is None and not service:  # apart it would not start
+        if settings.panel_mailbox:
+            yield tried("panel", partial(outside.mailbox, settings), do)
+        elif settings.panel_key_file is None and not service:  # apart it would not start
             yield outside.no_panel()
         elif settings.panel_url:
             yield tried("panel", partial(outside.panel, settings), do)

@@ -1,4 +1,4 @@
-"""What stands outside: mail, the antivirus engine, the Panel's gateway, and the other services."""
+"""What stands outside: mail, the antivirus engine, the Panel, and the other services."""
 
 from __future__ import annotations
 
@@ -119,10 +119,28 @@ def panel(settings: Settings) -> str:
     return "the gateway answers"
 
 
+def mailbox(settings: Settings) -> Check | str:
+    """That a pack would leave for the mailbox: verified TLS, the address taken, the certificate.
+
+    Nothing is sent.
+    """
+    box = compose.open_mailbox(settings, SystemClock())
+    sender = compose.open_mail(settings, SystemClock())
+    if box.certificate:
+        box.certificate()
+    if not isinstance(sender, SmtpMail):
+        found = "a rehearsal: packs are written to the mail folder; the Panel hears of nothing"
+        do = "set LOCKGATE_MAIL_URL to your mail server, or LOCKGATE_REHEARSAL for every service"
+        return Check("panel", ATTENTION, found, do)
+    sender.greet(box.address, confidential=True)
+    encrypted = "encrypted to its certificate" if box.certificate else "without S/MIME"
+    return f"the mail server would take packs for its mailbox over verified TLS, {encrypted}"
+
+
 def no_panel() -> Check:
     """Without the Panel's keys: packs are delivered and receipted, and the Panel knows of none."""
     found = "packs go to a receiver that stands in for it; the Panel hears of nothing"
-    do = "set LOCKGATE_PANEL_KEY_FILE to its public keys: docs/formats/panel-pack.md"
+    do = "set LOCKGATE_PANEL_MAILBOX, or LOCKGATE_PANEL_KEY_FILE: docs/formats/panel-pack.md"
     return Check("panel", ATTENTION, found, do)
 
 

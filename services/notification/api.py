@@ -8,8 +8,11 @@ from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
+from services.notification.case_pack import CasePack, PackDesk
 from services.notification.desk import Desk
 from services.notification.domain.records import Delivery, Pack
+from services.notification.pack_pages import of_case, saved
+from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.ports.bus import DeadLetter
 from shared.web.guard import guarded
@@ -45,6 +48,25 @@ class PackSchema(Schema):
     size = fields.Integer()
     created_at = fields.AwareDateTime()
     received_at = fields.AwareDateTime(allow_none=True)
+    sent_at = fields.AwareDateTime(allow_none=True)
+    way = fields.String()
+    rehearsed = fields.Boolean()
+
+
+class CasePackSchema(Schema):
+    """The newest pack of a case, or its draft; how many documents it awaits, and what failed."""
+
+    pack = fields.Nested(PackSchema)
+    draft = fields.Boolean()
+    obstacle = fields.String()
+    awaited = fields.Integer()
+    trouble = fields.Nested(DeliverySchema, allow_none=True)
+
+
+class PackCodeSchema(Schema):
+    """The code for a pack's link, to be passed on by telephone. It is given once."""
+
+    code = fields.String()
 
 
 class DeadLetterSchema(Schema):
@@ -59,7 +81,7 @@ class DeadLetterSchema(Schema):
     died_at = fields.AwareDateTime()
 
 
-def blueprint(desk: Desk) -> Blueprint:
+def blueprint(desk: Desk, packs: PackDesk | None = None) -> Blueprint:
     """Every API route of the service."""
     api = Blueprint("deliveries_api", __name__, url_prefix="/api/v1")
 
@@ -77,9 +99,37 @@ def blueprint(desk: Desk) -> Blueprint:
         """Try a parked or waiting delivery now."""
         desk.retry(delivery)
 
+    if packs:
+        _case_routes(api, packs)
     _pack_routes(api, desk)
     _dead_letter_routes(api, desk)
     return api
+
+
+def _case_routes(api: Any, packs: PackDesk) -> None:
+    @api.get("/cases/<case>/pack")
+    @guarded(Action.DECISION_SEE, of_case)
+    @api.response(200, CasePackSchema)
+    def see_case_pack(case: str) -> CasePack:
+        """Where the pack of a case stands."""
+        found = packs.find(case)
+        if found is None:
+            raise Invalid("pack-missing", "This case has no pack yet.")
+        return found
+
+    @api.get("/cases/<case>/pack/download")
+    @guarded(Action.CASE_MANAGE, of_case)
+    @api.response(200, content_type="application/zip")
+    def download_case_pack(case: str) -> Response:
+        """Its files in a ZIP; marked as a draft until it is signed and complete."""
+        return saved(packs.download(case))
+
+    @api.post("/cases/<case>/pack/code")
+    @guarded(Action.CASE_MANAGE, of_case)
+    @api.response(201, PackCodeSchema)
+    def make_pack_code(case: str) -> dict[str, str]:
+        """A new code for the link of a pack that was too large for an email."""
+        return {"code": packs.make_code(case)}
 
 
 def _pack_routes(api: Any, desk: Desk) -> None:

@@ -2,29 +2,35 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from services.notification import api, pages
+from services.notification.case_pack import PackDesk
 from services.notification.desk import Desk
 from services.notification.domain.records import RECORDS as OWN_RECORDS
 from services.notification.domain.records import DeliveryKind
-from services.notification.handlers import holding, packing, sending, telling
+from services.notification.handlers import drafts, holding, mailing, packing, sending, telling
+from services.notification.pack_pages import COLLECT
 from shared.contracts.envelope import Event
 from shared.contracts.events import QUEUES
 from shared.crypto.packages import seal_package
 from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.crypto.recipients import Recipient
 from shared.domain.access_tokens import Verify
+from shared.domain.errors import Invalid
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.mail import MailSender
-from shared.ports.panel import PanelGateway
+from shared.ports.panel import Mailbox, PanelGateway
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
+from shared.settings import PANEL_NAME
 from shared.web import projection
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
@@ -36,14 +42,16 @@ RECORDS = (*OWN_RECORDS, *projection.RECORDS)
 
 @dataclass(frozen=True, slots=True)
 class Panel:
-    """The Panel's side: the key to encrypt to, the key that signs receipts, and its gateway.
+    """The Panel's side: its mailbox, or the key to encrypt to, that of receipts, and its gateway.
 
-    ``gateway`` is None where the Panel collects packs after signing in.
+    Without a mailbox and a gateway the Panel collects packs after signing in.
     """
 
-    recipient: Recipient
-    receipts: Ed25519PublicKey
+    recipient: Recipient | None
+    receipts: Ed25519PublicKey | None
     gateway: PanelGateway | None
+    mailbox: Mailbox | None = None
+    name: str = PANEL_NAME
 
 
 def build(
@@ -67,10 +75,12 @@ def build(
         clock=clock,
         sign_receipt=lambda fields: sign_receipt(signing_key, fields),
         queues=QUEUES,
+        rehearsal=web.rehearsal,
     )
+    packs = PackDesk(desk, signing_key, panel.name, panel.mailbox.address if panel.mailbox else "")
     application = create_app(
         NAME,
-        blueprints=[pages.blueprint(desk), api.blueprint(desk)],
+        blueprints=[pages.blueprint(desk, packs), api.blueprint(desk, packs)],
         access=projection.ProjectedAccess(units),
         settings=web,
         verify=verify,
@@ -82,7 +92,7 @@ def build(
         web=application,
         uow=units,
         consumers=consumers(vault, clock),
-        ticks=_ticks(units, vault, clock, mail, site, panel, signing_key),
+        ticks=_ticks(desk, mail, site, panel, signing_key),
     )
 
 
@@ -102,6 +112,8 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         "document.withdrawn": _both(told, gone),
         "person.contact-changed": telling.on_contact_changed,
         "decision.completed": partial(packing.on_decision_completed, vault=vault, clock=clock),
+        "pack.drafted": drafts.on_pack_drafted,
+        "panel.pack-noted": mailing.on_pack_noted,
         "edition.proved": packing.on_edition_proved,
         "edition.withdrawn": packing.on_edition_withdrawn,
         "document.proved": packing.on_document_proved,
@@ -120,30 +132,40 @@ def _both(first: Consumer, second: Consumer) -> Consumer:
 
 
 def _ticks(
-    units: UnitOfWorkFactory,
-    vault: Vault,
-    clock: Clock,
+    desk: Desk,
     mail: MailSender,
     site: str,
     panel: Panel,
     signing_key: Ed25519PrivateKey,
 ) -> tuple[Tick, ...]:
+    units, vault, clock, rehearsal = desk.units, desk.vault, desk.clock, desk.rehearsal
+
+    def seal(pack: str, at: datetime, content: Iterable[bytes]) -> Iterator[bytes]:
+        if panel.recipient is None:
+            raise Invalid("carrier-missing", "There is no key of the Panel to encrypt to.")
+        return seal_package(pack, at, panel.recipient, signing_key, content)
+
     packer = packing.Packer(
         units=units,
         vault=vault,
-        seal_for_panel=lambda pack, at, content: seal_package(
-            pack, at, panel.recipient, signing_key, content
-        ),
+        seal_for_panel=seal,
         clock=clock,
         by_gateway=panel.gateway is not None,
+        files_key=signing_key if panel.mailbox else None,
     )
     carriers: dict[DeliveryKind, sending.Carry] = {
         DeliveryKind.EMAIL: partial(
-            sending.carry_email, units=units, vault=vault, mail=mail, site=site
+            sending.carry_email, units=units, vault=vault, mail=mail, site=site, rehearsal=rehearsal
         ),
         DeliveryKind.PACK_ASSEMBLY: partial(packing.carry_assembly, packer=packer),
     }
-    if panel.gateway is not None:
+    if panel.mailbox is not None:
+        collect_at = site.rstrip("/") + MOUNT + COLLECT
+        mailer = mailing.Mailer(
+            units, vault, mail, panel.mailbox, panel.name, collect_at, clock, rehearsal
+        )
+        carriers[DeliveryKind.PANEL_PACK] = partial(mailing.carry_by_mail, mailer=mailer)
+    elif panel.gateway is not None and panel.receipts is not None:
         carriers[DeliveryKind.PANEL_PACK] = partial(
             packing.carry_pack,
             units=units,
@@ -151,6 +173,7 @@ def _ticks(
             gateway=panel.gateway,
             check_receipt=partial(verify_receipt, panel.receipts),
             clock=clock,
+            rehearsal=rehearsal,
         )
     post = sending.Post(units, carriers, vault, clock)
     return (

@@ -11,6 +11,7 @@ from services.notification.domain.records import (
     CaseFact,
     Contact,
     Delivery,
+    DeliveryKind,
     DeliveryState,
     Pack,
     PackState,
@@ -38,6 +39,7 @@ class Desk:
     clock: Clock
     sign_receipt: Callable[[dict[str, str]], bytes]
     queues: tuple[str, ...]
+    rehearsal: bool = False
 
     def delivery_target(self, delivery: str) -> Target:
         """Whose delivery it is; raises Invalid ``delivery-missing``."""
@@ -95,6 +97,12 @@ class Desk:
             found = uow.find(CaseFact, id=list({one.case for one in deliveries}))
         return {case.id: case.reference for case in found}
 
+    def rehearsed(self, deliveries: Sequence[Delivery]) -> set[str]:
+        """The packs of these deliveries that went only to something that stood in for the Panel."""
+        packs = [one.subject for one in deliveries if one.kind is DeliveryKind.PANEL_PACK]
+        with self.units() as uow:
+            return {pack.id for pack in uow.find(Pack, id=packs, rehearsed=True)}
+
     def recipients(self, deliveries: Sequence[Delivery]) -> dict[str, str]:
         """The names of those whose e-mail is parked, by id.
 
@@ -141,24 +149,28 @@ class Desk:
     def package(self, pack: str) -> Iterator[bytes]:
         """The encrypted package as bytes, the opening logged for the present person.
 
-        Raises Invalid ``pack-missing``, Conflict ``pack-not-ready`` and ``pack-held``.
+        Raises Invalid ``pack-missing``, Conflict ``pack-not-ready``, ``pack-held`` and, for one
+        that is not encrypted to the Panel's key or went another way, ``pack-not-here``.
         """
         try:
             found = packing.sendable(pack, self.units)
         except Unavailable as error:
             raise Conflict("pack-not-ready", "This pack is still being put together.") from error
+        if found.by_mail or found.state is PackState.SENT:
+            raise Conflict("pack-not-here", "This pack comes by email or from the partnership.")
         actor = Actor(identity().actor, "collect-pack")
         return self.vault.open(found.object, packing.pack_context(found), actor).chunks()
 
-    def collect(self, pack: str) -> None:
-        """Record that the present person took the pack."""
+    def collect(self, pack: str, by: str = "") -> None:
+        """Record that the present person, or whoever ``by`` stands for, took the pack."""
         packing.collect(
             pack,
-            person=identity().actor,
+            person=by or identity().actor,
             sign_receipt=self.sign_receipt,
             units=self.units,
             vault=self.vault,
             clock=self.clock,
+            rehearsal=self.rehearsal,
         )
 
     def dead_letters(self) -> list[DeadLetter]:

@@ -1,36 +1,44 @@
-"""What stands in a Panel pack, file by file, as a stream. Layout: docs/formats/panel-pack.md."""
+"""What stands in a pack for a gateway, file by file, as a stream: docs/formats/panel-pack.md."""
 
 from __future__ import annotations
 
-import hashlib
-import json
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
-from services.notification.domain.packs import Annex
+from services.notification.domain.packs import Annex, Enclosure, enclosures
 from services.notification.domain.records import Pack
-from services.notification.typesetting import decision_pdf, rapid_review_pdf
+from services.notification.pack_parts import (
+    Listing,
+    OpenObject,
+    edition_chunks,
+    noted,
+    open_signed,
+    signature_ids,
+)
+from services.notification.pack_pdf import pack_pdf
+from services.notification.typesetting import decision_pdf
 from shared.contracts.envelope import canonical
-from shared.domain.errors import Corrupt
-from shared.ports.source import BytesSource, Source
 from shared.ports.vault import ObjectContext
 from shared.zip_stream import stream_zip
 
-FORMAT = "lockgate-panel-pack/1"
+__all__ = ["FORMAT", "OpenObject", "PackParts", "build_content", "described", "signature_ids"]
 
-OpenObject = Callable[[str, ObjectContext], Source]
+FORMAT = "lockgate-panel-pack/1"
 
 
 @dataclass(frozen=True, slots=True)
 class PackParts:
-    """Everything a pack is made from; ``checkpoint`` is the log's signed note at assembly."""
+    """Everything a pack is made from; ``checkpoint`` is the log's signed note at assembly.
+
+    ``reference`` is what the case is called, for signatures that came without a cover.
+    """
 
     pack: Pack
     annexes: tuple[Annex, ...]
     checkpoint: str
     made_at: datetime
+    reference: str = ""
 
 
 def build_content(parts: PackParts, opened: OpenObject) -> Iterator[bytes]:
@@ -38,110 +46,47 @@ def build_content(parts: PackParts, opened: OpenObject) -> Iterator[bytes]:
 
     Raises Corrupt ``pack-content`` when the decision or an annex is not what was announced.
     """
-    manifest: dict[str, dict[str, str | int]] = {}
+    files: Listing = {}
 
     def listed() -> Iterator[tuple[str, Iterable[bytes]]]:
-        for name, source in _files(parts, opened):
-            yield name, _noted(name, source, manifest)
-        yield "manifest.json", [_manifest(parts, manifest)]
+        for name, pieces in _files(parts, opened):
+            yield name, noted(name, iter(pieces), files)
+        yield "manifest.json", [canonical({**described(parts), "format": FORMAT, "files": files})]
 
     return stream_zip(listed())
 
 
-def _files(parts: PackParts, opened: OpenObject) -> Iterator[tuple[str, Source]]:
+def _files(parts: PackParts, opened: OpenObject) -> Iterator[tuple[str, Iterable[bytes]]]:
     pack = parts.pack
-    content = _decision_bytes(pack, opened)
-    decision = _json(content, pack)
-    signatures = _signatures(pack, opened)
-    yield "rapid-review.pdf", BytesSource(rapid_review_pdf(decision, pack.sin_reference))
-    yield (
-        "decision.pdf",
-        BytesSource(decision_pdf(decision, _json(signatures, pack), pack.sin_reference)),
-    )
-    yield "decision.json", BytesSource(content)
-    yield "signatures.json", BytesSource(signatures)
-    yield "log-checkpoint.txt", BytesSource(parts.checkpoint.encode())
+    signed = open_signed(pack, opened)
+    titles = signed.cover.get("annexes", {})
+    names = {annex.edition: annex.name for annex in parts.annexes}
+    enclosed = [
+        Enclosure(names[one.edition], one.title, one.edition, one.is_review)
+        for one in enclosures(pack, parts.annexes, titles, signed.review_document)
+        if one.edition
+    ]
+    yield "rapid-review.pdf", [pack_pdf(pack, signed, enclosed, opened, parts.reference)]
+    yield "decision.pdf", [decision_pdf(signed.decision, signed.signatures, pack.sin_reference)]
+    yield "decision.json", [signed.content]
+    yield "signatures.json", [signed.signed]
+    yield "log-checkpoint.txt", [parts.checkpoint.encode()]
     for annex in parts.annexes:
-        yield annex.name, _annex(annex, opened)
-        certificate = opened(
-            annex.edition.certificate,
-            ObjectContext(
-                annex.edition.case,
-                annex.edition.document,
-                annex.edition.version,
-                "certificate",
-                "PANEL",
-            ),
-        )
-        yield f"{annex.name}.certificate.json", certificate
+        one = annex.edition
+        yield annex.name, edition_chunks(one, opened)
+        context = ObjectContext(one.case, one.document, one.version, "certificate", "PANEL")
+        yield f"{annex.name}.certificate.json", opened(one.certificate, context).chunks()
 
 
-def signature_ids(pack: Pack, opened: OpenObject) -> list[str]:
-    """The ids of the signatures in a pack, which are those of the reasons of dissents as well."""
-    return [one["id"] for one in _json(_signatures(pack, opened), pack)["signatures"]]
-
-
-def _signatures(pack: Pack, opened: OpenObject) -> bytes:
-    context = ObjectContext(pack.case, pack.decision, pack.version, "receipt")
-    return _all(opened(pack.signatures, context))
-
-
-def _json(content: bytes, pack: Pack) -> dict[str, Any]:
-    try:
-        found = json.loads(content)
-    except ValueError as error:
-        raise _not_announced(pack) from error
-    if not isinstance(found, dict):
-        raise _not_announced(pack)
-    return found
-
-
-def _not_announced(pack: Pack) -> Corrupt:
-    return Corrupt("pack-content", "A part of the pack is not what was announced.", pack=pack.id)
-
-
-def _decision_bytes(pack: Pack, opened: OpenObject) -> bytes:
-    context = ObjectContext(pack.case, pack.decision, pack.version, "decision")
-    content = _all(opened(pack.content, context))
-    if hashlib.sha256(content).hexdigest() != pack.content_hash:
-        raise Corrupt("pack-content", "The decision is not the one that was signed.", pack=pack.id)
-    return content
-
-
-def _annex(annex: Annex, opened: OpenObject) -> Source:
-    edition = annex.edition
-    context = ObjectContext(edition.case, edition.document, edition.version, "edition", "PANEL")
-    return opened(edition.object, context)
-
-
-def _all(source: Source) -> bytes:
-    return b"".join(source.chunks())
-
-
-def _noted(name: str, source: Source, manifest: dict[str, dict[str, str | int]]) -> Iterator[bytes]:
-    digest, size = hashlib.sha256(), 0
-    for piece in source.chunks():
-        digest.update(piece)
-        size += len(piece)
-        yield piece
-    manifest[name] = {"sha256": digest.hexdigest(), "size": size}
-
-
-def _manifest(parts: PackParts, files: dict[str, dict[str, str | int]]) -> bytes:
+def described(parts: PackParts) -> dict[str, str | int]:
+    """What every manifest says of its pack."""
     pack = parts.pack
-    for annex in parts.annexes:
-        if files[annex.name]["sha256"] != annex.edition.sha256:
-            raise Corrupt("pack-content", "An annex is not the one that was proved.", pack=pack.id)
-    return canonical(
-        {
-            "format": FORMAT,
-            "pack": pack.id,
-            "case": pack.case,
-            "sin_reference": pack.sin_reference,
-            "decision": pack.decision,
-            "decision_version": pack.version,
-            "content_hash": pack.content_hash,
-            "made_at": parts.made_at.isoformat(),
-            "files": files,
-        }
-    )
+    return {
+        "pack": pack.id,
+        "case": pack.case,
+        "sin_reference": pack.sin_reference,
+        "decision": pack.decision,
+        "decision_version": pack.version,
+        "content_hash": pack.content_hash,
+        "made_at": parts.made_at.isoformat(),
+    }

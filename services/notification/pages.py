@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from flask import Blueprint, Response, flash, redirect, render_template, url_for
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.notification import pack_pages
+from services.notification.case_pack import PackDesk
 from services.notification.desk import Desk
 from services.notification.domain.templates import reason_of, subject_of
-from shared.domain.policy import Action
+from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may
 
 
-def blueprint(desk: Desk) -> Blueprint:
+def blueprint(desk: Desk, packs: PackDesk | None = None) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("deliveries", __name__, template_folder="templates")
 
@@ -25,6 +27,8 @@ def blueprint(desk: Desk) -> Blueprint:
             references=desk.references(deliveries),
             recipients=desk.recipients(deliveries),
             corrects=may(Action.PEOPLE_MANAGE),
+            sees_pack=lambda case: may(Action.DECISION_SEE, Target(case=case)),
+            rehearsed=desk.rehearsed(deliveries),
             waiting=desk.waiting_packs(),
             subject_of=subject_of,
             reason_of=reason_of,
@@ -35,18 +39,23 @@ def blueprint(desk: Desk) -> Blueprint:
     def retry(delivery: str) -> Redirect:
         desk.retry(delivery)
         flash("The delivery will be tried again now.", "success")
+        if request.form.get("from") == "pack":
+            case = desk.delivery_target(delivery).case
+            return redirect(url_for("deliveries.case_pack", case=case), 303)
         return redirect(url_for("deliveries.index"), 303)
 
-    _pack_pages(pages, desk)
+    if packs:
+        pack_pages.add(pages, packs)
+    _pack_pages(pages, desk, packs.mailbox if packs else "")
     _dead_letter_pages(pages, desk)
     return pages
 
 
-def _pack_pages(pages: Blueprint, desk: Desk) -> None:
+def _pack_pages(pages: Blueprint, desk: Desk, mailbox: str) -> None:
     @pages.get("/packs")
     @guarded(Action.PACK_COLLECT)
     def packs() -> str:
-        return render_template("deliveries/packs.html", packs=desk.packs())
+        return render_template("deliveries/packs.html", packs=desk.packs(), mailbox=mailbox)
 
     @pages.get("/packs/<pack>/package")
     @guarded(Action.PACK_COLLECT, lambda args: desk.pack_target(args["pack"]), file=True)

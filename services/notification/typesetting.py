@@ -1,31 +1,55 @@
-"""The rapid review and the decision as accessible PDFs. Their text goes in as data, not as code."""
+"""Cover, rapid review and decision as accessible PDFs. Their text goes in as data, not as code."""
 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping, Sequence
+from datetime import date, datetime
 from functools import cache
 from typing import Any
 
 import typst
 
 from shared.domain.errors import Corrupt, Invalid
+from shared.web.layout import uk_date, uk_time
 
 _TEMPLATE = rb"""
 #let d = json(bytes(sys.inputs.content))
 #set document(title: d.title, author: "Lockgate", date: datetime(year: 2000, month: 1, day: 1))
 #set text(font: "Libertinus Serif", size: 11pt, lang: "en", region: "GB", ligatures: false)
 #set page(paper: "a4", margin: 24mm, footer: context align(center, text(size: 9pt)[
-  Page #counter(page).display() of #counter(page).final().first()
+  #d.part, page #counter(page).display() of #counter(page).final().first()
 ]))
 #show heading: set block(above: 1.3em, below: 0.7em)
 #let lines(words) = words.split("\n").map(line => [#line]).join(linebreak())
 #heading(level: 1, d.title)
 #for section in d.sections {
-  heading(level: 2, section.heading)
+  if section.heading != "" { heading(level: 2, section.heading) }
+  if section.rows.len() > 0 {
+    grid(
+      columns: (62mm, 1fr), column-gutter: 4mm, row-gutter: 0.85em,
+      ..section.rows.map(row => (strong(lines(row.at(0))), lines(row.at(1)))).flatten(),
+    )
+  }
   for paragraph in section.paragraphs { par(lines(paragraph)) }
 }
 """
+_DRAFT_MARK = rb"""
+#set text(font: "Libertinus Serif", size: 12pt, weight: "bold", fill: rgb("b10e1e"))
+#set page(paper: "a4", fill: none, foreground: place(top + center, dy: 6mm)[
+  DRAFT: not to be sent to the Panel
+])
+~
+"""
+_UNUSUAL = re.compile("[^\n -~\u00a0-\u017f\u2010-\u2022\u2026\u20ac]+")
+_READING = (
+    "Labels such as [Child A] stand for names. A label means the same in every file of this pack.",
+    (
+        "Day 0 is the day of the serious incident, and Day 0 - 14 is 14 days before it. Its date "
+        "is not given here, because it could identify the child. The notification has it."
+    ),
+)
 
 _OUTCOMES = {
     "commission-lcspr": "Commission a local child safeguarding practice review",
@@ -43,28 +67,69 @@ _CRITERIA = {
     "working-together": "How agencies worked together",
     "panel-concluded": "The Panel's view that a local review may be more appropriate",
 }
+_LACKING = (KeyError, TypeError, AttributeError, ValueError)
 _SEATS = {"la": "Local authority", "icb": "Integrated care board", "police": "Police"}
+
+
+def cover_pdf(
+    cover: Mapping[str, Any],
+    decision: Mapping[str, Any],
+    signatures: Mapping[str, Any],
+    sin_reference: str,
+    annexes: Sequence[tuple[str, str]],
+) -> bytes:
+    """Who sends what, about which case, and who signed; ``annexes`` are (file name, title).
+
+    What the cover does not know is left out. Raises Corrupt for a decision without its parts.
+    """
+    try:
+        signed = signatures["signatures"]
+        known = [
+            ("Safeguarding partnership", cover.get("partnership")),
+            ("Area", cover.get("area")),
+            ("Case reference", cover.get("case_reference")),
+            ("Serious incident notification", sin_reference),
+            *((words, uk_date(date.fromisoformat(day))) for words, day in cover.get("dates", ())),
+            ("Decision", _OUTCOMES[decision["outcome"]]),
+            ("National review", _NATIONAL[decision["national_view"]]),
+        ]
+        sections = [
+            _section("", rows=[row for row in known if row[1]]),
+            _section("Signatories", rows=[_signatory(one) for one in signed or _seats(cover)]),
+            _section(
+                "Annexes", [] if annexes else ["There are none."], [(t, n) for n, t in annexes]
+            ),
+            _section("Reading this pack", list(_READING)),
+        ]
+    except _LACKING as error:
+        raise _incomplete() from error
+    title = f"Rapid review {cover.get('case_reference') or sin_reference}"
+    return _typeset(title, "Cover", sections)
 
 
 def rapid_review_pdf(decision: Mapping[str, Any], sin_reference: str) -> bytes:
     """The rapid review as signed. Raises Corrupt for a decision without its parts."""
     try:
-        sections = [
-            _section("Serious incident notification", [sin_reference]),
-            _section("Rapid review", _paragraphs(decision["rapid_review"])),
-        ]
-    except (KeyError, TypeError, AttributeError) as error:
+        sections = [*_notified(sin_reference), _section("", _paragraphs(decision["rapid_review"]))]
+    except _LACKING as error:
         raise _incomplete() from error
-    return _typeset("Rapid review", sections)
+    return _typeset("Rapid review", "Rapid review", sections)
 
 
 def decision_pdf(
     decision: Mapping[str, Any], signatures: Mapping[str, Any], sin_reference: str
 ) -> bytes:
-    """Decision, rationale, criteria, national-review view and signatures; Corrupt as above."""
+    """Decision, rationale, criteria, national view, dissent and signatures; Corrupt as above."""
     try:
+        signed = signatures["signatures"]
+        dissent = [
+            paragraph
+            for one in signed
+            if one["dissents"]
+            for paragraph in (f"{_body(one)} dissents:", *_paragraphs(one.get("reason", "")))
+        ]
         sections = [
-            _section("Serious incident notification", [sin_reference]),
+            *_notified(sin_reference),
             _section("Decision", [_OUTCOMES[decision["outcome"]]]),
             _section("Rationale", _paragraphs(decision["rationale"])),
             _section("Local criteria (regulation 11)", _criteria(decision["answers"])),
@@ -72,11 +137,31 @@ def decision_pdf(
                 "National review",
                 [_NATIONAL[decision["national_view"]], *_paragraphs(decision["national_reason"])],
             ),
-            _section("Signatures", _signatures(signatures["signatures"])),
+            *([_section("Dissent", dissent)] if dissent else []),
+            _section(
+                "Signatures",
+                [] if signed else ["Signatures stand here once every partner has signed."],
+                [_signatory(one) for one in signed],
+            ),
         ]
-    except (KeyError, TypeError, AttributeError) as error:
+    except _LACKING as error:
         raise _incomplete() from error
-    return _typeset("Decision of the safeguarding partners", sections)
+    return _typeset("Decision of the safeguarding partners", "Decision", sections)
+
+
+@cache
+def draft_mark() -> bytes:
+    """A page that is empty but for the words at its top, to be laid over each page of a draft."""
+    return bytes(
+        typst.compile(
+            _DRAFT_MARK, format="pdf", font_paths=_fonts(), ignore_system_fonts=True, timestamp=0
+        )
+    )
+
+
+def _notified(sin_reference: str) -> list[dict[str, Any]]:
+    """Nothing in a part that stands behind the cover, which has the reference."""
+    return [_section("Serious incident notification", [sin_reference])] if sin_reference else []
 
 
 def _criteria(answers: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -86,22 +171,33 @@ def _criteria(answers: Sequence[Mapping[str, Any]]) -> list[str]:
     ]
 
 
-def _signatures(signatures: Sequence[Mapping[str, Any]]) -> list[str]:
-    return [
-        f"{_SEATS[one['seat']]}: "
-        + ("signed with dissent" if one["dissents"] else "signed")
-        + f", {one['signed_at']}"
-        + (f". {one['reason']}" if one.get("reason") else "")
-        for one in signatures
-    ]
+def _seats(cover: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
+    return cover.get("seats") or [{"seat": seat} for seat in _SEATS]
+
+
+def _body(one: Mapping[str, Any]) -> str:
+    return str(one.get("body") or _SEATS.get(one["seat"], one["seat"]))
+
+
+def _signatory(one: Mapping[str, Any]) -> tuple[str, str]:
+    """A signature, or a seat that is still to sign."""
+    who = ", ".join(one[part] for part in ("name", "post") if one.get(part))
+    did = "To sign"
+    if "signed_at" in one:
+        did = "Signed with dissent" if one["dissents"] else "Signed"
+        did += " as delegate" if one.get("as_delegate") else ""
+        did += f" on {uk_time(datetime.fromisoformat(one['signed_at']))}"
+    return _body(one), f"{who}\n{did}".strip()
 
 
 def _paragraphs(text: str) -> list[str]:
     return [part.strip() for part in text.split("\n\n") if part.strip()]
 
 
-def _section(heading: str, paragraphs: list[str]) -> dict[str, Any]:
-    return {"heading": heading, "paragraphs": paragraphs}
+def _section(
+    heading: str, paragraphs: Sequence[str] = (), rows: Sequence[tuple[str, Any]] = ()
+) -> dict[str, Any]:
+    return {"heading": heading, "paragraphs": paragraphs, "rows": rows}
 
 
 def _incomplete() -> Corrupt:
@@ -113,19 +209,29 @@ def _fonts() -> Any:
     return typst.Fonts(include_system_fonts=False)
 
 
-def _typeset(title: str, sections: list[dict[str, Any]]) -> bytes:
-    content = json.dumps({"title": title, "sections": sections}, ensure_ascii=False)
-    try:
-        made = typst.compile(
-            _TEMPLATE,
-            format="pdf",
-            font_paths=_fonts(),
-            ignore_system_fonts=True,
-            sys_inputs={"content": content},
-            pdf_standards=["ua-1"],
-            timestamp=0,
-        )
-    except typst.TypstError:
-        # The typesetter's message quotes the text: it must not travel with the error.
-        raise Invalid("text-not-typesettable", "The text could not be typeset.") from None
-    return bytes(made)
+def _typeset(title: str, part: str, sections: list[dict[str, Any]]) -> bytes:
+    """A sign that the font lacks must not keep a pack from leaving: a remark stands for it."""
+    content = {"title": title, "part": part, "sections": sections}
+    for text in (content, _usual(content)):
+        try:
+            made = typst.compile(
+                _TEMPLATE,
+                format="pdf",
+                font_paths=_fonts(),
+                ignore_system_fonts=True,
+                sys_inputs={"content": json.dumps(text, ensure_ascii=False)},
+                pdf_standards=["ua-1"],
+                timestamp=0,
+            )
+        except typst.TypstError:
+            continue  # its message quotes the text, and must not travel with an error
+        return bytes(made)
+    raise Invalid("text-not-typesettable", "The text could not be typeset.")
+
+
+def _usual(content: Any) -> Any:
+    if isinstance(content, str):
+        return _UNUSUAL.sub("<not shown>", re.sub(r"[^\S\n]", " ", content.replace("\r", "")))
+    if isinstance(content, dict):
+        return {key: _usual(value) for key, value in content.items()}
+    return [_usual(value) for value in content]

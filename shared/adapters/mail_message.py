@@ -1,14 +1,16 @@
-"""An email as bytes: plain text, one recipient, and headers that nobody can add to."""
+"""An email as bytes: text and files, one recipient, and headers that nobody can add to."""
 
 from __future__ import annotations
 
 import re
 from datetime import datetime
+from email.errors import HeaderParseError
 from email.headerregistry import Address
-from email.message import EmailMessage
+from email.message import EmailMessage, MIMEPart
 from email.policy import SMTP
 from email.utils import format_datetime
 
+from shared.adapters.mail_smime import set_enveloped
 from shared.domain.errors import Invalid
 from shared.ports.mail import Mail
 
@@ -16,9 +18,14 @@ _ADDRESS = re.compile(r"\A[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,
 _ID = re.compile(r"\A[A-Za-z0-9][A-Za-z0-9._-]{0,119}\Z")
 
 
+def is_address(untrusted: str) -> bool:
+    """Whether mail can be sent to it."""
+    return bool(_ADDRESS.match(untrusted))
+
+
 def check_mail(mail: Mail) -> None:
     """Raises Invalid ``mail-address``, ``mail-id`` or ``mail-subject``."""
-    if not _ADDRESS.match(mail.to):
+    if not is_address(mail.to):
         raise Invalid("mail-address", "This is not an email address that mail can be sent to.")
     if not _ID.match(mail.id):
         raise Invalid("mail-id", "An email needs a plain id.")
@@ -37,5 +44,27 @@ def compose(mail: Mail, sender: str, now: datetime) -> EmailMessage:
     message["Date"] = format_datetime(now)
     message["Message-ID"] = f"<{mail.id}@{domain}>"
     message["Auto-Submitted"] = "auto-generated"
-    message.set_content(mail.body)
+    if answered := [Address(addr_spec=one) for one in mail.reply_to if _takes_answers(one)]:
+        message["Reply-To"] = answered
+    if mail.encrypt_to:
+        set_enveloped(message, _filled(MIMEPart(policy=SMTP), mail), mail.encrypt_to)
+    else:
+        _filled(message, mail)
     return message
+
+
+def _takes_answers(untrusted: str) -> bool:
+    """A wrong address to answer to must not keep a message from leaving."""
+    try:
+        return is_address(untrusted) and bool(Address(addr_spec=untrusted))
+    except (ValueError, HeaderParseError):
+        return False
+
+
+def _filled(part: MIMEPart, mail: Mail) -> MIMEPart:
+    # A relay need not take eight bits, and what is encrypted cannot be converted on its way.
+    part.set_content(mail.body, cte="quoted-printable" if not mail.body.isascii() else None)
+    for file in mail.attachments:
+        main, _, sub = file.media_type.partition("/")
+        part.add_attachment(file.data, main, sub, filename=file.name)
+    return part

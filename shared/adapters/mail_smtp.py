@@ -1,8 +1,9 @@
 """Mail over SMTP, one message a connection, with a time limit on every answer.
 
 ``smtps://host`` speaks TLS from the first byte, ``smtp+starttls://host`` before anything is said,
-``smtp://host`` never: for a relay on the same machine or private network. TLS certificates are
-checked. A server that does not offer the TLS that was asked for gets no message.
+``smtp://host`` only for a confidential message: it is for a relay on the same machine or private
+network. TLS certificates are checked. A server that does not offer the TLS that was asked for gets
+no message.
 """
 
 from __future__ import annotations
@@ -89,21 +90,26 @@ class SmtpMail:
         """Return only when the next hop has accepted the message.
 
         Raises Invalid ``mail-address`` for a recipient refused for good, Invalid ``mail-refused``
-        for a message refused for good, Unavailable for everything that may pass or that a setting
-        can mend.
+        for a message refused for good, Refused ``mail-tls`` for a confidential one and a server
+        without TLS, Unavailable for everything that may pass or that a setting can mend.
         """
         message = compose(mail, self._sender, self._clock.now())
-        with smtp_errors(), self._connected() as connection:
+        with smtp_errors(), self._connected(confidential=mail.confidential) as connection:
             connection.data_seconds = self._data_seconds
             connection.send_message(message, from_addr=self._sender, to_addrs=[mail.to])
 
-    def greet(self, to: str = "") -> None:
+    def greet(self, to: str = "", *, confidential: bool = False) -> None:
         """Go as far as RCPT, to ``to`` or the sender's own address, and leave without a message.
 
-        Raises Unavailable. That the address has no mailbox is no fault of the server.
+        Raises Unavailable. That the address has no mailbox is no fault of the server; for a
+        ``confidential`` message it raises all that ``send`` would.
         """
-        to = to or self._sender
-        with suppress(Invalid), smtp_errors(), self._connected() as connection:
+        to, excused = to or self._sender, () if confidential else (Invalid,)
+        with (
+            suppress(*excused),
+            smtp_errors(),
+            self._connected(confidential=confidential) as connection,
+        ):
             code, text = connection.mail(self._sender)
             if code not in _TAKEN:
                 raise smtplib.SMTPSenderRefused(code, text, self._sender)
@@ -114,7 +120,7 @@ class SmtpMail:
                 raise smtplib.SMTPRecipientsRefused({to: (code, text)})
 
     @contextmanager
-    def _connected(self) -> Iterator[_Connection]:
+    def _connected(self, *, confidential: bool = False) -> Iterator[_Connection]:
         place = self._place
         if place.tls == "smtps":
             connection: _Connection = _TlsConnection(
@@ -123,7 +129,9 @@ class SmtpMail:
         else:
             connection = _Connection(place.host, place.port, timeout=self._seconds)
         try:
-            if place.tls == "smtp+starttls":
+            if confidential:
+                self._insist_on_tls(connection)
+            elif place.tls == "smtp+starttls":
                 connection.starttls(context=self._context)
             connection.ehlo_or_helo_if_needed()
             self._sign_in(connection)
@@ -132,6 +140,16 @@ class SmtpMail:
             with suppress(smtplib.SMTPException, OSError):  # what was accepted stays accepted
                 connection.quit()
             connection.close()
+
+    def _insist_on_tls(self, connection: smtplib.SMTP) -> None:
+        if not self._context.check_hostname:
+            raise smtp_error("mail-certificate")
+        if self._place.tls == "smtps":
+            return
+        try:
+            connection.starttls(context=self._context)
+        except smtplib.SMTPNotSupportedError as error:
+            raise smtp_error("mail-tls") from error
 
     def _sign_in(self, connection: smtplib.SMTP) -> None:
         place = self._place

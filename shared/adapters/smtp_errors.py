@@ -12,7 +12,7 @@ import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from shared.domain.errors import Invalid, LockgateError, Unavailable
+from shared.domain.errors import Invalid, LockgateError, Refused, Unavailable
 
 _MEANINGS: dict[str, tuple[type[LockgateError], str]] = {
     "mail-address": (Invalid, "The mail server refuses this address"),
@@ -20,6 +20,7 @@ _MEANINGS: dict[str, tuple[type[LockgateError], str]] = {
     "mail-sign-in": (Unavailable, "The mail server does not accept Lockgate's sign-in"),
     "mail-not-permitted": (Unavailable, "The mail server does not let Lockgate send or relay"),
     "mail-certificate": (Unavailable, "The mail server's certificate cannot be verified"),
+    "mail-tls": (Refused, "The mail server offers no TLS, and this message must not go without"),
     "mail-unavailable": (Unavailable, "The mail server did not take the message"),
 }
 _PERMANENT = range(500, 600)

@@ -1,26 +1,43 @@
-"""The mail port: plain messages that say "sign in", never content."""
+"""The mail port: plain messages that say "sign in", and the one that carries the Panel's pack."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Protocol
 
 
 @dataclass(frozen=True, slots=True)
+class Attachment:
+    """One file of an e-mail."""
+
+    name: str
+    media_type: str
+    data: bytes = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
 class Mail:
-    """One e-mail. ``id`` makes sending idempotent (it becomes the Message-ID)."""
+    """One e-mail. ``id`` makes sending idempotent (it becomes the Message-ID).
+
+    One that is ``confidential`` leaves only over TLS with a verified certificate. ``encrypt_to``
+    is the recipient's S/MIME certificate in DER.
+    """
 
     id: str
     to: str
     subject: str
     body: str
+    attachments: tuple[Attachment, ...] = ()
+    confidential: bool = False
+    encrypt_to: bytes = b""
+    reply_to: tuple[str, ...] = ()
 
 
 class MailSender(Protocol):
     """Hands a message to the next hop.
 
     Raises Unavailable for a hop that may accept it later, Invalid ``mail-address`` for an address
-    that never will.
+    that never will, Refused ``mail-tls`` for a confidential message and a hop without TLS.
     """
 
     def send(self, mail: Mail) -> None:

@@ -28,6 +28,8 @@ from shared.adapters.keys_file import FileKeys, RootFiles, read_passphrase
 from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
 from shared.adapters.keys_transit import TransitKeys, TransitPlace
 from shared.adapters.mail_folder import FolderMail
+from shared.adapters.mail_message import is_address
+from shared.adapters.mail_smime import read_certificate
 from shared.adapters.mail_smtp import SmtpMail, smtp_place
 from shared.adapters.rabbit_nodes import Limits, Nodes
 from shared.adapters.rabbit_rights import excess_and_lack
@@ -44,6 +46,7 @@ from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.mail import MailSender
+from shared.ports.panel import Mailbox
 from shared.ports.scanner import Scanner
 from shared.settings import Settings, read_secret
 
@@ -301,6 +304,33 @@ def open_mail(settings: Settings, clock: Clock) -> MailSender:
         place = smtp_place(settings.mail_url, password, settings.mail_token_file)
         return SmtpMail(place, settings.mail_from, clock)
     raise _unknown("mail_url")
+
+
+def open_mailbox(settings: Settings, clock: Clock) -> Mailbox:
+    """The Panel's mailbox. Its certificate is read for each message, so that it can be renewed.
+
+    Raises Invalid ``setting-invalid``.
+    """
+    if not is_address(settings.panel_mailbox):
+        raise Invalid("setting-invalid", "LOCKGATE_PANEL_MAILBOX must be one email address.")
+    if settings.rehearsal and not _mail_stays(settings):
+        raise Invalid(
+            "setting-invalid",
+            "Packs would go to LOCKGATE_PANEL_MAILBOX, so this is no rehearsal. Take that or "
+            "LOCKGATE_REHEARSAL away.",
+        )
+    file = settings.panel_certificate_file
+    certificate = (lambda: read_certificate(file, clock.now())) if file else None
+    return Mailbox(settings.panel_mailbox, settings.panel_mail_megabytes * 10**6, certificate)
+
+
+def is_rehearsal(settings: Settings) -> bool:
+    """Whether something stands in for the Panel: a receiver of our own, or the mail folder."""
+    return settings.rehearsal or (bool(settings.panel_mailbox) and _mail_stays(settings))
+
+
+def _mail_stays(settings: Settings) -> bool:
+    return urlsplit(settings.mail_url).scheme in ("", "file")
 
 
 def open_scanner(settings: Settings) -> Scanner:

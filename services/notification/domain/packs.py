@@ -9,10 +9,26 @@ the pack is sent as soon as the last partner has signed.
 from __future__ import annotations
 
 import hashlib
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.notification.domain.records import Pack, PackState, PanelEdition, ProvedDocument
+from services.notification.domain.records import (
+    Draft,
+    Pack,
+    PackState,
+    PanelEdition,
+    ProvedDocument,
+)
+
+_REFERENCED = re.compile(r"[A-Z]+-\d+\b")
+_MEDIA_TYPES = {
+    "pdf": "application/pdf",
+    "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "csv": "text/csv",
+    "json": "application/json",
+    "zip": "application/zip",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +37,19 @@ class Annex:
 
     name: str
     edition: PanelEdition
+
+
+@dataclass(frozen=True, slots=True)
+class Enclosure:
+    """A document as people meet it in a pack; ``edition`` is None while it is not proved.
+
+    One that ``is_review`` is bound into the pack's PDF instead of being a file of its own.
+    """
+
+    name: str
+    title: str
+    edition: PanelEdition | None
+    is_review: bool = False
 
 
 def pack_id(decision: str, version: int) -> str:
@@ -33,6 +62,23 @@ def text_id(text: str, version: int) -> str:
     return f"{text}.{version}"
 
 
+def as_pack(draft: Draft) -> Pack:
+    """The pack that a draft becomes; it is never stored."""
+    return Pack(
+        id=pack_id(draft.decision, draft.version),
+        case=draft.id,
+        decision=draft.decision,
+        version=draft.version,
+        content=draft.content,
+        signatures=draft.signatures,
+        content_hash=draft.content_hash,
+        sin_reference=draft.sin_reference,
+        annexes=draft.annexes,
+        state=PackState.WAITING,
+        created_at=draft.created_at,
+    )
+
+
 def unsealed(pack: Pack) -> Pack:
     """The pack as it waits to be put together, anew if it was before."""
     return replace(pack, state=PackState.WAITING, reason="", object="", sha256="", size=0)
@@ -42,16 +88,65 @@ def annexes(
     pack: Pack, proved: Mapping[str, ProvedDocument], editions: Mapping[str, PanelEdition]
 ) -> tuple[Annex, ...] | None:
     """The pack's annexes in order, or None while any of them is not proved for the Panel."""
+    if missing_annexes(pack, proved, editions):
+        return None
+    return proved_annexes(pack, proved, editions)
+
+
+def proved_annexes(
+    pack: Pack, proved: Mapping[str, ProvedDocument], editions: Mapping[str, PanelEdition]
+) -> tuple[Annex, ...]:
+    """Those of the pack's annexes that are proved for the Panel, in order."""
     found: list[Annex] = []
     for number, document in enumerate(pack.annexes, start=1):
-        parts = _editions_of(document, proved, editions)
-        if parts is None:
-            return None
+        parts = _editions_of(document, proved, editions) or ()
         for part, edition in enumerate(parts, start=1):
             suffix = f"-{part}" if len(parts) > 1 else ""
             name = f"annex-{number:02}{suffix}.{edition.file_type}"
             found.append(Annex(name, edition))
     return tuple(found)
+
+
+def enclosures(
+    pack: Pack, ready: Sequence[Annex], titles: Mapping[str, str], review_document: str
+) -> list[Enclosure]:
+    """The pack's documents under their short references: ``H-03-health-return.pdf``.
+
+    One without a reference among ``titles`` keeps its number.
+    """
+    found: list[Enclosure] = []
+    for number, document in enumerate(pack.annexes, start=1):
+        title, is_review = titles.get(document) or f"Annex {number}", document == review_document
+        parts = [annex for annex in ready if annex.edition.document == document]
+        if not parts:
+            found.append(Enclosure("", title, None, is_review))
+        for part, annex in enumerate(parts, start=1):
+            called = f"{title}, part {part}" if len(parts) > 1 else title
+            reference, _, rest = called.partition(" ")
+            kind = annex.edition.file_type
+            name = _plain(f"{reference} {rest.lower()}") + f".{kind}"
+            name = name if _REFERENCED.match(title) else annex.name
+            found.append(Enclosure(name, called, annex.edition, is_review and kind == "pdf"))
+    return found
+
+
+def pdf_name(reference: str, *, draft: bool) -> str:
+    """What the pack's one PDF is called."""
+    return _plain(f"{'DRAFT' if draft else ''} {reference} rapid-review") + ".pdf"
+
+
+def zip_name(reference: str, *, draft: bool) -> str:
+    """What all files of a pack are called together."""
+    return _plain(f"{'DRAFT' if draft else ''} {reference} pack") + ".zip"
+
+
+def media_type(name: str) -> str:
+    """The media type of a file of a pack."""
+    return _MEDIA_TYPES.get(name.rpartition(".")[2], "application/octet-stream")
+
+
+def _plain(words: str) -> str:
+    return "-".join(re.findall(r"[A-Za-z0-9]+", words))
 
 
 def composition(ready: Sequence[Annex]) -> str:
@@ -68,7 +163,7 @@ def pack_object(pack: Pack, ready: Sequence[Annex]) -> str:
     An attempt that died after sealing leaves an object; when an annex has changed since, it must
     not be taken for the pack.
     """
-    return f"{pack.id}.{composition(ready)}"
+    return f"{pack.id}.{composition(ready)}" + (".files" if pack.by_mail else "")
 
 
 def missing_annexes(

@@ -21,7 +21,7 @@ class DeliveryKind(StrEnum):
 class DeliveryState(StrEnum):
     """WAITING for its next attempt, DELIVERED, or PARKED until a person looks at it.
 
-    STOPPED: it is about a pack that is held back, and never goes out.
+    STOPPED: it is about a pack that is held back or went another way, and never goes out.
     """
 
     WAITING = "waiting"
@@ -33,13 +33,23 @@ class DeliveryState(StrEnum):
 class PackState(StrEnum):
     """A Panel pack's way: waiting for its annexes, assembled and sealed, receipted.
 
-    HELD: it must not leave; the pack of a new decision goes instead.
+    HELD: it must not leave; the pack of a new decision goes instead. SENT: it went by e-mail or
+    another way, and stays so when the Panel acknowledges it.
     """
 
     WAITING = "waiting"
     READY = "ready"
     RECEIVED = "received"
     HELD = "held"
+    SENT = "sent"
+
+
+class Way(StrEnum):
+    """How a pack was sent: attached to an e-mail, as a link in one, or by a person."""
+
+    MAILBOX = "mailbox"
+    LINK = "link"
+    OTHER = "other"
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +70,8 @@ class CaseFact:
 
 
 UNLOGGED = "unlogged"
+ALERT_AFTER = 3
+"""Failed attempts, made within a minute, after which people hear that a pack has not left."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,12 +100,22 @@ class Delivery:
     revision: int = 0
     smtp_status: str = ""
 
+    @property
+    def needs_a_person(self) -> bool:
+        """Whether it is parked, or a pack that keeps failing while a statutory clock runs."""
+        failing = self.kind is DeliveryKind.PANEL_PACK and self.attempts >= ALERT_AFTER
+        return self.state is DeliveryState.PARKED or (
+            failing and self.state is DeliveryState.WAITING
+        )
+
 
 @dataclass(frozen=True, slots=True)
 class Pack:
     """One Panel pack per completed decision. ``id`` is made from the decision and its version.
 
     ``reason`` is the code of why it is held back; it stays when the Panel had it before that.
+    ``by_mail``: its object is a ZIP of ordinary files, not a package. ``way`` is a :class:`Way`
+    once it is SENT. ``rehearsed``: what took it only stood in for the Panel.
     """
 
     id: str
@@ -113,6 +135,40 @@ class Pack:
     receipt: str = ""
     received_at: datetime | None = None
     reason: str = ""
+    revision: int = 0
+    by_mail: bool = False
+    way: str = ""
+    sent_at: datetime | None = None
+    rehearsed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Draft:
+    """The version of a decision that was last opened for signature. ``id`` is the case's."""
+
+    id: str
+    decision: str
+    version: int
+    content: str
+    signatures: str
+    content_hash: str
+    sin_reference: str
+    annexes: tuple[str, ...]
+    created_at: datetime
+    sequence: int
+
+
+@dataclass(frozen=True, slots=True)
+class PackLink:
+    """The link to a pack and its present code. ``id`` is the pack's; its secret is ``sealed``."""
+
+    id: str
+    case: str
+    digest: str
+    sealed: bytes
+    code_digest: str = ""
+    code_expires_at: datetime | None = None
+    attempts_left: int = 0
     revision: int = 0
 
 
@@ -168,6 +224,8 @@ RECORDS = (
         indexed=(("state", "next_attempt_at"), ("state", "reason", "id"), ("case",), ("subject",)),
     ),
     Record(Pack, "pack", indexed=(("state",), ("case",))),
+    Record(Draft, "pack_draft"),
+    Record(PackLink, "pack_link", indexed=(("digest",),)),
     Record(Obstacle, "obstacle", indexed=(("case",),)),
     Record(PanelEdition, "panel_edition", indexed=(("case",), ("document",))),
     Record(ProvedDocument, "proved_document", indexed=(("case",),)),

@@ -16,8 +16,9 @@ from services.notification.domain.records import (
     Pack,
     PackState,
 )
-from services.notification.handlers.telling import say_settled, tell_all
-from services.notification.pack_content import signature_ids
+from services.notification.handlers.sending import call_off
+from services.notification.handlers.telling import tell_all
+from services.notification.pack_parts import signature_ids
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
 from shared.ports.clock import Clock
@@ -55,18 +56,18 @@ def on_document_gone(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Cloc
 def settle_packs(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
     """Hold back the packs of the event's case that must not leave, and let go what may again.
 
-    A pack that the Panel has receipted stays as it is.
+    A pack that was sent or receipted stays as it is.
     """
     unreceived = (PackState.WAITING, PackState.READY, PackState.HELD)
     for pack in uow.find(Pack, case=event.case, state=unreceived):
-        reason = _reason(pack, uow, vault)
+        reason = obstacle_of(pack, uow, vault)
         if reason and pack.state is not PackState.HELD:
             _hold(replace(pack, state=PackState.HELD, reason=reason), event, uow, clock)
         elif not reason and pack.state is PackState.HELD:
             uow.save(unsealed(pack))
 
 
-def _reason(pack: Pack, uow: UnitOfWork, vault: Vault) -> str:
+def obstacle_of(pack: Pack, uow: UnitOfWork, vault: Vault) -> str:
     """The code of what stands in a pack's way, or empty."""
     if is_replaced(pack, uow):
         return _REPLACED
@@ -78,12 +79,17 @@ def _reason(pack: Pack, uow: UnitOfWork, vault: Vault) -> str:
     return next((found[part] for part in parts if part in found), "")
 
 
+def stop_deliveries(pack: Pack, reason: str, uow: UnitOfWork) -> None:
+    """Nothing about the pack that has not gone out yet ever will."""
+    on_their_way = (DeliveryState.WAITING, DeliveryState.PARKED)
+    for delivery in uow.find(Delivery, subject=pack.id, state=on_their_way):
+        call_off(delivery, uow)
+        uow.save(replace(delivery, state=DeliveryState.STOPPED, reason=reason))
+
+
 def _hold(held: Pack, event: Event, uow: UnitOfWork, clock: Clock) -> None:
     uow.save(held)
-    on_their_way = (DeliveryState.WAITING, DeliveryState.PARKED)
-    for delivery in uow.find(Delivery, subject=held.id, state=on_their_way):
-        say_settled(delivery, uow)
-        uow.save(replace(delivery, state=DeliveryState.STOPPED, reason=held.reason))
+    stop_deliveries(held, held.reason, uow)
     if held.reason == _REPLACED:
         return
     tell_all(

@@ -7,15 +7,19 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
 from services.notification.domain.packs import (
     Annex,
     annexes,
     missing_annexes,
     pack_id,
     pack_object,
+    proved_annexes,
     unsealed,
 )
 from services.notification.domain.records import (
+    CaseFact,
     Delivery,
     DeliveryKind,
     DeliveryState,
@@ -27,11 +31,13 @@ from services.notification.domain.records import (
 from services.notification.handlers.holding import settle_packs
 from services.notification.handlers.telling import people_with, say_settled, tell, tell_all
 from services.notification.pack_content import PackParts, build_content
+from services.notification.pack_files import build_files
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Corrupt, Unavailable
 from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.panel import PanelGateway
+from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
 
@@ -144,7 +150,8 @@ class Packer:
     """What assembling needs.
 
     ``by_gateway`` says whether a gateway takes packs; without one the Panel is told by e-mail and
-    collects after signing in.
+    collects after signing in. With ``files_key``, which signs their manifest, packs are ordinary
+    files for a mailbox instead.
     """
 
     units: UnitOfWorkFactory
@@ -152,16 +159,25 @@ class Packer:
     seal_for_panel: SealForPanel
     clock: Clock
     by_gateway: bool
+    files_key: Ed25519PrivateKey | None = None
+
+    @property
+    def by_mail(self) -> bool:
+        """Whether packs go to a mailbox."""
+        return self.files_key is not None
 
 
 def queue_complete(packer: Packer) -> int:
     """Queue the assembly of every waiting pack whose annexes are all proved; return how many.
 
     Assembly is a delivery to ourselves: what fails is tried again with growing pauses and then
-    waits for a person, and never keeps other packs back.
+    waits for a person, and never keeps other packs back. A pack that was made for a mailbox is made
+    again when there is none any more, and the other way round.
     """
     queued = 0
     with packer.units() as uow:
+        for pack in uow.find(Pack, state=PackState.READY, by_mail=not packer.by_mail):
+            uow.save(unsealed(pack))
         for pack in uow.find(Pack, state=PackState.WAITING):
             if _ready(pack, uow) is None:
                 continue
@@ -170,17 +186,30 @@ def queue_complete(packer: Packer) -> int:
     return queued
 
 
+def _proofs(
+    case: str, uow: UnitOfWork
+) -> tuple[dict[str, ProvedDocument], dict[str, PanelEdition]]:
+    proved = {one.id: one for one in uow.find(ProvedDocument, case=case)}
+    return proved, {one.id: one for one in uow.find(PanelEdition, case=case)}
+
+
 def _ready(pack: Pack, uow: UnitOfWork) -> tuple[Annex, ...] | None:
-    proved = {one.id: one for one in uow.find(ProvedDocument, case=pack.case)}
-    editions = {one.id: one for one in uow.find(PanelEdition, case=pack.case)}
-    return annexes(pack, proved, editions)
+    return annexes(pack, *_proofs(pack.case, uow))
+
+
+def annexes_so_far(pack: Pack, uow: UnitOfWork) -> tuple[Annex, ...]:
+    """The annexes of a pack that are proved by now."""
+    return proved_annexes(pack, *_proofs(pack.case, uow))
+
+
+def reference_of(case: str, uow: UnitOfWork) -> str:
+    """What a case is called; empty while that has not been heard of."""
+    return next((one.reference for one in uow.find(CaseFact, id=case)), "")
 
 
 def annexes_awaited(pack: Pack, uow: UnitOfWork) -> int:
     """How many documents a pack still waits for."""
-    proved = {one.id: one for one in uow.find(ProvedDocument, case=pack.case)}
-    editions = {one.id: one for one in uow.find(PanelEdition, case=pack.case)}
-    return missing_annexes(pack, proved, editions)
+    return missing_annexes(pack, *_proofs(pack.case, uow))
 
 
 def still_whole(pack: Pack, uow: UnitOfWork) -> bool:
@@ -195,16 +224,16 @@ def carry_assembly(delivery: Delivery, *, packer: Packer) -> None:
     Raises Unavailable ``pack-annexes-missing`` while an annex is not proved.
     """
     with packer.units() as uow:
-        pack = uow.get(Pack, delivery.subject)
-        ready = _ready(pack, uow)
+        pack = replace(uow.get(Pack, delivery.subject), by_mail=packer.by_mail)
+        ready, reference = _ready(pack, uow), reference_of(pack.case, uow)
     if pack.state is not PackState.WAITING:
         return
     if ready is None:
         raise Unavailable("pack-annexes-missing", "The pack waits for its annexes.")
-    _settle(pack, ready, _seal(pack, ready, packer), packer)
+    _settle(pack, ready, _seal(pack, ready, reference, packer), packer)
 
 
-def _seal(pack: Pack, ready: tuple[Annex, ...], packer: Packer) -> SealedObject:
+def _seal(pack: Pack, ready: tuple[Annex, ...], reference: str, packer: Packer) -> SealedObject:
     key = pack_object(pack, ready)
     facts: dict[str, str | int] = {
         "pack": pack.id,
@@ -213,10 +242,16 @@ def _seal(pack: Pack, ready: tuple[Annex, ...], packer: Packer) -> SealedObject:
         "object": key,
     }
     assembled = packer.vault.log(LogEntry(f"{key}.assembled", "pack-assembled", pack.case, facts))
-    parts = PackParts(pack, ready, assembled.checkpoint, pack.created_at)
-    content = build_content(parts, lambda name, place: packer.vault.open(name, place, _PACKER))
-    package = packer.seal_for_panel(pack.id, pack.created_at, content)
-    return packer.vault.seal(key, pack_context(pack), package, _PACKER)
+    parts = PackParts(pack, ready, assembled.checkpoint, pack.created_at, reference)
+
+    def opened(name: str, place: ObjectContext) -> Source:
+        return packer.vault.open(name, place, _PACKER)
+
+    if packer.by_mail:
+        made = build_files(parts, opened, packer.files_key)
+    else:
+        made = packer.seal_for_panel(pack.id, pack.created_at, build_content(parts, opened))
+    return packer.vault.seal(key, pack_context(pack), made, _PACKER)
 
 
 def _settle(pack: Pack, ready: tuple[Annex, ...], sealed: SealedObject, packer: Packer) -> None:
@@ -234,11 +269,13 @@ def _settle(pack: Pack, ready: tuple[Annex, ...], sealed: SealedObject, packer: 
                 object=sealed.object,
                 sha256=sealed.sha256,
                 size=sealed.size,
+                by_mail=pack.by_mail,
             )
         )
-        if packer.by_gateway:
+        if packer.by_gateway or packer.by_mail:
             _queue(current, DeliveryKind.PANEL_PACK, uow, packer.clock)
-        _tell_panel(sealed.object, current, packer, uow)
+        if not packer.by_mail:
+            _tell_panel(sealed.object, current, packer, uow)
         uow.commit()
 
 
@@ -260,7 +297,7 @@ def on_membership_granted(event: Event, uow: UnitOfWork, *, clock: Clock) -> Non
     """Who of the Panel's secretariat joins a case late hears of the pack that is ready."""
     if event.body["role"] != Role.PANEL:
         return
-    for pack in uow.find(Pack, case=event.case, state=PackState.READY):
+    for pack in uow.find(Pack, case=event.case, state=PackState.READY, by_mail=False):
         tell(
             uow,
             cause=pack.object,
@@ -317,6 +354,7 @@ def carry_pack(
     gateway: PanelGateway,
     check_receipt: CheckReceipt,
     clock: Clock,
+    rehearsal: bool = False,
 ) -> None:
     """Deliver a pack and put the Panel's receipt on the record.
 
@@ -325,8 +363,10 @@ def carry_pack(
     the pack was put together: then it is put together again, and nothing leaves before that.
     """
     pack = sendable(delivery.subject, units)
-    if pack.state is PackState.RECEIVED:
+    if pack.state is not PackState.READY:
         return
+    if pack.by_mail:  # not encrypted to the Panel's key
+        raise Unavailable("pack-annexes-changed", "The pack is being put together again.")
     package = vault.open(pack.object, pack_context(pack), Actor("notification", "deliver-pack"))
     receipt = gateway.deliver(pack.id, package)
     fields = check_receipt(receipt)
@@ -334,11 +374,13 @@ def carry_pack(
     if said != ("panel-pack", pack.id, pack.sha256):
         raise Corrupt("receipt-mismatch", "The receipt is about another pack.", pack=pack.id)
     received_at = _instant(fields.get("received_at"), pack)
-    record_receipt(pack, receipt, received_at, units=units, vault=vault, clock=clock)
+    record_receipt(
+        pack, receipt, received_at, units=units, vault=vault, clock=clock, rehearsal=rehearsal
+    )
 
 
 def sendable(pack_id_: str, units: UnitOfWorkFactory) -> Pack:
-    """The pack, received or ready and whole.
+    """The pack: sent, received, or ready and whole.
 
     A ready pack that holds an annex which was withdrawn or redone since goes back to waiting.
     Raises Unavailable ``pack-annexes-changed`` then, Conflict ``pack-held`` for one held back, also
@@ -379,6 +421,7 @@ def record_receipt(
     units: UnitOfWorkFactory,
     vault: Vault,
     clock: Clock,
+    rehearsal: bool = False,
 ) -> None:
     """Seal the receipt, log it, and tell the case; a second receipt changes nothing.
 
@@ -397,11 +440,15 @@ def record_receipt(
     )
     with units() as uow:
         current = uow.get(Pack, pack.id)
-        if current.state is PackState.RECEIVED:
+        if current.receipt:
             return
         uow.save(
             replace(
-                current, state=PackState.RECEIVED, receipt=sealed.object, received_at=received_at
+                current,
+                state=PackState.SENT if current.state is PackState.SENT else PackState.RECEIVED,
+                receipt=sealed.object,
+                received_at=received_at,
+                rehearsed=rehearsal,
             )
         )
         uow.emit(
@@ -420,7 +467,7 @@ def record_receipt(
             uow,
             (Role.MANAGER, Role.SIGNATORY),
             cause=pack.id,
-            template="pack-received",
+            template="pack-rehearsed" if rehearsal else "pack-received",
             case=pack.case,
             subject=pack.id,
             clock=clock,
@@ -436,15 +483,18 @@ def collect(
     units: UnitOfWorkFactory,
     vault: Vault,
     clock: Clock,
+    rehearsal: bool = False,
 ) -> None:
-    """Record that a signed-in member of the Panel's secretariat took the pack.
+    """Record that somebody of the Panel's secretariat took the pack.
 
     The receipt is signed by Lockgate and names the person's id. Raises Conflict ``pack-not-ready``,
     and ``pack-held`` for a pack that was held back before it was ready.
     """
     pack = _taken(pack_id_, units)
-    if pack.state is PackState.RECEIVED:
+    if pack.receipt:
         return
+    if not pack.object or (pack.by_mail and pack.state is PackState.READY):
+        raise Conflict("pack-not-ready", "Lockgate has not sent this pack.")
     now = clock.now()
     receipt = sign_receipt(
         {
@@ -455,7 +505,7 @@ def collect(
             "received_at": now.isoformat(),
         }
     )
-    record_receipt(pack, receipt, now, units=units, vault=vault, clock=clock)
+    record_receipt(pack, receipt, now, units=units, vault=vault, clock=clock, rehearsal=rehearsal)
 
 
 def _taken(pack_id_: str, units: UnitOfWorkFactory) -> Pack:

@@ -15,6 +15,7 @@ from datetime import timedelta
 from functools import partial
 
 from services.notification.domain.backoff import is_due, next_attempt
+from services.notification.domain.panel_mail import REHEARSAL
 from services.notification.domain.records import (
     UNLOGGED,
     Contact,
@@ -42,7 +43,10 @@ RENEW_SECONDS = CLAIM.total_seconds() / 3
 LONGEST_RUN = timedelta(minutes=1)
 """After this a run begins no further delivery: a pack must not wait behind a slow relay's mail."""
 _PERMANENT_FAMILIES = frozenset({"invalid", "refused", "corrupt"})
-_PARKED = "delivery-parked"
+_PARKED, _DELAYED = "delivery-parked", "pack-delayed"
+_NO_EMAIL = "guest-without-email"
+_OF_THE_WAY = ("mail-", "panel-")
+"""Reasons that lie with the next hop: each such attempt on a pack is evidence for its clock."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +138,7 @@ def _record_arrival(delivery: Delivery, post: Post) -> None:
 def _arrived(delivery: Delivery, post: Post) -> Delivery:
     with post.units() as uow:
         current = uow.get(Delivery, delivery.id)
+        call_off(current, uow)
         arrived = replace(
             current,
             state=DeliveryState.DELIVERED,
@@ -145,6 +150,16 @@ def _arrived(delivery: Delivery, post: Post) -> Delivery:
         uow.save(arrived)
         uow.commit()
     return arrived
+
+
+def call_off(delivery: Delivery, uow: UnitOfWork) -> None:
+    """Nobody need look at a delivery any more, nor hear only now that its pack has not left."""
+    say_settled(delivery, uow)
+    if delivery.kind is DeliveryKind.PANEL_PACK:
+        unsent = (DeliveryState.WAITING, DeliveryState.PARKED)
+        for alert in uow.find(Delivery, subject=delivery.id, template=_DELAYED, state=unsent):
+            say_settled(alert, uow)
+            uow.save(replace(alert, state=DeliveryState.STOPPED, reason="out-of-date"))
 
 
 def _log_arrivals(post: Post) -> None:
@@ -176,34 +191,42 @@ def _record_failure(
         current = uow.get(Delivery, delivery.id)
         if current.state is not DeliveryState.WAITING:
             return
-        uow.save(
-            replace(
-                current,
-                state=DeliveryState.WAITING if again else DeliveryState.PARKED,
-                attempts=attempts,
-                next_attempt_at=again or current.next_attempt_at,
-                reason=reason,
-                smtp_status=smtp_status,
-            )
+        if reason == _NO_EMAIL:  # by the manager's choice: nothing is left to mend
+            uow.save(replace(current, state=DeliveryState.STOPPED, reason=reason))
+            uow.commit()
+            return
+        failed = replace(
+            current,
+            state=DeliveryState.WAITING if again else DeliveryState.PARKED,
+            attempts=attempts,
+            next_attempt_at=again or current.next_attempt_at,
+            reason=reason,
+            smtp_status=smtp_status,
         )
-        if again is None:
-            _announce_parked(current, reason, attempts, uow, post)
+        uow.save(failed)
+        if again is None or (failed.needs_a_person and not current.needs_a_person):
+            _announce(failed, uow, post)
         uow.commit()
+    if again and failed.kind is DeliveryKind.PANEL_PACK and reason.startswith(_OF_THE_WAY):
+        entry = f"{failed.id}.failed.{failed.revision}"
+        facts = {"delivery": failed.id, "reason": reason}
+        post.vault.log(LogEntry(entry, "delivery-failed", failed.case, facts))
 
 
-def _announce_parked(
-    delivery: Delivery, reason: str, attempts: int, uow: UnitOfWork, post: Post
-) -> None:
+def _announce(delivery: Delivery, uow: UnitOfWork, post: Post) -> None:
+    """Tell the board and the managers of a delivery that is parked, or a pack that is late."""
+    parked, reason = delivery.state is DeliveryState.PARKED, delivery.reason
     entry = f"{delivery.id}.parked.{delivery.revision}"
-    facts: dict[str, str | int] = {"delivery": delivery.id, "reason": reason}
-    post.vault.log(LogEntry(entry, _PARKED, delivery.case, facts))
+    if parked:
+        facts = {"delivery": delivery.id, "reason": reason}
+        post.vault.log(LogEntry(entry, _PARKED, delivery.case, facts))
     if not delivery.case:
         return  # mail about a person's own account belongs to no case's board
     uow.emit(
         "delivery.failed",
         case=delivery.case,
         aggregate=delivery.id,
-        body={"delivery": delivery.id, "reason": reason, "attempts": attempts},
+        body={"delivery": delivery.id, "reason": reason, "attempts": delivery.attempts},
     )
     if delivery.template == _PARKED:
         return  # a notice that cannot be delivered leads to no further notice
@@ -211,7 +234,7 @@ def _announce_parked(
         uow,
         (Role.MANAGER,),
         cause=entry,
-        template=_PARKED,
+        template=_PARKED if parked else _DELAYED,
         case=delivery.case,
         subject=delivery.id,
         clock=post.clock,
@@ -242,6 +265,7 @@ def carry_email(
     vault: Vault,
     mail: MailSender,
     site: str,
+    rehearsal: bool = False,
 ) -> None:
     """Send one e-mail. The address is opened from the vault for this moment only.
 
@@ -252,11 +276,14 @@ def carry_email(
         contact = uow.find(Contact, id=delivery.person)
     if not contact:
         raise Unavailable("contact-unknown", "No address is known for this person yet.")
-    subject, body = render(delivery.template, site=site, **delivery.dates)
-    address = open_contact(contact[0], vault, Actor("notification", "send-mail"))["email"]
+    opened = open_contact(contact[0], vault, Actor("notification", "send-mail"))
+    address, own_link = opened["email"], opened.get("link", "")
+    subject, body = render(delivery.template, site=site, own_link=own_link, **delivery.dates)
+    if own_link and not address:
+        raise Invalid(_NO_EMAIL, "This person gets no emails.")
     if not address:
         raise Invalid("contact-empty", "This person has no email address.")
-    mail.send(Mail(delivery.id, address, subject, body))
+    mail.send(Mail(delivery.id, address, subject, (REHEARSAL if rehearsal else "") + body))
 
 
 def open_contact(contact: Contact, vault: Vault, actor: Actor) -> dict[str, str]:

@@ -64,7 +64,7 @@ def _is_current(document: Row | None) -> bool:
 def check_deliveries(books: Books) -> None:
     """Everything delivered arrived, once; what needed several attempts is recovered.
 
-    What was stopped is about a pack that is held back: nothing is to arrive.
+    What was stopped is about a pack that is held back or went another way: nothing is to arrive.
     """
     deliveries = books.tables[layout.DELIVERY]
     for row in (one for one in deliveries if one["state"] != "stopped"):
@@ -81,14 +81,20 @@ def check_deliveries(books: Books) -> None:
             books.of(Class.DOUBLED, "delivery", row, "same-delivery-twice")
     if books.receivers.mail is not None:
         mails = {row["id"]: row for row in deliveries if row["kind"] == "email"}
-        _arrivals(books, mails, books.receivers.mail, "mail", done="delivered")
+        # The id of a message to the Panel's mailbox is the pack's, a dot and more.
+        mailed = {row["id"] for row in books.tables[layout.PACK]}
+        arrived = Counter(books.receivers.mail)
+        for name in [one for one in arrived if one.partition(".")[0] in mailed]:
+            if arrived.pop(name) > 1:
+                books.say(Class.DOUBLED, "mail", name, "mail-arrived-twice")
+        _arrivals(books, mails, arrived, "mail", done="delivered")
 
 
 def check_packs(books: Books) -> None:
-    """Every pack but those held back lies with the Panel, once, byte for byte as it was sent."""
+    """Every pack but those held back was sent, or lies with the Panel once, byte for byte."""
     packs = {row["id"]: row for row in books.tables[layout.PACK]}
     for row in packs.values():
-        if row["state"] not in {"received", "held"}:
+        if row["state"] not in {"received", "held", "sent"}:
             books.say(books.late, "pack", row["id"], "pack-not-received", row["case"])
     for rows in groups(packs.values(), "decision", "version").values():
         if len(rows) > 1:

@@ -1,0 +1,81 @@
+"""What a person knows of the pack: that it went another way, that the Panel acknowledged it."""
+
+from __future__ import annotations
+
+from services.intake.review.domain.case_records import Field, FieldType
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.handlers.case_records import Kind, Recording
+from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.panel import note_pack
+from shared.domain.policy import Action
+
+
+def _not_notified(at: Recording) -> str:
+    if timeline(at.case, at.uow).fact(FactKind.SIN_SENT):
+        return ""
+    return "Record the serious incident notification first."
+
+
+def _not_sent(at: Recording) -> str:
+    if timeline(at.case, at.uow).first((FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)):
+        return ""
+    return "The pack has not been sent yet. If it went another way, record that first."
+
+
+KINDS = (
+    Kind(
+        "pack-sent",
+        "Record that the pack went another way",
+        "This stops the clock for the rapid review. If the partners have signed and Lockgate has "
+        "not sent the pack yet, it will not send it.",
+        (
+            Field("sent_at", "When was it sent?", FieldType.INSTANT, "Enter when it was sent"),
+            Field(
+                "way",
+                "How was it sent?",
+                FieldType.CHOICE,
+                "Choose how it was sent",
+                options=(
+                    ("email", "By secure email"),
+                    ("file-transfer", "By a secure file transfer or portal"),
+                    ("post", "By post or in person"),
+                ),
+            ),
+            Field("note", "Note", FieldType.TEXT, hint="For example, who sent it and to whom."),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Record as sent",
+        done="It is on the record that the pack went another way.",
+        outcome="way",
+        happened="sent_at",
+        facts=dict.fromkeys(("email", "file-transfer", "post"), FactKind.PANEL_SENT),
+        barred=_not_notified,
+        then=lambda _record, values, at: note_pack(at.case, values["sent_at"], at.uow),
+    ),
+    Kind(
+        "pack-acknowledged",
+        "Record the Panel\N{RIGHT SINGLE QUOTATION MARK}s acknowledgement",
+        "Record it when the Panel has answered, by email or by telephone. The clock stopped when "
+        "the pack was sent.",
+        (
+            Field(
+                "acknowledged_at",
+                "When did the Panel acknowledge the pack?",
+                FieldType.INSTANT,
+                "Enter when the Panel acknowledged the pack",
+            ),
+            Field("reference", "Reference that the Panel gave"),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Record the acknowledgement",
+        done="The acknowledgement is on the record.",
+        happened="acknowledged_at",
+        facts={"": FactKind.PANEL_RECEIVED},
+        barred=_not_sent,
+        then=lambda record, values, at: note_pack(
+            at.case, values["acknowledged_at"], at.uow, acknowledgement=record.id
+        ),
+    ),
+)

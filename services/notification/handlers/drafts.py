@@ -1,0 +1,29 @@
+"""The pack before the last signature: what it would be, for those who are about to sign."""
+
+from __future__ import annotations
+
+from services.notification.domain.records import Draft
+from shared.contracts.envelope import Event
+from shared.ports.unit_of_work import UnitOfWork
+
+
+def on_pack_drafted(event: Event, uow: UnitOfWork) -> None:
+    """Keep the newest draft of a case; an older one heard late changes nothing."""
+    body = event.body
+    heard = Draft(
+        id=event.case,
+        decision=body["decision"],
+        version=body["version"],
+        content=body["object"],
+        signatures=body["signatures"],
+        content_hash=body["content_hash"],
+        sin_reference=body["sin_reference"],
+        annexes=tuple(body["annexes"]),
+        created_at=event.occurred_at,
+        sequence=event.sequence,
+    )
+    known = uow.find(Draft, id=heard.id)
+    if not known:
+        uow.add(heard)
+    elif heard.sequence > known[0].sequence:
+        uow.save(heard)

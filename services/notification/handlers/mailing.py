@@ -1,0 +1,178 @@
+"""The pack goes to the Panel's mailbox, or a person says that it went another way."""
+
+from __future__ import annotations
+
+import io
+import zipfile
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from services.notification.domain import panel_mail
+from services.notification.domain.packs import media_type, pack_id
+from services.notification.domain.records import (
+    Contact,
+    Delivery,
+    Pack,
+    PackState,
+    Way,
+)
+from services.notification.handlers.holding import stop_deliveries
+from services.notification.handlers.links import link_secret
+from services.notification.handlers.packing import pack_context, reference_of, sendable
+from services.notification.handlers.sending import open_contact
+from services.notification.handlers.telling import people_with, tell_all
+from services.notification.pack_parts import open_signed
+from shared.contracts.envelope import Event
+from shared.domain.errors import LockgateError, Refused, Unavailable
+from shared.domain.policy import Role
+from shared.ports.clock import Clock
+from shared.ports.mail import Attachment, Mail, MailSender
+from shared.ports.panel import Mailbox
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory, after_races
+from shared.ports.vault import Actor, LogEntry, Vault
+
+_SENDER = Actor("notification", "deliver-pack")
+_BASE64 = 78 / 57
+"""How much larger bytes are in an e-mail; S/MIME encodes them a second time."""
+_WORDS = 4096
+_TOO_LARGE = ("552", "5.2.3", "5.3.4")
+
+
+@dataclass(frozen=True, slots=True)
+class Mailer:
+    """What sending to a mailbox needs. ``collect_at`` is the address that links begin with."""
+
+    units: UnitOfWorkFactory
+    vault: Vault
+    mail: MailSender
+    mailbox: Mailbox
+    panel: str
+    collect_at: str
+    clock: Clock
+    rehearsal: bool = False
+
+
+def carry_by_mail(delivery: Delivery, *, mailer: Mailer) -> None:
+    """Send a pack in one e-mail, or a link to one that is too large, and tell the case.
+
+    The Message-ID follows what the pack is made from. Whatever the mail server refuses for good,
+    and a certificate that cannot be verified, is Refused: a person must hear of it today.
+    """
+    pack = sendable(delivery.subject, mailer.units)
+    if pack.state is not PackState.READY:
+        return
+    if not pack.by_mail:
+        raise Unavailable("pack-annexes-changed", "The pack is being put together again.")
+    try:
+        way = _send(pack, mailer)
+    except LockgateError as error:
+        status = str(error.facts.get("smtp_status", ""))
+        if status.startswith("5") or error.code == "mail-certificate":
+            code = "panel-address" if error.code == "mail-address" else error.code
+            raise Refused(code, error.message, smtp_status=status) from error
+        raise
+    facts = {"pack": pack.id, "way": way.value, "sha256": pack.sha256}
+    sent_at = mailer.clock.now()
+    mailer.vault.log(LogEntry(f"{pack.object}.sent", "pack-sent", pack.case, facts))
+    after_races(lambda: _record_sent(pack, way, sent_at, mailer))
+
+
+def _send(pack: Pack, mailer: Mailer) -> Way:
+    mail = _opening(pack, mailer)
+    if (pack.size + _WORDS) * _BASE64 ** (2 if mail.encrypt_to else 1) <= mailer.mailbox.most_bytes:
+        files = _attachments(pack, mailer.vault)
+        body = mail.body + panel_mail.attached([one.name for one in files])
+        try:
+            mailer.mail.send(replace(mail, body=body, attachments=files))
+        except LockgateError as error:
+            if not set(str(error.facts.get("smtp_status", "")).split()) & set(_TOO_LARGE):
+                raise
+        else:
+            return Way.MAILBOX
+    address = mailer.collect_at + link_secret(pack, mailer.units, mailer.vault)
+    mailer.mail.send(replace(mail, body=mail.body + panel_mail.linked(address)))
+    return Way.LINK
+
+
+def _opening(pack: Pack, mailer: Mailer) -> Mail:
+    """The message up to where it says how to get the files; answers go to the case's managers."""
+    vault, mailbox = mailer.vault, mailer.mailbox
+    certificate = mailbox.certificate() if mailbox.certificate else b""
+    cover = open_signed(pack, lambda name, place: vault.open(name, place, _SENDER)).cover
+    with mailer.units() as uow:
+        reference = cover.get("case_reference") or reference_of(pack.case, uow)
+        managers = uow.find(Contact, id=sorted(people_with((Role.MANAGER,), pack.case, uow)))
+    partnership = cover.get("partnership", "")
+    return Mail(
+        pack.object,
+        mailbox.address,
+        panel_mail.subject(partnership, reference),
+        (panel_mail.REHEARSAL if mailer.rehearsal else "")
+        + panel_mail.opening(mailer.panel, partnership, reference, pack.sin_reference),
+        confidential=True,
+        encrypt_to=certificate,
+        reply_to=tuple(open_contact(one, vault, _SENDER)["email"] for one in managers),
+    )
+
+
+def _attachments(pack: Pack, vault: Vault) -> tuple[Attachment, ...]:
+    with zipfile.ZipFile(io.BytesIO(vault.read(pack.object, pack_context(pack), _SENDER))) as files:
+        return tuple(Attachment(one, media_type(one), files.read(one)) for one in files.namelist())
+
+
+def _record_sent(sent: Pack, way: Way, at: datetime, mailer: Mailer) -> None:
+    """It went as it was read, whatever became of it meanwhile: a reason to hold it stays."""
+    with mailer.units() as uow:
+        current = uow.get(Pack, sent.id)
+        uow.save(
+            replace(
+                current,
+                state=PackState.SENT,
+                object=sent.object,
+                sha256=sent.sha256,
+                size=sent.size,
+                way=way,
+                sent_at=at,
+                rehearsed=mailer.rehearsal,
+            )
+        )
+        body = {"decision": sent.decision, "pack": sent.id, "sent_at": at.isoformat()}
+        uow.emit("panel.pack-sent", case=sent.case, aggregate=sent.id, body=body)
+        told = {"pack-sent": (Role.MANAGER, Role.SIGNATORY), "pack-code": (Role.MANAGER,)}
+        if mailer.rehearsal:
+            told = {"pack-rehearsed": told["pack-sent"]}
+        elif way is not Way.LINK:
+            del told["pack-code"]
+        for template, roles in told.items():
+            tell_all(
+                uow,
+                roles,
+                cause=sent.id,
+                template=template,
+                case=sent.case,
+                subject=sent.id,
+                clock=mailer.clock,
+            )
+        uow.commit()
+
+
+def on_pack_noted(event: Event, uow: UnitOfWork) -> None:
+    """The manager says that a pack went another way, or was acknowledged: it is not sent again.
+
+    A pack that is held back stays so. Raises Unavailable ``pack-not-yet`` before it is heard of.
+    """
+    body = event.body
+    found = uow.find(Pack, id=pack_id(body["decision"], body["version"]))
+    if not found:
+        raise Unavailable("pack-not-yet", "The decision's pack has not been heard of yet.")
+    pack, at = found[0], datetime.fromisoformat(body["at"])
+    if pack.state in {PackState.HELD, PackState.RECEIVED}:
+        return
+    if pack.state is not PackState.SENT:
+        stop_deliveries(pack, "sent-another-way", uow)
+        pack = replace(pack, state=PackState.SENT, way=Way.OTHER)
+    if body["acknowledged"]:
+        pack = replace(pack, received_at=at)
+    elif pack.way == Way.OTHER:
+        pack = replace(pack, sent_at=at)
+    uow.save(pack)
