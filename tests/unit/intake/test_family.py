@@ -1,5 +1,7 @@
 """Each relative gets a letter with the reasons, or it is on record why not yet."""
 
+from dataclasses import replace
+
 import pytest
 
 from services.intake.domain.uploads import Upload
@@ -81,13 +83,26 @@ def test_the_suggested_letter_gives_the_decision_only_once_it_is_signed(site) ->
     assert site.letter(MOTHER).text == "My own words"
 
 
+def test_a_letter_that_events_have_overtaken_is_pointed_out(site) -> None:
+    """It gives no decision although there is one, or is on its way although it must wait."""
+    site.send_letter(MOTHER)
+    site.letter(FATHER).type(site.letter(FATHER).text)
+    document = standing(site, site.case, "family-letter", "FAMILY:Mother")
+    site.clock.move(minutes=1)
+    site.sign_all()
+    assert "sent before the decision was signed" in site.page()
+    assert "the letter says that there is none" in site.send_letter(FATHER).text
+    site.not_yet("family")
+    assert site.page().count("the manager must take it back") == 1
+    site.manager.send(f"/documents/{document.id}/withdraw", {"reason": "wrong-document"})
+    assert "Taken back" in site.page()
+    assert "the manager must take it back" not in site.page()
+
+
 def test_every_outcome_has_wording_of_its_own_in_the_partnerships_name() -> None:
     """Each has every heading."""
     head = Letterhead("Northshire Partnership", "Ann", "Bea")
-    letters = {
-        suggested(head, type(CONTENT)("", one, "Why.", CONTENT.national_view, "", ()))
-        for one in Outcome
-    }
+    letters = {suggested(head, replace(CONTENT, outcome=one)) for one in Outcome}
     assert len(letters) == len(Outcome)
     for letter in letters:
         assert "We are Northshire Partnership" in letter
@@ -111,7 +126,7 @@ def test_a_letter_is_a_document_for_its_relative_only_and_is_not_sent_with_gaps(
     assert "The letter has changed since it was sent" in site.page()
 
 
-def test_a_letter_of_another_case_or_of_somebody_who_is_no_relative_is_not_there(site) -> None:
+def test_a_letter_of_another_case_is_not_there(site) -> None:
     """A relative does not see the page either."""
     other = site.open_case()
     assert site.manager.get(f"/cases/{other}/family/{site.places[MOTHER]}").status_code == 404

@@ -19,40 +19,43 @@ TELEPHONE = "[telephone number]"
 GAPS = (NAME, TELEPHONE)
 """What the writer must fill in."""
 
-_OUTCOMES = {
-    Outcome.COMMISSION: (
-        (
-            "We decided to look more closely, in a longer review. It is called a local child "
-            "safeguarding practice review."
-        ),
-        (
-            "We will ask a reviewer to find out what services can learn. We aim to finish within six "
-            "months. We would like to hear from you, and will ask how you would like to take part. "
-            "You do not have to. The report is usually published. It will not name you or your "
-            "family, and we will talk to you first."
-        ),
-    ),
-    Outcome.NO_REVIEW: (
-        (
-            "We decided not to hold a longer review. This does not mean that what happened matters "
-            "any less."
-        ),
-        "We will share what we have learned with the services that work with children.",
-    ),
-    Outcome.OTHER_LEARNING: (
-        (
-            "We decided not to hold a longer review. We did find things that services can learn "
-            "from, and we will work on them in another way."
-        ),
-        (
-            "We will share what we have learned with the services that work with children, and check "
-            "that they act on it."
-        ),
-    ),
+UNDECIDED = "We have not yet decided whether to hold a longer review."
+"""What a letter must not say once the decision is signed."""
+
+_SORRY = (
+    "We are very sorry about what has happened. We know that this letter may be hard to read. You "
+    "may like to have someone with you."
+)
+_WHO_WE_ARE = (
+    "We are {partnership}: the council, the health service and the police, working together to "
+    "keep children safe. When a child dies or is seriously harmed, we look at how services worked "
+    "with the child and their family. This is called a rapid review. It is about learning. It is "
+    "not about blaming anyone."
+)
+_DECISIONS: dict[Outcome | None, str] = {
+    None: UNDECIDED,
+    Outcome.COMMISSION: "We decided to look more closely, in a longer review. It is called a local "
+    "child safeguarding practice review.",
+    Outcome.NO_REVIEW: "We decided not to hold a longer review. This does not mean that what "
+    "happened matters any less.",
+    Outcome.OTHER_LEARNING: "We decided not to hold a longer review. We did find things that "
+    "services can learn from, and we will work on them in another way.",
 }
-_UNDECIDED = (
-    "We have not yet decided whether to hold a longer review.",
-    "We will write to you again when we have decided, and tell you our reasons.",
+_STEPS: dict[Outcome | None, str] = {
+    None: "We will write to you again when we have decided, and tell you our reasons.",
+    Outcome.COMMISSION: "We will ask a reviewer to find out what services can learn. We aim to "
+    "finish within six months. We would like to hear from you, and will ask how you would like to "
+    "take part. You do not have to. The report is usually published. It will not name you or your "
+    "family, and we will talk to you first.",
+    Outcome.NO_REVIEW: "We will share what we have learned with the services that work with "
+    "children.",
+    Outcome.OTHER_LEARNING: "We will share what we have learned with the services that work with "
+    "children, and check that they act on it.",
+}
+_RING = (
+    "You can ring {contact} on {telephone} with any question, or to tell us what you think. Please "
+    "tell us if you would like this letter in another language, or would like someone to go "
+    "through it with you."
 )
 _PANEL = (
     "A national panel of experts reads every rapid review. If its advice changes our decision, "
@@ -73,34 +76,22 @@ class Letterhead:
 def suggested(head: Letterhead, signed: Content | None) -> str:
     """A letter with the decision and its rationale or, before it is signed, without them."""
     partnership = head.partnership or "your local safeguarding children partnership"
-    decided, follows = _OUTCOMES[signed.outcome] if signed else _UNDECIDED
+    outcome, contact = signed.outcome if signed else None, head.contact or NAME
     national = f" {_NATIONAL}" if signed and signed.national_view is NationalView.NATIONAL else ""
     return "\n\n".join(
         (
             f"Dear {head.relative or NAME},",
-            (
-                "We are very sorry about what has happened. We know that this letter may be hard to "
-                "read. You may like to have someone with you."
-            ),
+            _SORRY,
             _WHY_WE_WRITE,
-            (
-                f"We are {partnership}: the council, the health service and the police, working "
-                "together to keep children safe. When a child dies or is seriously harmed, we look at "
-                "how services worked with the child and their family. This is called a rapid review. "
-                "It is about learning. It is not about blaming anyone."
-            ),
+            _WHO_WE_ARE.format(partnership=partnership),
             _DECIDED,
-            decided,
+            _DECISIONS[outcome],
             *((_REASONS, signed.rationale) if signed else ()),
             _NEXT,
-            follows,
+            _STEPS[outcome],
             *((_PANEL + national,) if signed else ()),
             _CONTACT,
-            (
-                f"You can ring {head.contact or NAME} on {TELEPHONE} with any question, or to tell us "
-                "what you think. Please tell us if you would like this letter in another language, or "
-                "would like someone to go through it with you."
-            ),
-            f"Yours sincerely,\n{head.contact or NAME}",
+            _RING.format(contact=contact, telephone=TELEPHONE),
+            f"Yours sincerely,\n{contact}",
         )
     )

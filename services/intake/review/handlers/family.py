@@ -14,7 +14,7 @@ from services.intake.review.domain.decisions import (
     DecisionVersion,
     version_id,
 )
-from services.intake.review.domain.letters import GAPS, HEADINGS, Letterhead, suggested
+from services.intake.review.domain.letters import GAPS, HEADINGS, UNDECIDED, Letterhead, suggested
 from services.intake.review.handlers.case_records import Recording, holding, values_of
 from services.intake.review.handlers.decisions import content_of
 from services.intake.review.handlers.drafts import Part, authors_of, parts_of
@@ -33,8 +33,8 @@ from shared.domain.policy import Role
 
 NOT_TOLD = "family-not-told"
 _HINT = (
-    "Read it as they will. Put the reasons in everyday words, leave out what is private to other "
-    "people, and fill in what stands in square brackets."
+    "Put the reasons in everyday words, and leave out what is private to other people. Fill in "
+    "the telephone number near the end."
 )
 
 
@@ -165,6 +165,10 @@ def send_letter(membership: str, at: Recording) -> None:
         raise WrongFields({"settled": "Choose between the two wordings of this letter"})
     if gaps or not letter.text:
         raise WrongFields({"text": f"Fill in {' and '.join(gaps)}" if gaps else "Write the letter"})
+    if UNDECIDED in letter.text and signed_decision(at):
+        raise WrongFields(
+            {"text": "The decision is signed, but the letter says that there is none"}
+        )
     sending = Sending(FAMILY_LETTER, relative.audience, authors_of([letter]))
     send_text(sending, passages_of(letter.text), at)
     everybody = all(last_good(one.sent) for one in tellings_of(at))

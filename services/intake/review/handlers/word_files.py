@@ -15,7 +15,7 @@ _NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]"
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """A heading, its text with a paragraph to a line, and a table whose first row is its head."""
+    """A heading, its text with a paragraph to a line, and above that a table with its head."""
 
     heading: str
     text: str
@@ -36,13 +36,13 @@ def word_file(passages: Sequence[Passage]) -> bytes:
     for passage in passages:
         if passage.heading:
             document.add_heading(_legal(passage.heading), level=1)
-        for line in filter(str.strip, passage.text.splitlines()):
-            document.add_paragraph(_legal(line))
         if passage.table:
             table = document.add_table(0, len(passage.table[0]), style="Table Grid")
             for row in passage.table:
                 for cell, text in zip(table.add_row().cells, row, strict=True):
                     cell.text = _legal(text)
+        for line in filter(str.strip, passage.text.splitlines()):
+            document.add_paragraph(_legal(line))
     made = io.BytesIO()
     document.save(made)
     return made.getvalue()

@@ -58,6 +58,7 @@ def _page(at: Recording) -> str:
             (
                 one,
                 [shown(sent, at.uow, one.relative.label) for sent in present(one.sent)],
+                last_good(one.sent),
                 _has_changed(one),
             )
             for one in tellings

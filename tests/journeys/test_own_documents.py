@@ -1,0 +1,173 @@
+"""What the partnership writes goes through real redaction: the rapid review, and a letter."""
+
+from __future__ import annotations
+
+import html
+import io
+import re
+import zipfile
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
+
+import pypdf
+import pytest
+
+from services.demo import cast
+from services.demo.client import Player, wait_for
+from services.demo.story import Story
+from services.intake.review.domain.letters import TELEPHONE, Letterhead, suggested
+from services.intake.review.domain.sections import SECTIONS
+from tests.installations import Lockgate, fresh_settings
+from tests.unit.intake.room import CONTENT
+
+pytestmark = pytest.mark.long
+
+STRANGER = ("Priyanka Oyelaran", "Oyelaran", "41 Wharfedale Terrace", "LS29 8QJ", "07700 900313")
+TYPED = (
+    "A neighbour, Priyanka Oyelaran, of 41 Wharfedale Terrace, Ilkley LS29 8QJ, rang from "
+    "07700 900313 because Tilly Doyle was crying."
+)
+CONTACT = "01632 960555"
+
+
+@pytest.fixture(scope="module")
+def story(tmp_path_factory) -> Iterator[Story]:
+    """A case with its people and its register, in which Father A may read the child's name."""
+    running = Lockgate(fresh_settings(tmp_path_factory.mktemp("own") / "data"))
+    try:
+        made = Story(running.players(), lambda _: None)
+        made.open_case()
+        made.invite()
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setitem(cast.REGISTER["entries"][0], "keep_for", ["FAMILY:Father A"])
+            made.fill_register()
+        yield made
+    finally:
+        running.stop()
+
+
+def page(player: Player, path: str) -> str:
+    """The words of a page."""
+    return html.unescape(player.browser().get(player.base + path, timeout=60).text)
+
+
+def proposed(story: Story, listed_on: str, count: int = 1) -> tuple[str, Any]:
+    """The address and the view of the last document on a page, once redaction has read it."""
+    link = re.compile(r"/redaction/documents/([\w-]+)/read")
+    found = wait_for(
+        "a document", lambda: link.findall(page(story.players["manager"], listed_on))[count - 1 :]
+    )
+    place = f"/redaction/api/v1/documents/{found[0]}"
+
+    def read() -> Any:
+        answer = story.players["redaction-officer"].attempt("GET", place)
+        return answer.ok and answer.json()["review"]["state"] == "proposed" and answer.json()
+
+    return place, wait_for("proposals", read)
+
+
+def submit(story: Story, place: str) -> None:
+    """The officer takes out whatever is still open."""
+    story.players["redaction-officer"].api("POST", f"{place}/decisions/rest")
+    story.players["redaction-officer"].api("POST", f"{place}/submission")
+
+
+def approve(player: Player, place: str, audience: str) -> Any:
+    """Answer for what remains visible, and approve."""
+    risks = player.api("GET", f"{place}/risks", params={"audience": audience})["risks"]
+    answers = [{"risk": one["id"], "reason": "needed-for-learning"} for one in risks]
+    if answers:
+        player.attempt("POST", f"{place}/risks", json={"audiences": [audience], "answers": answers})
+    return player.attempt("POST", f"{place}/approvals", json={"audiences": [audience]})
+
+
+def text_of(pdf: bytes) -> str:
+    """Its words, with single spaces."""
+    pages = pypdf.PdfReader(io.BytesIO(pdf)).pages
+    return " ".join(" ".join(one.extract_text() for one in pages).split())
+
+
+def test_unregistered_details_in_a_section_do_not_reach_the_panel(story) -> None:
+    """Nor can the partner who wrote them approve them, although they are an approver too."""
+    manager, partner = story.players["manager"], story.players["la-partner"]
+    here = f"/cases/{story.case}/rapid-review"
+    role = {"person": story.people["la-partner"], "role": "redaction-approver", "audience": ""}
+    manager.api("POST", f"/api/v1/cases/{story.case}/members", json=role)
+    for section in SECTIONS:
+        text = TYPED if section.key == "incident" else "This was considered."
+        partner.submit(here, f"{here}/sections/{section.key}", text=text)
+    action = {"what": "Visit Kofi at home", "owner": "Team manager", "done": "yes"}
+    day = {"due-day": "19", "due-month": "11", "due-year": "2026"}
+    manager.submit(here, f"/cases/{story.case}/safety-action", **action, **day)
+    manager.submit(here, here)
+    place, _ = proposed(story, here)
+    submit(story, place)
+    own = approve(partner, place, "PANEL")
+    assert (own.status_code, own.json()["code"]) == (403, "own-text")
+    assert approve(story.players["approver"], place, "PANEL").ok
+    wait_for("the Panel's copy", lambda: "approved for the Panel" in page(manager, here))
+    (link,) = re.findall(r'href="([^"]+\?as=panel)"', page(manager, here))
+    read = page(manager, link)
+    assert not [one for one in (*STRANGER, "Tilly", "Kofi") if one in read]
+    assert [one.heading for one in SECTIONS if one.heading not in read] == []
+    for words in ("A neighbour", "was crying", "Child A", "Sibling 1", "Team manager"):
+        assert words in read
+
+
+def sent_letter(story: Story, label: str, letter: str, count: int) -> str:
+    """A letter as the officer hands it on: the greeting, and whoever is not registered, kept."""
+    manager, officer = story.players["manager"], story.players["redaction-officer"]
+    here = f"/cases/{story.case}/family"
+    (path,) = re.findall(f'href="([^"]+)">Write the letter to {label}', page(manager, here))
+    manager.submit(path, path, text=letter, then="send")
+    place, seen = proposed(story, here, count)
+    greeting = len(letter.splitlines()[0])
+    kept = [one["id"] for one in seen["proposals"] if not one["entry"] or one["end"] <= greeting]
+    officer.api("POST", f"{place}/decisions", json={"proposals": kept, "state": "rejected"})
+    submit(story, place)
+    return place
+
+
+def letter_to(name: str) -> str:
+    """The suggested letter, finished."""
+    head = Letterhead("Kirklees Safeguarding Children Partnership", name, "Helen Whitaker")
+    signed = replace(CONTENT, rationale="We want to know why worries about Tilly were missed.")
+    return suggested(head, signed).replace(TELEPHONE, CONTACT)
+
+
+def read_by(player: Player) -> list[str]:
+    """The words of every document that is open to a relative."""
+    found = []
+    for release in player.api("GET", "/library/api/v1/releases"):
+        bundle = player.call("GET", f"/library/api/v1/releases/{release['id']}/bundle")
+        with zipfile.ZipFile(io.BytesIO(bundle.content)) as archive:
+            found += [text_of(archive.read(n)) for n in archive.namelist() if n.endswith(".pdf")]
+    return found
+
+
+def test_a_letter_reaches_its_relative_and_no_other_and_reads_well(story) -> None:
+    """Each father reads his own name and the contact's, and the child's only if he may."""
+    manager, approver = story.players["manager"], story.players["approver"]
+    here = f"/cases/{story.case}/family"
+    first = letter_to("Daniel Mensah")
+    place = sent_letter(story, "Father A", f"{first}\nLiam Doyle has a letter too.", 1)
+    for other in ("FAMILY:Father B", "PANEL"):
+        assert approve(approver, place, other).json()["code"] == "wrong-recipient"
+    assert approve(approver, place, "FAMILY:Father A").ok
+    wait_for("the release", lambda: page(manager, here).count("Released to them on") == 1)
+    (read,) = read_by(story.players["family-one"])
+    assert read.startswith("A letter for you")
+    assert " ".join(first.split()) in read
+    assert "Liam" not in read
+    assert read_by(story.players["family-two"]) == []
+
+    place = sent_letter(story, "Father B", letter_to("Liam Doyle"), 2)
+    approved = approve(approver, place, "FAMILY:Father B")
+    assert approved.ok, approved.text
+    wait_for("the release", lambda: page(manager, here).count("Released to them on") == 2)
+    (second,) = read_by(story.players["family-two"])
+    assert "Dear Liam Doyle," in second
+    assert f"Helen Whitaker on {CONTACT}" in second
+    assert "Tilly" not in second
+    assert read_by(story.players["family-one"]) == [read]
