@@ -10,6 +10,7 @@ a second attempt would find the first one's code used.
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, replace
 
 from services.intake.handlers.lasting import lasting
@@ -21,7 +22,7 @@ from services.intake.people.domain import (
 )
 from services.intake.people.handlers import sessions, throttle
 from services.intake.people.handlers.sessions import SignedIn
-from services.intake.people.hashing import DirectoryKey, Passwords
+from services.intake.people.hashing import DirectoryKey, Passwords, same
 from services.intake.people.records import KnownDevice, Person
 from services.intake.people.second_factor import (
     enrolment_address,
@@ -39,6 +40,8 @@ from shared.ports.vault import Vault
 
 DIRECTORY = "directory"
 TOTP_PURPOSE = "totp"
+PRESENT_FOR = 600
+"""Seconds for which a token of presence does instead of a code."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,16 +161,43 @@ def confirm_presence(
 ) -> None:
     """Ask a signed-in person for a code again, before something that counts (a signature).
 
-    Raises Refused ``code-failed`` or ``too-many-attempts``. The code is used up.
+    A token of presence does instead. Raises Refused ``code-failed`` or ``too-many-attempts``. The
+    code is used up.
     """
     buckets, mark = _reserve_code(person_id, "", uow_factory, key, clock, what="confirm")
     uow = uow_factory()
 
     def use() -> None:
-        uow.save(use_code(uow.get(Person, person_id), untrusted_code, vault, key, clock))
+        person = uow.get(Person, person_id)
+        if not is_presence_token(untrusted_code, person, key, clock):
+            if "." in untrusted_code:
+                raise Refused("code-failed", "That took too long. Show again that it is you.")
+            person = use_code(person, untrusted_code, vault, key, clock)
+        uow.save(person)
         throttle.give_back(uow, buckets, mark)
 
     lasting(use, uow)
+
+
+def presence_token(person: Person, key: DirectoryKey, clock: Clock) -> str:
+    """What somebody gets who showed in another way that they are present; it begins no session.
+
+    It works once: it is bound to the revision of the person's record, which its use moves on.
+    """
+    return _presence_token(person, int(clock.now().timestamp()) + PRESENT_FOR, key)
+
+
+def is_presence_token(untrusted: str, person: Person, key: DirectoryKey, clock: Clock) -> bool:
+    """Whether this is an unused token of this person's that is still in time."""
+    found = re.fullmatch(r"([0-9]{1,11})\.[0-9a-f]+", untrusted)
+    if not found or not person.active or int(found[1]) < clock.now().timestamp():
+        return False
+    return same(_presence_token(person, int(found[1]), key), untrusted)
+
+
+def _presence_token(person: Person, until: int, key: DirectoryKey) -> str:
+    digest = key.digest("presence", f"{person.id} {person.revision} {until}")
+    return f"{until}.{digest[:28]}"  # a code has at most 40 characters
 
 
 def _reserve_code(

@@ -126,7 +126,7 @@ def _add_code(pages: Blueprint, desk: Desk) -> None:
             signed_in = sign_in.check_code(
                 proven.person,
                 form.values["code"],
-                untrusted_device=_device(desk),
+                untrusted_device=device_of(desk),
                 uow_factory=desk.uow_factory,
                 vault=desk.vault,
                 key=desk.key,
@@ -136,7 +136,7 @@ def _add_code(pages: Blueprint, desk: Desk) -> None:
             )
         except (Refused, Conflict) as error:
             return _again("people/code.html", _failed(form, "code", error), _status(error))
-        return _enter(desk, proven.person, signed_in, go(_next()))
+        return enter(desk, proven.person, signed_in, go(_next()))
 
 
 def _prove(desk: Desk, form: Form) -> sign_in.Proven:
@@ -144,7 +144,7 @@ def _prove(desk: Desk, form: Form) -> sign_in.Proven:
         form.values["email"],
         form.values["password"],
         address=request.remote_addr or "",
-        untrusted_device=_device(desk),
+        untrusted_device=device_of(desk),
         uow_factory=desk.uow_factory,
         key=desk.key,
         passwords=desk.passwords,
@@ -205,7 +205,7 @@ def _add_enrolment(pages: Blueprint, desk: Desk) -> None:
             failed = _failed(form, "code", error)
             return _again("people/enrol.html", failed, _status(error), enrolment=begun(proven))
         page = render_template("people/recovery_codes.html", codes=codes, next=_next())
-        return _enter(desk, proven.person, signed_in, make_response(page))
+        return enter(desk, proven.person, signed_in, make_response(page))
 
 
 # --- invitations ------------------------------------------------------------------------------
@@ -272,8 +272,9 @@ def _proven(desk: Desk) -> sign_in.Proven | None:
     return sign_in.Proven(person, found[0].totp_on, found[0].access_revision) if found else None
 
 
-def _enter(desk: Desk, person: str, signed_in: SignedIn, response: Response) -> Response:
-    uow, known = desk.uow_factory(), _device(desk)
+def enter(desk: Desk, person: str, signed_in: SignedIn, response: Response) -> Response:
+    """``response`` with the cookies of a session that has just begun."""
+    uow, known = desk.uow_factory(), device_of(desk)
     device = lasting(
         lambda: sign_in.note_device(person, known, uow=uow, key=desk.key, clock=desk.clock), uow
     )
@@ -293,7 +294,8 @@ def _enter(desk: Desk, person: str, signed_in: SignedIn, response: Response) -> 
     return response
 
 
-def _device(desk: Desk) -> str:
+def device_of(desk: Desk) -> str:
+    """The cookie by which this browser may be known."""
     return request.cookies.get(device_cookie(https=desk.https), "")
 
 
