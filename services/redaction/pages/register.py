@@ -1,7 +1,8 @@
-"""The case identity register on screen: a list, a form for one entry, and import of the whole."""
+"""The case identity register on screen: a list, a form for one entry, and imports."""
 
 from __future__ import annotations
 
+import codecs
 import json
 from contextlib import suppress
 from dataclasses import replace
@@ -12,6 +13,7 @@ from marshmallow import Schema, fields, validate
 from werkzeug.wrappers import Response
 
 from services.redaction.desk import Desk
+from services.redaction.domain import register_rows
 from services.redaction.domain.labels import Telling, telling_labels
 from services.redaction.domain.policy import DATE_STYLES, date_style
 from services.redaction.domain.register import (
@@ -22,6 +24,7 @@ from services.redaction.domain.register import (
     Register,
     dump_register,
 )
+from services.redaction.pages import register_table
 from services.redaction.pages.named import audience_named
 from services.redaction.pages.typed import PARTS, day_boxes, typed_day
 from shared.domain.audience import Audience, AudienceKind
@@ -38,16 +41,7 @@ KINDS = (
     ("organisation", "An organisation"),
     ("other", "Something else"),
 )
-ROLES = (
-    ("", "Not a person"),
-    ("child", "Child who died or was harmed"),
-    ("sibling", "Sibling"),
-    ("parent", "Parent"),
-    ("carer", "Carer"),
-    ("relative", "Other relative"),
-    ("professional", "Professional"),
-    ("other", "Somebody else"),
-)
+ROLES = (("", "Not a person"), *register_rows.ROLES.items())
 MAX_IMPORT = 400_000
 """Bytes; less than what the web framework would put on a disk while it reads."""
 RECIPIENTS = (
@@ -115,7 +109,7 @@ class EntrySchema(Schema):
 
 
 class ImportSchema(Schema):
-    """A whole register as JSON: pasted, or as a file beside the form."""
+    """Rows of people, or a whole register as JSON: pasted, or as a file beside the form."""
 
     version = fields.Integer(required=True)
     register = fields.String(load_default="")
@@ -173,6 +167,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         flash("The register was saved. Every document is being read against it again.", "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
 
+    register_table.add(pages, desk)
     _removing(pages, desk)
     _importing(pages, desk)
     _dating(pages, desk)
@@ -232,15 +227,34 @@ def _importing(pages: Blueprint, desk: Desk) -> None:
         form = read_form(ImportSchema())
         chosen = request.files.get("file")
         untrusted = chosen.read() if chosen and chosen.filename else b""
-        text = untrusted.decode("utf-8", "replace") or form.values.get("register", "")
-        if not text:
-            form = Form({}, form.typed, {"file": "Choose a file, or paste the register"})
-        if form.ok:
-            form = _save(desk, case, text, form, field="file" if untrusted else "register")
+        # as it was pasted: a tab at its start is an empty cell
+        text = _decoded(untrusted) or request.form.get("register", "")
+        field, name = ("file", chosen.filename) if chosen and untrusted else ("register", "")
+        if not text.strip():
+            form = Form({}, form.typed, {"file": "Choose a file, or paste the rows"})
+        if form.ok and (text.lstrip().startswith(("{", "[")) or str(name).endswith(".json")):
+            form = _save(desk, case, text, form, field=field)
+        elif form.ok:
+            try:
+                rows = register_rows.read_rows(text)
+            except Invalid as error:
+                form = Form({}, form.typed, {field: error.message})
+            else:
+                return register_table.save_rows(desk, case, rows)
         if not form.ok:
             return _import_form(record, form), 422
         flash("The register was imported.", "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
+
+
+def _decoded(untrusted: bytes) -> str:
+    """A file's text in the encodings that spreadsheets write."""
+    if untrusted.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return untrusted.decode("utf-16", "replace")
+    try:
+        return untrusted.decode("utf-8-sig")
+    except UnicodeDecodeError:
+        return untrusted.decode("cp1252", "replace")
 
 
 def _dating(pages: Blueprint, desk: Desk) -> None:
@@ -326,7 +340,13 @@ def _entry_form(record: object, register: Register, form: Form) -> str:
 
 
 def _import_form(record: object, form: Form) -> str:
-    return render_template("redaction/import.html", record=record, form=form, errors=form.errors)
+    return render_template(
+        "redaction/import.html",
+        record=record,
+        form=form,
+        errors=form.errors,
+        columns=register_rows.COLUMNS,
+    )
 
 
 def _save(desk: Desk, case: str, text: str, form: Form, *, field: str = "") -> Form:
