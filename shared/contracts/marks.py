@@ -7,6 +7,7 @@ from dataclasses import dataclass
 REGISTERED = "register"
 """The category of a value that stands in the case's register; nobody can pass it."""
 MAX_MARKS = 500
+_CONTEXT = 200
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -32,6 +33,12 @@ class Mark:
     def passable(self) -> bool:
         """Whether a second reader may call it a false alarm."""
         return self.category != REGISTERED
+
+    def in_context(self, text: str) -> tuple[str, str, str]:
+        """What stands before the marked words in their paragraph, the words, and what follows."""
+        before = text[max(0, self.start - _CONTEXT) : self.start].rpartition("\n")[2]
+        after = text[self.end : self.end + _CONTEXT].partition("\n")[0]
+        return before, text[self.start : self.end], after.rstrip("\r")
 
     def __str__(self) -> str:
         return f"{self.field}.{self.start}.{self.end}.{self.category}"

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class PassedWords:
-    """One false alarm. ``sealed`` is the words in their paragraph: elsewhere they are not passed."""
+    """One false alarm. ``sealed`` is the words in their context: they are passed only there."""
 
     id: str
     case: str

@@ -1,34 +1,37 @@
 """Texts that partners sign leave as they are, so they are checked, not changed.
 
 A decision (or the reasons of a dissent) goes to the Panel word for word. It must therefore hold
-labels only: the detectors look for the register's people and numbers, and the verifier looks again
-on its own. Anything found sends the text back to its authors with the number of places. A text that
-was cleared is checked again whenever the register changes.
+nothing that the Panel's copy of a document would lose: every detector reads it, and the verifier
+looks for the register's values on its own. Anything found sends the text back with the places. A
+second reader may pass what is no value of the register. A text that was cleared is checked again
+whenever the register changes.
 """
 
 from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
+from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.records import CaseRegister, CheckedText
 from services.redaction.domain.register import Register
+from services.redaction.domain.signed_texts import PANEL, Finding, findings, without, written
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.editions import Prove
 from services.redaction.handlers.registers import open_register
 from shared.contracts.envelope import Event, canonical
-from shared.domain.audience import Audience, AudienceKind
+from shared.contracts.marks import MAX_MARKS, REGISTERED, Mark
 from shared.domain.errors import Corrupt, Unavailable
-from shared.domain.ids import is_id
+from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 _CHECKER = Actor("redaction", "check-decision")
-_LIKELY = 0.6
-_IDS = frozenset(("case", "annexes"))
+_PASSED = "passed-words"
+_UNPLACED = Mark("text", 0, 0, REGISTERED)
 
 
 def on_decision_prepared(
@@ -40,10 +43,14 @@ def on_decision_prepared(
     detect: Detect,
     prove: Prove,
 ) -> None:
-    """Clear a text for signature, or say in how many places it identifies somebody."""
+    """Clear a text for signature, or say where it identifies somebody.
+
+    Also for ``decision.passed``, whose marks are no longer held against these words.
+    """
     body = event.body
     with units() as early:
         known = early.find(CaseRegister, id=event.case)
+        earlier = early.find(PassedWords, case=event.case)
     if not known:
         raise Unavailable("register-missing", "Nothing has been heard of this case yet.")
     text = CheckedText(
@@ -55,17 +62,19 @@ def on_decision_prepared(
         register_version=known[0].version,
     )
     register = open_register(known[0], vault, _CHECKER).register
-    places = _places(_content(text, vault), register, detect, prove)
-    outcome: dict[str, Any] = {"decision": text.id, "version": text.version}
-    if places:
-        kind, outcome["places"] = "decision.blocked", places
-    else:
-        kind, outcome["content_hash"] = "decision.cleared", text.content_hash
-    uow.emit(kind, case=event.case, aggregate=text.id, body=outcome)
-    _keep(text, cleared=not places, uow=uow)
-    _log(text, kind, places, vault)
+    texts = _texts(text, vault)
+    found = _findings(texts, register, detect)
+    passed = _opened(earlier, vault)
+    asked = body.get("marks", ())
+    fresh = {one.setting for one in found if one.mark.passable and str(one.mark) in asked} - passed
+    sealed = [vault.seal_value(text.case, _PASSED, one) for one in fresh]
+    marks = _marks(texts, found, passed | fresh, register, prove)
+    for one in sealed:
+        uow.add(PassedWords(new_id("pas"), text.case, body["person"], one))
+    _keep(text, cleared=not marks, uow=uow)
+    _answer(text, marks, uow, vault)
     newest = uow.get(CaseRegister, event.case).version
-    if not places and newest != text.register_version:
+    if not marks and newest != text.register_version:
         # The register changed while this was checked, and its event may have gone by already.
         uow.emit(
             "register.changed", case=event.case, aggregate=event.case, body={"version": newest}
@@ -92,25 +101,35 @@ def check_again(
             for text in early.find(CheckedText, case=event.case)
             if text.register_version < record.version
         ]
+        earlier = early.find(PassedWords, case=event.case)
     if not stale:
         return
     register = open_register(record, vault, _CHECKER).register
-    places = {one.id: _places(_content(one, vault), register, detect, prove) for one in stale}
+    passed = _opened(earlier, vault)
+    marks = {}
+    for text in stale:
+        texts = _texts(text, vault)
+        marks[text.id] = _marks(texts, _findings(texts, register, detect), passed, register, prove)
     with units() as uow:
         for text in stale:
-            _block_or_keep(replace(text, register_version=record.version), places, uow, vault)
+            checked = replace(text, register_version=record.version)
+            _keep(checked, cleared=not marks[text.id], uow=uow)
+            if marks[text.id]:
+                _answer(checked, marks[text.id], uow, vault)
         uow.commit()
 
 
-def _block_or_keep(
-    text: CheckedText, places: Mapping[str, int], uow: UnitOfWork, vault: Vault
-) -> None:
-    found = places[text.id]
-    _keep(text, cleared=not found, uow=uow)
-    if found:
-        body = {"decision": text.id, "version": text.version, "places": found}
-        uow.emit("decision.blocked", case=text.case, aggregate=text.id, body=body)
-        _log(text, "decision.blocked", found, vault)
+def _answer(text: CheckedText, marks: Sequence[Mark], uow: UnitOfWork, vault: Vault) -> None:
+    def emit(kind: str, **more: Any) -> None:
+        body = {"decision": text.id, "version": text.version, **more}
+        uow.emit(kind, case=text.case, aggregate=text.id, body=body)
+
+    if marks:
+        emit("decision.marked", marks=[str(one) for one in marks[:MAX_MARKS]])
+        emit("decision.blocked", places=len(marks))
+    else:
+        emit("decision.cleared", content_hash=text.content_hash)
+    _log(text, "decision.blocked" if marks else "decision.cleared", len(marks), vault)
 
 
 def _keep(text: CheckedText, *, cleared: bool, uow: UnitOfWork) -> None:
@@ -126,12 +145,12 @@ def _keep(text: CheckedText, *, cleared: bool, uow: UnitOfWork) -> None:
         uow.add(text)
 
 
-def _content(text: CheckedText, vault: Vault) -> bytes:
+def _texts(text: CheckedText, vault: Vault) -> list[tuple[str, str]]:
     context = ObjectContext(text.case, text.id, text.version, "decision")
     content = vault.read(text.object, context, _CHECKER)
     if hashlib.sha256(content).hexdigest() != text.content_hash:
         raise Corrupt("decision-differs", "The text is not the one that was announced.")
-    return content
+    return list(written(_json(content)))
 
 
 def _log(text: CheckedText, kind: str, places: int, vault: Vault) -> None:
@@ -145,17 +164,40 @@ def _log(text: CheckedText, kind: str, places: int, vault: Vault) -> None:
     vault.log(LogEntry(entry, kind.replace(".", "-"), text.case, facts))
 
 
-def _places(content: bytes, register: Register, detect: Detect, prove: Prove) -> int:
-    texts = list(_texts(_json(content)))
-    found = sum(
-        1
-        for text in texts
-        for span in detect(text, register)
-        if span.entry and span.confidence >= _LIKELY
-    )
-    words = "\n".join(texts).encode()
-    report = prove("text.txt", words, register, Audience(AudienceKind.PANEL))
-    return max(found, len(report.findings))
+def _opened(passed: Sequence[PassedWords], vault: Vault) -> set[bytes]:
+    sealed = [one.sealed for one in passed]
+    return set(vault.open_values(passed[0].case, _PASSED, sealed)) if passed else set()
+
+
+def _findings(
+    texts: Sequence[tuple[str, str]], register: Register, detect: Detect
+) -> list[Finding]:
+    return [
+        one
+        for field, text in texts
+        for one in findings(field, text, detect(text, register), register)
+    ]
+
+
+def _marks(
+    texts: Sequence[tuple[str, str]],
+    found: Sequence[Finding],
+    passed: Collection[bytes],
+    register: Register,
+    prove: Prove,
+) -> list[Mark]:
+    """What was found and not passed, and one mark for each value that only the verifier sees."""
+
+    def unseen(but: Sequence[Mark]) -> int:
+        report = prove("text.txt", without(texts, but).encode(), register, PANEL)
+        # It reads a file in several ways, and reports a value once for each.
+        return len({one if one.entry < 0 else (one.entry, one.kind) for one in report.findings})
+
+    marks = [one.mark for one in found if one.setting not in passed]
+    more = unseen([one.mark for one in found if one.setting in passed])
+    if more and marks:  # it does not say where, so it is asked again without what is marked
+        more = unseen([one.mark for one in found])
+    return [*marks, *[_UNPLACED] * more]
 
 
 def _json(content: bytes) -> Any:
@@ -163,20 +205,3 @@ def _json(content: bytes) -> Any:
         return json.loads(content)
     except (ValueError, RecursionError) as error:
         raise Corrupt("decision-differs", "The text is not in its form.") from error
-
-
-def _texts(value: Any) -> Iterator[str]:
-    """Every string and number in a JSON value, in order, but for the ids of case and annexes.
-
-    An id may spell a name by chance ("case-01marge7…"), and no author could put it in other words.
-    """
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, int | float) and not isinstance(value, bool):
-        yield str(value)
-    elif isinstance(value, dict):
-        for key in sorted(value):
-            yield from (one for one in _texts(value[key]) if not (key in _IDS and is_id(one)))
-    elif isinstance(value, list):
-        for item in value:
-            yield from _texts(item)

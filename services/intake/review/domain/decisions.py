@@ -357,6 +357,16 @@ def unsigned(seats: Iterable[CaseSeat], signatures: Iterable[Signature]) -> tupl
     return tuple(seat for seat in seats if seat.value not in signed)
 
 
+def texts_of(content: Content) -> dict[str, str]:
+    """What people wrote, by the field that a mark names."""
+    return {
+        "rapid_review": content.rapid_review,
+        "rationale": content.rationale,
+        "national_reason": content.national_reason,
+        **{f"answers-{at}-reason": one.reason for at, one in enumerate(content.answers)},
+    }
+
+
 def content_json(case: str, content: Content) -> bytes:
     """The canonical bytes that are hashed, sealed, checked for identifiers and signed."""
     document = {"review_document": content.review_document} if content.review_document else {}

@@ -19,7 +19,7 @@ from services.intake.review.domain.decisions import (
     version_id,
 )
 from services.intake.review.domain.signed_texts import PanelCopy
-from services.intake.review.handlers.annexes import check_annexes, is_approved
+from services.intake.review.handlers.annexes import check_annexes, current_review, is_approved
 from services.intake.review.handlers.cases import sin_reference
 from services.intake.review.handlers.clockwork import open_case_record
 from services.intake.review.handlers.completing import complete_if_signed, draft_pack
@@ -156,6 +156,30 @@ def prepare_decision(
     _log(found, "decision-prepared", by, desk)
     _check(decision, uow)
     return uow.get(Decision, decision_id)
+
+
+def send_for_checking(
+    case: str, content: Content, *, based_on: int, by: str, uow: UnitOfWork, desk: Desk
+) -> bool:
+    """Save and prepare a version; without a text it takes the case's rapid review document.
+
+    What differs in nothing from the current version makes none and voids no signature. Answers
+    whether anything was sent; raises as ``save_decision`` and ``prepare_decision`` do.
+    """
+    sin_reference(case, uow)
+    if not content.rapid_review:
+        others = tuple(one for one in content.annexes if one != content.review_document)
+        content = replace(content, annexes=others, review_document=current_review(case, uow))
+    content.check()
+    digest = sha256(content_json(case, _review_first(case, content, uow))).hexdigest()
+    head = current_decision(case, uow)
+    if head is None or head.state is DecisionState.COMPLETE or head.content_hash != digest:
+        made = save_decision(case, content, based_on=based_on, by=by, uow=uow, desk=desk)
+        head = uow.get(Decision, made.decision)
+    if head.state not in {DecisionState.DRAFT, DecisionState.BLOCKED}:
+        return False
+    prepare_decision(head.id, head.version, by=by, uow=uow, desk=desk)
+    return True
 
 
 def _check(decision: Decision, uow: UnitOfWork) -> None:

@@ -11,6 +11,7 @@ from services.intake.review.domain.decisions import (
     Decision,
     Seat,
     Signature,
+    SignatureState,
     seat_code,
 )
 from shared.domain.errors import Invalid
@@ -85,3 +86,9 @@ def posts_of(appointments: Sequence[Appointment], desk: Desk) -> dict[str, str]:
 def signatures_on(decision: Decision, uow: UnitOfWork) -> list[Signature]:
     """The signatures on the current version, in order of signing."""
     return uow.find(Signature, decision=decision.id, version=decision.version, order_by="signed_at")
+
+
+def last_signatures(signatures: Sequence[Signature]) -> dict[str, Signature]:
+    """By the code of each seat its signature that stands, or else its last blocked dissent."""
+    standing = [one for one in signatures if one.state is not SignatureState.BLOCKED]
+    return {one.seat_code: one for one in (*signatures, *standing)}
