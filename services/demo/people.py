@@ -63,6 +63,26 @@ PLAYERS = (
     Player("administrator", "System administrator", (Role.ADMINISTRATOR,)),
 )
 
+WORK = {
+    "redaction-officer": "Decides what is hidden in each document.",
+    "manager": "Opens cases, asks agencies for records and keeps the deadlines.",
+    "approver": "Checks the redactions before anything is shared.",
+    "la-partner": "Reads the returns and signs for the local authority.",
+    "icb-partner": "Reads the returns and signs for the integrated care board.",
+    "police-partner": "Reads the returns and signs for the police.",
+    "police-officer": "Sends the police's records.",
+    "hospital-officer": "Sends the hospital's records.",
+    "school-officer": "Sends the school's records.",
+    "housing-officer": "Sends housing's records, or says that there are none.",
+    "reviewer": "Reads redacted documents for a full review.",
+    "family-one": "Father A. Reads only what was approved for him.",
+    "family-two": "Father B. Reads only what was approved for him.",
+    "panel": "Collects what is sent to the national Panel.",
+    "auditor": "Sees who opened what, and checks the log.",
+    "administrator": "Adds people and agencies. Reads no case.",
+}
+"""What each does, in the order in which a newcomer meets them."""
+
 
 def demo_people(settings: Settings, desk: Desk) -> None:
     """Add the people of the story who are not there yet."""
