@@ -5,6 +5,7 @@ from __future__ import annotations
 from types import MappingProxyType
 
 from services.intake.inspection.reasons import REASONS
+from shared.ports.vault import RELEASE_READ
 
 _OWN = MappingProxyType(
     {
@@ -18,6 +19,50 @@ _OWN = MappingProxyType(
     }
 )
 OTHERWISE = "The file could not be checked. Save it again and upload the new copy."
+
+_ROLES = MappingProxyType(
+    {
+        "child": "child",
+        "sibling": "brother or sister",
+        "parent": "parent",
+        "carer": "carer",
+        "relative": "relative",
+        "professional": "professional",
+    }
+)
+_NUMBERS = MappingProxyType(
+    {
+        "nhs": "NHS number",
+        "upn": "Unique pupil number",
+        "pnc": "Police National Computer number",
+        "nino": "National Insurance number",
+    }
+)
+_OPENED = MappingProxyType(
+    {
+        RELEASE_READ: "To read what was shared with them",
+        "read": "To find what must be redacted",
+        "review": "To redact it",
+        "approve": "To approve the redaction",
+        "build-edition": "To make a redacted copy",
+        "assemble-pack": "To put it in the pack for the Panel",
+    }
+)
+
+
+def role_called(role: str) -> str:
+    """A role of the register for people; empty for one that says nothing."""
+    return _ROLES.get(role, "")
+
+
+def number_called(kind: str) -> str:
+    """A kind of number of the register for people."""
+    return _NUMBERS.get(kind.casefold(), f"Number ({kind})")
+
+
+def opened_for(purpose: str) -> str:
+    """The purpose of an opening on the log, for people."""
+    return _OPENED.get(purpose, f"To {purpose.replace('-', ' ')}")
 
 
 def refusal_help(code: str) -> str:

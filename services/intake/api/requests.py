@@ -11,13 +11,15 @@ from flask_smorest import Blueprint
 from services.intake.api import schemas
 from services.intake.domain.requests import LEGAL_BASIS, AgencyRequest
 from services.intake.front import Front, actor, own_agency
-from services.intake.handlers import documents, requests
+from services.intake.handlers import documents, listing, requests
 from services.intake.handlers.receipts import receipt_of
+from services.intake.handlers.request_details import Details, details_of, open_identity_sheet
+from services.intake.pages.requests import visible_requests
 from services.intake.review.domain.cases import Case
-from services.intake.review.handlers import board, case_page
+from services.intake.review.handlers import board
 from shared.domain.errors import Unavailable
 from shared.domain.policy import Action
-from shared.web.guard import guarded, may, subject
+from shared.web.guard import guarded, may
 
 
 def add(api: Blueprint, front: Front) -> None:
@@ -35,7 +37,9 @@ def _asking(api: Blueprint, front: Front) -> None:
     def issue(sent: dict[str, Any], case: str) -> Any:
         """Ask several agencies with one letter."""
         agencies = sent.pop("agencies")
-        ask = requests.Ask(**{**sent, "return_types": tuple(sent["return_types"])})
+        details = Details(tuple(sent.pop("people")), sent.pop("contact"))
+        kinds = tuple(sent.pop("return_types"))
+        ask = requests.Ask(**sent, return_types=kinds, details=details)
         with front.units() as uow:
             made = requests.issue_requests(
                 case, agencies, ask, by=actor(), uow=uow, desk=front.desk
@@ -83,8 +87,7 @@ def _answering(api: Blueprint, front: Front) -> None:
     @api.response(200, schemas.RequestSchema(many=True))
     def own_requests() -> Any:
         """What the caller's agency is asked for."""
-        with front.units() as uow:
-            return list(board.agency_requests(subject().agency, uow=uow, desk=front.desk))
+        return visible_requests(front)
 
     @api.get("/requests/<request_id>")
     @guarded(Action.REQUEST_SEE, target=front.of_request)
@@ -95,6 +98,8 @@ def _answering(api: Blueprint, front: Front) -> None:
             found = board.shown_request(
                 uow.get(AgencyRequest, request_id), uow=uow, desk=front.desk
             )
+            reference = uow.get(Case, found.request.case).reference
+            contact = details_of(found.request, uow, front.desk).contact
         asked = front.desk.open_text(found.request.case, requests.ASKED, found.request.sealed_asked)
         return {
             "request": found.request,
@@ -102,7 +107,27 @@ def _answering(api: Blueprint, front: Front) -> None:
             "clock": found.clock,
             "asked": asked,
             "legal_basis": LEGAL_BASIS,
+            "case_reference": reference,
+            "contact": contact,
         }
+
+    @api.get("/requests/<request_id>/identity-sheet")
+    @guarded(Action.REQUEST_SEE, target=front.of_request)
+    @api.response(200, schemas.AskedAboutSchema(many=True))
+    def identity_sheet(request_id: str) -> Any:
+        """Who is asked about, while the request is open. Every call is on the log."""
+        with front.units() as uow:
+            found = uow.get(AgencyRequest, request_id)
+            return list(open_identity_sheet(found, by=actor(), uow=uow, desk=front.desk).people)
+
+    @api.post("/requests/<request_id>/complete")
+    @guarded(Action.UPLOAD_MAKE, target=front.of_request)
+    @api.response(204)
+    def complete_return(request_id: str) -> None:
+        """Say that the files that came by a page are everything."""
+        with front.units() as uow:
+            requests.complete_return(request_id, by=actor(), uow=uow, desk=front.desk)
+            uow.commit()
 
     @api.post("/requests/<request_id>/nil-return")
     @guarded(Action.NIL_RETURN_SIGN, target=front.of_request)
@@ -130,7 +155,7 @@ def _documents(api: Blueprint, front: Front) -> None:
     def request_documents(request_id: str) -> Any:
         """The documents that answer a request."""
         with front.units() as uow:
-            return list(case_page.documents_of(request=request_id, uow=uow, desk=front.desk))
+            return list(listing.documents_of(request=request_id, uow=uow, desk=front.desk))
 
     @api.get("/documents/<document>")
     @guarded(Action.UPLOAD_SEE, target=front.of_document)
@@ -138,7 +163,7 @@ def _documents(api: Blueprint, front: Front) -> None:
     def see_document(document: str) -> Any:
         """One document and where it stands."""
         with front.units() as uow:
-            return case_page.documents_of(id=document, uow=uow, desk=front.desk)[0]
+            return listing.documents_of(id=document, uow=uow, desk=front.desk)[0]
 
     @api.post("/documents/<document>/withdraw")
     @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)

@@ -15,7 +15,7 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.intake.api import schemas
-from services.intake.domain.uploads import MAX_SIZE, Upload
+from services.intake.domain.uploads import MAX_SIZE, Channel, Upload
 from services.intake.front import Front, actor
 from services.intake.handlers import uploads
 from services.intake.words import refusal_help
@@ -44,7 +44,10 @@ def add(api: Blueprint, front: Front) -> None:
     @api.arguments(schemas.StartUploadSchema)
     @api.response(201, schemas.UploadSchema)
     def start(sent: dict[str, Any], request_id: str) -> Any:
-        """Announce a file; the same idempotency key answers the same upload."""
+        """Announce a file; the same idempotency key answers the same upload.
+
+        With ``?channel=page`` the request stays open until its return is said to be complete.
+        """
         new = uploads.NewUpload(
             request_id,
             sent["name"],
@@ -52,6 +55,7 @@ def add(api: Blueprint, front: Front) -> None:
             request.headers.get("Idempotency-Key") or new_id("key"),
             replaces=sent["replaces"] or request.args.get("replaces", ""),
             sha256=sent["sha256"],
+            channel=Channel.PAGE if request.args.get("channel") == Channel.PAGE else None,
         )
         with front.units() as uow:
             made = uploads.start_upload(

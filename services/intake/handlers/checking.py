@@ -23,6 +23,7 @@ from services.intake.domain.documents import (
     WorkStage,
 )
 from services.intake.domain.uploads import PartState, Upload, UploadPart, UploadState
+from services.intake.handlers.agency_forms import form_context, is_form
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.handlers.lasting import lasting
 from services.intake.handlers.naming import name_document
@@ -116,7 +117,7 @@ def check_upload(
     acceptance is committed here. Raises Unavailable when a check could not be made (the event comes
     again), Corrupt when sealed parts do not add up.
     """
-    upload, parts, version = _read(upload_id, units)
+    upload, parts, context = _read(upload_id, units)
     if upload.state not in {UploadState.RECEIVED, UploadState.WAITING}:
         return
     source = _joined(upload, parts, desk)
@@ -128,7 +129,7 @@ def check_upload(
     else:
         sealed = desk.vault.seal(
             upload.object,
-            ObjectContext(upload.case, upload.document, version, "original"),
+            context,
             source.chunks(),
             Actor(upload.person, "accept"),
             log_facts(upload) | {"type": found.file_type},
@@ -137,14 +138,18 @@ def check_upload(
         lasting(lambda: _accept(upload, sealed, found, uow=uow, desk=desk), uow)
 
 
-def _read(upload_id: str, units: UnitOfWorkFactory) -> tuple[Upload, list[UploadPart], int]:
+def _read(
+    upload_id: str, units: UnitOfWorkFactory
+) -> tuple[Upload, list[UploadPart], ObjectContext]:
     with units() as reading:
         upload = reading.get(Upload, upload_id)
         stored = reading.find(
             UploadPart, upload=upload_id, state=PartState.STORED, order_by="offset"
         )
+        if is_form(upload, reading):
+            return upload, stored, form_context(upload)
         version = _version(upload, reading)
-    return upload, stored, version
+    return upload, stored, ObjectContext(upload.case, upload.document, version, "original")
 
 
 def _version(upload: Upload, uow: UnitOfWork) -> int:
@@ -252,6 +257,9 @@ def _accept(
     if fresh.state.is_final:
         return
     now = desk.clock.now()
+    uow.save(replace(fresh, state=UploadState.ACCEPTED, reason="", touched_at=now))
+    if is_form(upload, uow):
+        return
     replaced = uow.get(Document, upload.replaces) if upload.replaces else None
     twins = uow.find(
         Document, case=upload.case, sha256=sealed.sha256, order_by="accepted_at", limit=1
@@ -275,13 +283,13 @@ def _accept(
         findings=found.findings,
         replaces=upload.replaces,
         duplicate_of=twins[0].id if twins else "",
+        channel=upload.channel,
     )
     uow.add(document)
     uow.add(_receipt_of(document, fresh, sealed.log, desk))
     uow.add(DocumentProgress(document.id, document.case, WorkStage.WAITING, now))
     if replaced and replaced.state is DocumentState.ACCEPTED:
         uow.save(replace(replaced, state=DocumentState.REPLACED))
-    uow.save(replace(fresh, state=UploadState.ACCEPTED, reason="", touched_at=now))
     name_document(document, uow)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)

@@ -61,7 +61,7 @@ def withdraw_document(
 
 
 def file_name(document: Document, desk: Desk) -> str:
-    """The name the agency gave the file; shown to that agency and the case's people only."""
+    """The name the agency gave the file; for that agency, and the manager on its request."""
     return desk.open_text(document.case, FILE_NAME, document.sealed_name)
 
 

@@ -12,17 +12,47 @@ from services.intake.domain.documents import (
     DocumentState,
     EditionNote,
     EditionState,
+    ReleaseNote,
     WorkStage,
 )
+from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.naming import names_of
 from services.intake.handlers.uploads import FILE_NAME
-from shared.domain.audience import Audience
+from services.intake.words import refusal_help
+from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
+
+_RECIPIENTS = {
+    AudienceKind.OWN: "the agency",
+    AudienceKind.REVIEWER: "the independent reviewer",
+    AudienceKind.PARTNER: "the partners",
+    AudienceKind.PANEL: "the Panel",
+    AudienceKind.FAMILY: "the family",
+    AudienceKind.PUBLIC: "the public",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ShownUpload:
+    """An upload that is not a document (yet), with words for what became of it."""
+
+    upload: Upload
+    name: str
+    help: str
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether nothing more will happen by itself."""
+        return self.upload.state.is_final
 
 
 @dataclass(frozen=True, slots=True)
 class ShownDocument:
-    """A document with what redaction reports about it; its name is the agency's own."""
+    """A document with what redaction reports about it.
+
+    ``name`` is the file's own and may name somebody; lists show ``called``.
+    """
 
     document: Document
     agency: str
@@ -31,17 +61,41 @@ class ShownDocument:
     progress: DocumentProgress | None
     audiences: tuple[str, ...]
     """Whom proved editions of it are for."""
+    called: str = "Document"
+    shared: tuple[str, ...] = ()
+    """Who can read an edition of it now, by kind: no relative is told apart."""
 
     @property
     def stage_words(self) -> str:
         """The stage for people; a withdrawn or replaced document says so first."""
         if self.document.state is DocumentState.WITHDRAWN:
-            return "Withdrawn: quarantined"
+            return "Taken back: closed to everybody"
         if self.document.state is DocumentState.REPLACED:
             return "Replaced by a newer version"
         if self.stage is WorkStage.READING and self.progress and self.progress.total:
             return f"Being read: {self.progress.done} of {self.progress.total}"
+        if self.stage is WorkStage.PROVED and self.shared:
+            return f"Shared with {' and '.join(self.shared)}"
         return self.stage.called
+
+    @property
+    def annex_words(self) -> str:
+        """How far the Panel's edition is, whatever was made for others."""
+        if self.document.state is not DocumentState.ACCEPTED or self.stage is not WorkStage.PROVED:
+            return self.stage_words
+        ready = Audience(AudienceKind.PANEL).called in self.audiences
+        return "Redacted for the Panel" if ready else "Not yet redacted for the Panel"
+
+
+def shown_uploads(uploads: Sequence[Upload], desk: Desk) -> list[ShownUpload]:
+    """Uploads of one case, without those that were given up."""
+    kept = [one for one in uploads if one.state is not UploadState.ABANDONED]
+    sealed = [one.sealed_name for one in kept]
+    names = desk.open_texts(kept[0].case, FILE_NAME, sealed) if kept else []
+    return [
+        ShownUpload(one, name, refusal_help(one.reason) if one.reason else "")
+        for one, name in zip(kept, names, strict=True)
+    ]
 
 
 def documents_of(*, uow: UnitOfWork, desk: Desk, **which: str) -> tuple[ShownDocument, ...]:
@@ -61,6 +115,8 @@ def shown_documents(
     progress = {one.id: one for one in uow.find(DocumentProgress, id=ids)}
     agencies = desk.staff.agency_names({one.agency for one in documents}, uow)
     proved = uow.find(EditionNote, document=ids, state=EditionState.PROVED, order_by="audience")
+    called = {key: one.called for key, one in names_of(ids, uow).items()}
+    released = _released(documents[0].case, uow, desk) if proved else set()
     return tuple(
         ShownDocument(
             document=one,
@@ -69,6 +125,8 @@ def shown_documents(
             stage=progress[one.id].stage if one.id in progress else WorkStage.WAITING,
             progress=progress.get(one.id),
             audiences=_audiences(note for note in proved if note.document == one.id),
+            called=called.get(one.id, "Document"),
+            shared=_kinds(n for n in proved if n.document == one.id and n.audience in released),
         )
         for one, name in zip(documents, names, strict=True)
     )
@@ -77,3 +135,14 @@ def shown_documents(
 def _audiences(editions: Iterable[EditionNote]) -> tuple[str, ...]:
     """In words, each once: an edition of every file that came with a document bears a note."""
     return tuple(dict.fromkeys(Audience.parse(note.audience).called for note in editions))
+
+
+def _released(case: str, uow: UnitOfWork, desk: Desk) -> set[str]:
+    """The audiences whose release is open; it holds every edition that is proved for them."""
+    now = desk.clock.now()
+    releases = uow.find(ReleaseNote, case=case, recalled_at=None)
+    return {one.audience for one in releases if one.expires_at > now}
+
+
+def _kinds(editions: Iterable[EditionNote]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(_RECIPIENTS[Audience.parse(one.audience).kind] for one in editions))

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
-from datetime import date, datetime
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any
 
 from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.requests import (
@@ -19,21 +21,26 @@ from services.intake.domain.requests import (
     check_period,
     check_systems,
 )
+from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.request_details import Details, check_details, keep_details
 from services.intake.log_entries import log_made_again
 from services.intake.review.domain import due_dates
 from services.intake.review.domain.cases import check_text
 from services.intake.review.domain.clocks import FactKind
 from services.intake.review.handlers.clockwork import open_case_record, refresh, timeline
+from services.intake.review.handlers.notices import send_notice
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
+from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import LogEntry
+from shared.ports.vault import Facts, LogEntry
 
 ASKED = "request-asked"
 EXTENSION = "extension-reason"
 SYSTEMS = "systems-searched"
+IN_THE_CHECKS = (UploadState.RECEIVED, UploadState.WAITING)
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +51,7 @@ class Ask:
     return_types: tuple[ReturnType, ...] = (ReturnType.SUMMARY, ReturnType.RECORDS)
     period_from: date | None = None
     period_to: date | None = None
+    details: Details = field(default_factory=Details)
 
 
 def issue_requests(
@@ -51,12 +59,14 @@ def issue_requests(
 ) -> tuple[AgencyRequest, ...]:
     """Ask several agencies in one action; each gets its own clock.
 
-    Raises Invalid ``agencies``, ``asked``, ``return-types`` or ``period-order``; Conflict
-    ``request-open`` with the agency that still has an open request on this case.
+    Raises Invalid ``agencies``, ``asked``, ``return-types`` or ``period-order``, and what
+    ``check_details`` raises; Conflict ``request-open`` with the agency that still has an open
+    request on this case.
     """
     open_case_record(case, uow)
     chosen = _check_ask(agencies, ask)
     asked = check_text(ask.asked, "asked", "what the agency is asked for")
+    check_details(case, ask.details, uow)
     already = uow.find(AgencyRequest, case=case, agency=chosen, state=RequestState.OPEN)
     if already:
         raise Conflict(
@@ -68,7 +78,7 @@ def issue_requests(
     day0 = due_dates.return_day0(
         desk.today(), timeline(case, uow).on(FactKind.SIN_SENT), desk.calendar(uow)
     )
-    return tuple(
+    made = tuple(
         _issue(
             AgencyRequest(
                 id=new_id("req"),
@@ -89,6 +99,23 @@ def issue_requests(
         )
         for agency in chosen
     )
+    for request in made if ask.details != Details() else ():
+        keep_details(request, ask.details, by=by, uow=uow, desk=desk)
+    return made
+
+
+def change_details(
+    request_id: str, given: Details, *, by: str, uow: UnitOfWork, desk: Desk
+) -> None:
+    """Change who an open request is about, its contact or its forms, and tell the agency.
+
+    Raises Conflict ``request-answered``, and what ``check_details`` raises.
+    """
+    request = open_request(request_id, uow)
+    check_details(request.case, given, uow)
+    keep_details(request, given, by=by, uow=uow, desk=desk)
+    officers = desk.staff.officers(request.agency, uow)
+    send_notice("request-changed", request.case, request_id, uow, people=officers)
 
 
 def _check_ask(agencies: Sequence[str], ask: Ask) -> tuple[str, ...]:
@@ -194,15 +221,21 @@ def sign_nil_return(
     by: str,
     uow: UnitOfWork,
     desk: Desk,
+    searched_for: str = "",
 ) -> NilReturn:
     """Sign that nothing is held, naming the systems searched; stops the return clock.
 
-    Raises Invalid ``nil-unconfirmed`` or ``systems-searched``, Conflict ``request-answered``.
+    ``searched_for`` says for whom. Raises Invalid ``nil-unconfirmed``, ``systems-searched`` or
+    ``searched-for``; Conflict ``request-answered``, or ``nil-with-files`` while a file stands.
     """
     request = open_request(request_id, uow)
+    if _standing(request_id, uow):
+        raise Conflict("nil-with-files", "You have sent files. Say that this is everything.")
+    people = check_text(searched_for, "searched-for", "who you searched for", required=False)
     if not confirmed:
         raise Invalid("nil-unconfirmed", "Confirm the statement to sign the nil return.")
     searched = check_systems(tuple(systems))
+    whom = {"searched_for": people} if people else {}
     nil_id, now = new_id("nil"), desk.clock.now()
     logged = desk.vault.log(
         LogEntry(
@@ -227,7 +260,7 @@ def sign_nil_return(
         signed_at=now,
         statement=NIL_STATEMENT_VERSION,
         sealed_systems=desk.vault.seal_value(
-            request.case, SYSTEMS, canonical({"systems": list(searched)})
+            request.case, SYSTEMS, canonical({"systems": list(searched)} | whom)
         ),
         log_index=logged.index,
     )
@@ -243,11 +276,46 @@ def sign_nil_return(
     return nil
 
 
-def settle_request(request_id: str, *, uow: UnitOfWork, desk: Desk) -> None:
-    """Make the request's state follow its documents: the first that stands answers it.
+def nil_statement(nil: NilReturn, desk: Desk) -> dict[str, Any]:
+    """What was signed: ``systems``, and ``searched_for`` where the request named nobody."""
+    return dict(json.loads(desk.open_text(nil.case, SYSTEMS, nil.sealed_systems)))
 
-    A version that was replaced stands while any document does. A document accepted after a nil
-    return supersedes it; when the last one is withdrawn, the request is open again.
+
+def complete_return(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
+    """Say that what was sent is everything; stops the return clock. Again, it changes nothing.
+
+    Raises Conflict ``return-empty`` without an accepted file, ``return-under-way`` while one is
+    still checked, ``request-answered`` after a nil return or for one that was taken back.
+    """
+    if uow.get(AgencyRequest, request_id).state is RequestState.ANSWERED:
+        return
+    request = open_request(request_id, uow)
+    if uow.count(Upload, request=request_id, state=IN_THE_CHECKS):
+        raise Conflict("return-under-way", "A file is still being checked. Wait for it.")
+    accepted = uow.count(Document, request=request_id, state=DocumentState.ACCEPTED)
+    if not accepted:
+        raise Conflict("return-empty", "No file has been accepted yet.")
+    facts: Facts = {
+        "actor": by,
+        "request": request_id,
+        "agency": request.agency,
+        "documents": accepted,
+    }
+    desk.vault.log(LogEntry(new_id("log"), "return-completed", request.case, facts))
+    uow.save(replace(request, completed_at=desk.clock.now()))
+    settle_request(request_id, uow=uow, desk=desk)
+    officers = desk.staff.officers(request.agency, uow)
+    send_notice("return-recorded", request.case, request_id, uow, people=officers)
+    if by not in desk.staff.managers(request.case, uow):
+        send_notice("return-complete", request.case, request_id, uow, roles=[Role.MANAGER])
+
+
+def settle_request(request_id: str, *, uow: UnitOfWork, desk: Desk) -> None:
+    """Make the request's state follow its documents.
+
+    A program's first document that stands answers it; a person's do once they said that this is
+    everything. A version that was replaced stands while any document does. A document accepted
+    after a nil return supersedes it; when the last one is withdrawn, the request is open again.
     """
     if not request_id:  # the partnership's own document
         return
@@ -258,13 +326,13 @@ def settle_request(request_id: str, *, uow: UnitOfWork, desk: Desk) -> None:
     nils = uow.find(NilReturn, request=request_id, superseded_by="")
     for nil in nils if standing else ():
         uow.save(replace(nil, superseded_by=standing[0].id))
-    state, at = _answer(standing, nils)
-    if (state, at) != (request.state, request.answered_at):
-        uow.save(replace(request, state=state, answered_at=at))
+    settled = _settled(request, standing, nils, uow)
+    if settled != request:
+        uow.save(settled)
         refresh(request.case, "return-changed", uow=uow, desk=desk)
 
 
-def _standing(request_id: str, uow: UnitOfWork) -> Sequence[Document]:
+def _standing(request_id: str, uow: UnitOfWork, **equals: Any) -> Sequence[Document]:
     if not uow.count(Document, request=request_id, state=DocumentState.ACCEPTED):
         return ()
     return uow.find(
@@ -273,14 +341,26 @@ def _standing(request_id: str, uow: UnitOfWork) -> Sequence[Document]:
         state=(DocumentState.ACCEPTED, DocumentState.REPLACED),
         order_by="accepted_at",
         limit=1,
+        **equals,
     )
 
 
-def _answer(
-    standing: Sequence[Document], nils: Sequence[NilReturn]
-) -> tuple[RequestState, datetime | None]:
-    if standing:
-        return RequestState.ANSWERED, standing[0].accepted_at
-    if nils:
-        return RequestState.NIL, nils[0].signed_at
-    return RequestState.OPEN, None
+def _settled(
+    request: AgencyRequest,
+    standing: Sequence[Document],
+    nils: Sequence[NilReturn],
+    uow: UnitOfWork,
+) -> AgencyRequest:
+    if not standing:
+        state, at = (RequestState.NIL, nils[0].signed_at) if nils else (RequestState.OPEN, None)
+        return replace(request, state=state, answered_at=at, completed_at=None)
+    first = standing[0]
+    if first.channel is None:
+        answers = [first.accepted_at]
+    else:
+        answers = [one.accepted_at for one in _standing(request.id, uow, channel=None)]
+        if nils:  # the agency had finished, and found something after all
+            request = replace(request, completed_at=first.accepted_at)
+    answers += [request.completed_at] if request.completed_at else []
+    state = RequestState.ANSWERED if answers else RequestState.OPEN
+    return replace(request, state=state, answered_at=min(answers, default=None))

@@ -15,6 +15,7 @@ from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import (
     ABANDONED_AFTER,
     PART_SIZE,
+    Channel,
     PartState,
     Upload,
     UploadPart,
@@ -51,6 +52,7 @@ class NewUpload:
     idempotency_key: str
     replaces: str = ""
     sha256: str = ""
+    channel: Channel | None = None
 
 
 def start_upload(
@@ -133,6 +135,7 @@ def _new(given: NewUpload, case: str, agency: str, name: str, person: str, desk:
         replaces=given.replaces,
         expected_sha256=given.sha256,
         ending=known_ending(name),
+        channel=given.channel,
     )
 
 
@@ -326,6 +329,7 @@ def log_facts(upload: Upload) -> dict[str, str | int]:
     """What the log says of an upload, whatever became of it."""
     finished = upload.finished_at
     return {
+        **({"channel": upload.channel.value} if upload.channel else {}),
         "upload": upload.id,
         "request": upload.request,
         "agency": upload.agency,

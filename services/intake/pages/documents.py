@@ -1,19 +1,28 @@
-"""A document's receipt, who opened it, and taking it back."""
+"""Receipts, who opened a document, and taking it back."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
 from flask import Blueprint, Response, flash, redirect, render_template, request
 
 from services.intake.domain.documents import Document, WithdrawReason
+from services.intake.domain.requests import NIL_STATEMENT, AgencyRequest, NilReturn
 from services.intake.front import Front, actor
-from services.intake.handlers import documents
+from services.intake.handlers import documents, listing, requests
 from services.intake.handlers.receipts import receipt_of
-from shared.domain.errors import Invalid
+from services.intake.review.domain.cases import Case
+from services.intake.words import opened_for
+from shared.domain.audience import Audience
 from shared.domain.policy import Action, Target
-from shared.web.guard import guarded, may
+from shared.web.forms import Form
+from shared.web.guard import guarded, may, subject
+
+REASONS = tuple(
+    (one.value, one.called) for one in WithdrawReason if one is not WithdrawReason.REPLACED
+)
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -30,10 +39,20 @@ def add(pages: Blueprint, front: Front) -> None:
             headers={"Content-Disposition": f'attachment; filename="{found.id}.json"'},
         )
 
+    @pages.get("/requests/<request_id>/receipt")
+    @guarded(Action.UPLOAD_SEE, target=front.of_request)
+    def receipt_page(request_id: str) -> str:
+        return _receipt(front, request_id)
+
     @pages.get("/documents/<document>/viewings")
     @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
     def viewings(document: str) -> str:
         return _viewings(front, document)
+
+    @pages.get("/documents/<document>/withdraw")
+    @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
+    def withdraw_form(document: str) -> str:
+        return _question(front, document, {})
 
     @pages.post("/documents/<document>/withdraw")
     @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
@@ -41,9 +60,42 @@ def add(pages: Blueprint, front: Front) -> None:
         return _withdraw(front, document)
 
 
+def _name(shown: listing.ShownDocument) -> str:
+    """The file's own name is for the agency that sent it."""
+    own = subject().agency == shown.document.agency
+    return f"{shown.name} ({shown.called})" if own else shown.called
+
+
+def _place(document: Document) -> str:
+    if document.request:
+        return f"/requests/{document.request}"
+    return f"/cases/{document.case}/rapid-review"
+
+
+def _receipt(front: Front, request_id: str) -> str:
+    with front.units() as uow:
+        found = uow.get(AgencyRequest, request_id)
+        files = listing.documents_of(request=request_id, uow=uow, desk=front.desk)
+        nils = uow.find(NilReturn, request=request_id, superseded_by="")
+        people = {one.document.person for one in files} | {one.signed_by for one in nils}
+        return render_template(
+            "intake/receipt.html",
+            request_=found,
+            partnership=front.desk.partnership.name,
+            reference=uow.get(Case, found.case).reference,
+            agency=front.staff.agency_name(found.agency, uow),
+            files=[(one, _name(one)) for one in files],
+            nils=[(one, requests.nil_statement(one, front.desk)) for one in nils],
+            statement=NIL_STATEMENT,
+            names=front.staff.person_names(people, uow),
+            back=f"/requests/{request_id}",
+        )
+
+
 def _viewings(front: Front, document: str) -> str:
     with front.units() as uow:
-        found = uow.get(Document, document)
+        shown = listing.documents_of(id=document, uow=uow, desk=front.desk)[0]
+        found = shown.document
         # an agency learns nothing of the case's people
         recipients = may(Action.SEEN_SEE, Target(case=found.case))
         seen = (
@@ -56,12 +108,14 @@ def _viewings(front: Front, document: str) -> str:
     return render_template(
         "intake/viewings.html",
         document=found,
-        name=documents.file_name(found, front.desk),
+        name=_name(shown),
+        opened_for=opened_for,
+        audiences={one.id: Audience.parse(one.audience) for one in seen.releases} if seen else {},
         seen=seen,
         recipients=recipients,
         names=names,
         times={one.at: datetime.fromisoformat(one.at) for one in seen.openings} if seen else {},
-        back=f"/requests/{found.request}",
+        back=_place(found),
     )
 
 
@@ -69,17 +123,27 @@ def _people(seen: documents.WhoSaw) -> set[str]:
     return {one.person for one in seen.openings} | {one.person for one in seen.releases}
 
 
+def _question(front: Front, document: str, errors: Mapping[str, str]) -> str:
+    with front.units() as uow:
+        shown = listing.documents_of(id=document, uow=uow, desk=front.desk)[0]
+    return render_template(
+        "intake/withdraw.html",
+        document=shown.document,
+        name=_name(shown),
+        reasons=REASONS,
+        corrects=may(Action.UPLOAD_MAKE, front.of_document({"document": document})),
+        form=Form({}, {}, dict(errors)),
+        errors=errors,
+        back=_place(shown.document),
+    )
+
+
 def _withdraw(front: Front, document: str) -> Any:
-    reason = _reason(request.form.get("reason", ""))
+    reason = next((one for one in WithdrawReason if one == request.form.get("reason")), None)
+    if reason is None:
+        return _question(front, document, {"reason": "Choose why the file is taken back"}), 422
     with front.units() as uow:
         gone = documents.withdraw_document(document, reason, by=actor(), uow=uow, desk=front.desk)
         uow.commit()
-    flash("The file is quarantined. Nobody can open it or anything made from it.", "success")
-    return redirect(f"/requests/{gone.request}", 303)
-
-
-def _reason(untrusted: str) -> WithdrawReason:
-    found = next((one for one in WithdrawReason if one.value == untrusted), None)
-    if found is None:
-        raise Invalid("withdraw-reason", "Choose why the file is taken back.")
-    return found
+    flash("The file is taken back. Nobody can open it or anything made from it.", "success")
+    return redirect(_place(gone), 303)

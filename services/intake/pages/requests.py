@@ -1,99 +1,80 @@
-"""An agency's own pages: what is asked, send files, sign a nil return, take a file back."""
+"""A request as its agency and its manager see it: what is asked, what came, and how it ends."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.documents import Document, WithdrawReason
+from services.intake.domain.documents import DocumentState
 from services.intake.domain.requests import (
     LEGAL_BASIS,
     NIL_STATEMENT,
     AgencyRequest,
     NilReturn,
+    RequestState,
     ReturnType,
 )
-from services.intake.domain.uploads import MAX_SIZE, Upload, UploadState
+from services.intake.domain.uploads import Upload, UploadState
 from services.intake.front import Front, actor, own_agency
-from services.intake.handlers import requests, uploads
-from services.intake.handlers.documents import file_name
-from services.intake.pages.multipart import FilePart, file_parts
-from services.intake.review.handlers import board, case_page
-from services.intake.words import refusal_help
+from services.intake.handlers import agency_forms, listing, requests
+from services.intake.handlers.request_details import IdentitySheet, details_of, open_identity_sheet
+from services.intake.review.domain.cases import Case
+from services.intake.review.handlers import board
+from services.intake.review.handlers.case_records import holding, values_of
+from services.intake.review.kinds.chasing import CHASE, ESCALATION
+from services.intake.review.kinds.questions import QUESTION, waited_for
+from services.intake.words import number_called, role_called
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.ids import new_id
-from shared.domain.policy import Action
+from shared.domain.policy import Action, Target
+from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form
-from shared.web.guard import guarded, subject
-
-_RESTING = frozenset({UploadState.ABANDONED, UploadState.ACCEPTED})
-REASONS = tuple(
-    (one.value, one.called) for one in WithdrawReason if one is not WithdrawReason.REPLACED
-)
-
-
-@dataclass(frozen=True, slots=True)
-class ShownUpload:
-    """An upload that is not a document (yet), with words for what became of it."""
-
-    upload: Upload
-    name: str
-    help: str
-
-    @property
-    def is_settled(self) -> bool:
-        """Whether nothing more will happen by itself."""
-        return self.upload.state.is_final
+from shared.web.guard import guarded, may, subject
 
 
 def add(pages: Blueprint, front: Front) -> None:
-    """The agency's routes."""
+    """The routes of reading and answering."""
+    pages.add_app_template_filter(role_called)
+    pages.add_app_template_filter(number_called)
+    pages.add_app_template_global(_reads_returns, "reads_returns")
 
     @pages.get("/requests")
     @guarded(Action.REQUEST_SEE, target=own_agency)
     def own_requests() -> str:
+        found = visible_requests(front)
         with front.units() as uow:
-            found = board.agency_requests(subject().agency, uow=uow, desk=front.desk)
-        return render_template("intake/requests.html", requests=found)
+            cases = uow.find(Case, id=tuple({one.request.case for one in found}))
+            asked = {key: side for one in cases for key, side in waited_for(one.id, uow).items()}
+        references = {one.id: one.reference for one in cases}
+        return render_template(
+            "intake/requests.html", requests=found, references=references, asked=asked
+        )
 
-    @pages.get("/requests/<request_id>")
+    @pages.get("/requests/<request_id>", endpoint="request_page")
     @guarded(Action.REQUEST_SEE, target=front.of_request)
-    def request_page(request_id: str) -> str:
-        return render_template("intake/request.html", **_page(front, request_id))
+    def see_request(request_id: str) -> str:
+        return request_page(front, request_id, {})
 
     @pages.get("/requests/<request_id>/files")
     @guarded(Action.UPLOAD_SEE, target=front.of_request)
     def files(request_id: str) -> str:
-        return render_template("intake/_files.html", **_page(front, request_id))
+        return render_template("intake/_files.html", **_files(front, request_id))
 
-    @pages.post("/requests/<request_id>/upload")
-    @guarded(Action.UPLOAD_MAKE, target=front.of_request, max_body=MAX_SIZE, streamed=True)
-    def upload(request_id: str) -> Any:
-        return _upload(front, request_id)
+    @pages.post("/requests/<request_id>/complete")
+    @guarded(Action.UPLOAD_MAKE, target=front.of_request)
+    def complete(request_id: str) -> Any:
+        return _complete(front, request_id)
 
-    @pages.get("/documents/<document>/replace")
-    @guarded(Action.UPLOAD_MAKE, target=front.of_document)
-    def replace_form(document: str) -> str:
-        with front.units() as uow:
-            found = uow.get(Document, document)
-        return _replacing(front, found, {})
-
-    @pages.post("/uploads/<upload>/cancel")
-    @guarded(Action.UPLOAD_MAKE, target=front.of_upload)
-    def cancel_file(upload: str) -> Any:
-        with front.units() as uow:
-            place = uow.get(Upload, upload).request
-            uploads.cancel_upload(upload, by=actor(), uow=uow, desk=front.desk)
-            uow.commit()
-        return redirect(f"/requests/{place}", 303)
+    @pages.post("/requests/<request_id>/complete-for-agency")
+    @guarded(Action.REQUEST_ISSUE, target=front.of_request)
+    def complete_for_agency(request_id: str) -> Any:
+        return _complete(front, request_id)
 
     @pages.get("/requests/<request_id>/nil-return")
     @guarded(Action.NIL_RETURN_SIGN, target=front.of_request)
     def nil_form(request_id: str) -> str:
-        return _nil(request_id, Form())
+        return _nil(front, request_id, Form())
 
     @pages.post("/requests/<request_id>/nil-return")
     @guarded(Action.NIL_RETURN_SIGN, target=front.of_request)
@@ -101,94 +82,106 @@ def add(pages: Blueprint, front: Front) -> None:
         return _sign_nil(front, request_id)
 
 
-def _page(front: Front, request_id: str) -> dict[str, Any]:
+def visible_requests(front: Front) -> list[board.ShownRequest]:
+    """The requests to the agency of whoever asks, as far as they may see them."""
     with front.units() as uow:
-        shown = board.shown_request(uow.get(AgencyRequest, request_id), uow=uow, desk=front.desk)
-        documents = case_page.documents_of(request=request_id, uow=uow, desk=front.desk)
-        begun = uow.find(Upload, request=request_id, order_by="started_at")
-        nils = uow.find(NilReturn, request=request_id, superseded_by="")
-    found = shown.request
-    moving = [one for one in begun if one.state not in _RESTING]
-    sealed = [one.sealed_name for one in moving]
-    names = front.desk.open_texts(found.case, uploads.FILE_NAME, sealed)
-    pending = [
-        ShownUpload(one, name, refusal_help(one.reason) if one.reason else "")
-        for one, name in zip(moving, names, strict=True)
+        found = board.agency_requests(subject().agency, uow=uow, desk=front.desk)
+    return [
+        one
+        for one in found
+        if may(Action.REQUEST_SEE, front.of_request({"request_id": one.request.id}))
     ]
+
+
+def _reads_returns(case: str) -> bool:
+    return may(Action.RETURN_READ, Target(case=case))
+
+
+def request_page(front: Front, request_id: str, errors: Mapping[str, str]) -> str:
+    """The whole page; while the request is open, this is an opening of its identity sheet."""
+    files = _files(front, request_id)
+    found: AgencyRequest = files["request_"]
+    desk = front.desk
+    with front.units() as uow:
+        return render_template(
+            "intake/request.html",
+            **files,
+            shown=board.shown_request(found, uow=uow, desk=desk),
+            reference=uow.get(Case, found.case).reference,
+            partnership=desk.partnership.name,
+            details=details_of(found, uow, desk),
+            managers=front.staff.person_names(front.staff.managers(found.case, uow), uow),
+            sheet=_sheet(front, found, uow),
+            forms=agency_forms.attached_forms(found, uow),
+            asked=desk.open_text(found.case, requests.ASKED, found.sealed_asked),
+            legal_basis=LEGAL_BASIS,
+            returns=[ReturnType(kind).called for kind in found.return_types],
+            nils=uow.find(NilReturn, request=request_id, superseded_by=""),
+            **_correspondence(front, found, uow),
+            largest=desk.max_upload,
+            errors=errors,
+            back="/requests" if subject().agency == found.agency else f"/cases/{found.case}",
+        )
+
+
+def _sheet(front: Front, found: AgencyRequest, uow: UnitOfWork) -> IdentitySheet:
+    if found.state is not RequestState.OPEN:
+        return IdentitySheet()
+    return open_identity_sheet(found, by=actor(), uow=uow, desk=front.desk)
+
+
+def _correspondence(front: Front, found: AgencyRequest, uow: UnitOfWork) -> dict[str, Any]:
+    """The last message and, for a manager, every chase and escalation."""
+    messages = holding(QUESTION.name, found.case, uow, about=found.id)
+    kinds = (CHASE, ESCALATION) if may(Action.REQUEST_ISSUE, Target(case=found.case)) else ()
+    chased = [one for kind in kinds for one in holding(kind.name, found.case, uow, about=found.id)]
+    last = messages[-1:]
     return {
-        "shown": shown,
-        "request_": found,
-        "asked": front.desk.open_text(found.case, requests.ASKED, found.sealed_asked),
-        "legal_basis": LEGAL_BASIS,
-        "returns": [ReturnType(kind).called for kind in found.return_types],
-        "documents": documents,
-        "pending": pending,
-        "busy": any(not one.is_settled for one in pending),
-        "nil": nils[0] if nils else None,
-        "reasons": REASONS,
-        "target": front.of_request({"request_id": request_id}),
-        "back": "/requests" if subject().agency == found.agency else f"/cases/{found.case}",
+        "messages": len(messages),
+        "last": list(zip(last, values_of(last, front.desk), strict=True)),
+        "waited_for": waited_for(found.case, uow).get(found.id, "") if messages else "",
+        "chased": sorted(chased, key=lambda one: one.recorded_at),
+        "how": CHASE.fields[0],
+        "names": front.staff.person_names({one.recorded_by for one in (*last, *chased)}, uow),
     }
 
 
-def _upload(front: Front, request_id: str) -> Any:
-    """Take a plain form's files as they stream in: sealed part by part, never spooled to disk."""
-    taken = 0
+def _files(front: Front, request_id: str) -> dict[str, Any]:
+    with front.units() as uow:
+        found = uow.get(AgencyRequest, request_id)
+        documents = listing.documents_of(request=request_id, uow=uow, desk=front.desk)
+        begun = uow.find(Upload, request=request_id, order_by="started_at")
+    moving = [one for one in begun if one.state is not UploadState.ACCEPTED]
+    pending = listing.shown_uploads(moving, front.desk)
+    return {
+        "request_": found,
+        "documents": documents,
+        "accepted": sum(one.document.state is DocumentState.ACCEPTED for one in documents),
+        "pending": pending,
+        "busy": any(not one.is_settled for one in pending),
+        "checking": any(one.state in requests.IN_THE_CHECKS for one in moving),
+        "target": front.of_request({"request_id": request_id}),
+    }
+
+
+def _complete(front: Front, request_id: str) -> Any:
     try:
-        for part in file_parts(request.stream, request.mimetype_params.get("boundary", "")):
-            if part.name == "file" and part.file_name:
-                taken += _take(front, request_id, part)
-    except (Invalid, Conflict) as error:
-        return _again(front, request_id, error.message), 422
-    if not taken:
-        return _again(front, request_id, "Choose a file to send"), 422
-    flash("Received and sealed. The checks take a moment.", "success")
-    return redirect(f"/requests/{request_id}", 303)
+        with front.units() as uow:
+            requests.complete_return(request_id, by=actor(), uow=uow, desk=front.desk)
+            uow.commit()
+    except Conflict as error:
+        return request_page(front, request_id, {"files": error.message}), 409
+    flash("The return is complete.", "success")
+    return redirect(f"/requests/{request_id}/receipt", 303)
 
 
-def _again(front: Front, request_id: str, wrong: str) -> str:
-    """The form that was sent, with what is wrong: a corrected version stays one."""
-    errors = {"file": wrong}
+def _nil(front: Front, request_id: str, form: Form) -> str:
     with front.units() as uow:
-        corrected = uow.find(Document, id=request.args.get("replaces", ""), request=request_id)
-    if corrected:
-        return _replacing(front, corrected[0], errors)
-    return render_template("intake/request.html", **_page(front, request_id), errors=errors)
-
-
-def _replacing(front: Front, document: Document, errors: Mapping[str, str]) -> str:
-    return render_template(
-        "intake/replace.html",
-        document=document,
-        name=file_name(document, front.desk),
-        errors=errors,
-        back=f"/requests/{document.request}",
-    )
-
-
-def _take(front: Front, request_id: str, part: FilePart) -> bool:
-    chunks: Iterator[bytes] = part.chunks
-    with front.units() as uow:
-        new = uploads.NewUpload(
-            request_id,
-            part.file_name,
-            None,
-            new_id("key"),
-            replaces=request.args.get("replaces", ""),
-        )
-        begun = uploads.start_upload(
-            new, person=actor(), agency=subject().agency, uow=uow, desk=front.desk
-        )
-        uow.commit()
-        uploads.append(begun.id, 0, chunks, uow=uow, desk=front.desk)
-        uploads.finish(begun.id, by=actor(), uow=uow, desk=front.desk)
-        uow.commit()
-    return True
-
-
-def _nil(request_id: str, form: Form) -> str:
+        found = requests.open_request(request_id, uow)
+        sheet = _sheet(front, found, uow)
     return render_template(
         "intake/nil_return.html",
+        sheet=sheet,
         statement=NIL_STATEMENT,
         form=form,
         errors=form.errors,
@@ -197,30 +190,31 @@ def _nil(request_id: str, form: Form) -> str:
 
 
 def _sign_nil(front: Front, request_id: str) -> Any:
-    typed = {
-        "systems": request.form.get("systems", ""),
-        "confirmed": request.form.getlist("confirmed"),
-    }
+    sent = request.form
+    typed = {**sent.to_dict(), "confirmed": sent.getlist("confirmed")}
     missing = {}
-    if not str(typed["systems"]).strip():
+    if "searched_for" in sent and not sent["searched_for"].strip():
+        missing["searched_for"] = "Enter who you searched for"
+    if not sent.get("systems", "").strip():
         missing["systems"] = "Enter the systems you searched"
     if "yes" not in typed["confirmed"]:
         missing["confirmed"] = "Confirm the statement to sign it"
     if missing:
-        return _nil(request_id, Form({}, typed, missing)), 422
+        return _nil(front, request_id, Form({}, typed, missing)), 422
     try:
         with front.units() as uow:
             requests.sign_nil_return(
                 request_id,
-                str(typed["systems"]).splitlines(),
-                confirmed="yes" in typed["confirmed"],
+                sent["systems"].splitlines(),
+                confirmed=True,
+                searched_for=sent.get("searched_for", ""),
                 by=actor(),
                 uow=uow,
                 desk=front.desk,
             )
             uow.commit()
     except Invalid as error:
-        field = "confirmed" if error.code == "nil-unconfirmed" else "systems"
-        return _nil(request_id, Form({}, typed, {field: error.message})), 422
+        wrong = {"searched_for" if error.code == "searched-for" else "systems": error.message}
+        return _nil(front, request_id, Form({}, typed, wrong)), 422
     flash("Your nil return is signed and on the record.", "success")
     return redirect(f"/requests/{request_id}", 303)

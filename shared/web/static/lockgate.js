@@ -10,6 +10,8 @@
 // Progress: <div data-module="lockgate-progress" data-source="/…" data-seconds="3">
 //   holds a line with role="status" and one element, the list. Both are fetched again until the list
 //   has data-finished. The line stays in place, and only what changes in it is read out.
+// Drop zone: <input type="file" class="lockgate-drop"> shows when files hover over it, and lists several.
+// Printing: <button data-module="lockgate-print" disabled>.
 // A place of the page that its address points to, if it has tabindex="-1", gets the focus.
 
 import { initAll } from "./govuk/govuk-frontend.min.js";
@@ -248,6 +250,27 @@ function upload(form) {
   });
 }
 
+function dropZone(input) {
+  const chosen = document.createElement("ul"); // for several files a browser shows only their number
+  chosen.className = "govuk-list govuk-!-text-break-word";
+  input.after(chosen);
+  for (const type of ["dragenter", "dragleave", "drop"]) {
+    input.addEventListener(type, () => input.classList.toggle("lockgate-drop--over", type === "dragenter"));
+  }
+  input.addEventListener("change", () => {
+    chosen.textContent = "";
+    for (const file of input.files.length > 1 ? input.files : []) {
+      chosen.appendChild(document.createElement("li")).textContent = file.name;
+    }
+  });
+  // A file that is dropped beside the box would open in place of the page.
+  for (const type of ["dragover", "drop"]) {
+    window.addEventListener(type, (event) => {
+      if (event.target !== input && Array.from(event.dataTransfer.types).includes("Files")) event.preventDefault();
+    });
+  }
+}
+
 // Each answer brings form tokens of its own, which are no news.
 const withoutTokens = (list) => list.outerHTML.replace(/(name="csrf_token" value=")[^"]*/g, "$1");
 
@@ -297,6 +320,11 @@ document.addEventListener("input", async ({ target }) => {
 
 const lists = [...document.querySelectorAll('[data-module="lockgate-progress"]')].map(progress);
 document.querySelectorAll('[data-module="lockgate-upload"]').forEach(upload);
+document.querySelectorAll(".lockgate-drop").forEach(dropZone);
+for (const button of document.querySelectorAll('[data-module="lockgate-print"]')) {
+  button.disabled = false;
+  button.addEventListener("click", () => window.print());
+}
 
 // What a list fetches by itself keeps nobody signed in, though it renews access; opening any page does.
 if (token() && Date.now() - Number(localStorage.getItem(WATCHED)) < TOUCH) renewAccess().catch(() => {});

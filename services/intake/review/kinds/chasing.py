@@ -1,0 +1,126 @@
+"""Chasing an agency for its return, and escalating to the safeguarding partners."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.handlers.case_records import Kind, Recording
+from services.intake.review.handlers.clockwork import return_clock
+from services.intake.review.handlers.notices import send_notice
+from shared.domain.policy import Action, Role
+
+
+def _closed(at: Recording) -> str:
+    waits = at.uow.get(AgencyRequest, at.request).state is RequestState.OPEN
+    return "" if waits else "This request does not wait for an answer."
+
+
+def _no_partners(at: Recording) -> str:
+    if at.desk.staff.signatories(at.case, at.uow):
+        return _closed(at)
+    return _closed(at) or "No safeguarding partner is on this case yet. Name who signs first."
+
+
+def _officers(at: Recording) -> tuple[str, ...]:
+    return at.desk.staff.officers(at.uow.get(AgencyRequest, at.request).agency, at.uow)
+
+
+def _check(values: Values, at: Recording) -> None:
+    if values["how"] == "email" and not _officers(at):
+        raise WrongFields({"how": "Nobody at this agency is on Lockgate. Chase it another way"})
+
+
+def _send(
+    notice: str,
+    record: CaseRecord,
+    at: Recording,
+    *,
+    roles: Iterable[Role] = (),
+    people: Iterable[str] = (),
+) -> None:
+    """With the date to answer by; not again for a note that is corrected."""
+    if record.replaces and at.uow.get(CaseRecord, record.replaces).outcome == record.outcome:
+        return
+    request = at.uow.get(AgencyRequest, at.request)
+    due = return_clock(request, at.desk.today(), at.desk.calendar(at.uow)).due
+    due_on = due.due_on if due else None
+    send_notice(notice, at.case, record.id, at.uow, roles=roles, people=people, due_on=due_on)
+
+
+def _chase(record: CaseRecord, _: Values, at: Recording) -> None:
+    if record.outcome == "email":
+        _send("request-chased", record, at, people=_officers(at))
+
+
+def _escalate(record: CaseRecord, _: Values, at: Recording) -> None:
+    _send("request-escalated", record, at, roles=[Role.SIGNATORY])
+
+
+CHASE = Kind(
+    name="chase",
+    title="Chase the agency",
+    lead="Lockgate reminds the agency by itself as its date comes near. Send another reminder "
+    "here, or record that you chased it another way.",
+    fields=(
+        Field(
+            "how",
+            "How is the agency chased?",
+            FieldType.CHOICE,
+            missing="Choose how the agency is chased",
+            options=(
+                ("email", "By an email from Lockgate", "It goes now, to its records officers"),
+                ("telephone", "By telephone"),
+                ("other", "Another way"),
+            ),
+        ),
+        Field(
+            "note",
+            "Note",
+            FieldType.TEXT,
+            hint="For example, who you spoke to and what they said. The agency does not see this.",
+        ),
+    ),
+    writes=Action.REQUEST_ISSUE,
+    reads=Action.RETURN_READ,
+    of_request=True,
+    many=True,
+    button="Chase the agency",
+    done="The chase is on the record.",
+    outcome="how",
+    barred=_closed,
+    check=_check,
+    then=_chase,
+)
+
+ESCALATION = Kind(
+    name="escalation",
+    title="Escalate to the safeguarding partners",
+    lead="The partners on this case are asked by email to take up the missing return with the "
+    "agency. They can read the reason here. The agency cannot.",
+    fields=(
+        Field(
+            "reason",
+            "What was tried, and what is needed?",
+            FieldType.TEXT,
+            missing="Enter what was tried and what is needed",
+        ),
+    ),
+    writes=Action.REQUEST_ISSUE,
+    reads=Action.RETURN_READ,
+    of_request=True,
+    many=True,
+    button="Escalate",
+    done="The safeguarding partners are told.",
+    barred=_no_partners,
+    then=_escalate,
+)
+
+KINDS = (CHASE, ESCALATION)

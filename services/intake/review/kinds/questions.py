@@ -1,0 +1,96 @@
+"""A question about a request, from the agency or to it, and its answer."""
+
+from __future__ import annotations
+
+from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.people.records import CaseMembership
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.handlers.case_records import Kind, Recording, holding
+from services.intake.review.handlers.notices import send_notice
+from shared.domain.errors import Conflict
+from shared.domain.policy import Action, Role
+from shared.ports.unit_of_work import UnitOfWork
+
+AGENCY, MANAGER = "agency", "manager"
+
+
+def side_of(record: CaseRecord, uow: UnitOfWork) -> str:
+    """Who wrote it: whoever manages or managed the case, or else the agency."""
+    managed = uow.count(
+        CaseMembership, case=record.case, person=record.recorded_by, role=Role.MANAGER.value
+    )
+    return MANAGER if managed else AGENCY
+
+
+def waited_for(case: str, uow: UnitOfWork) -> dict[str, str]:
+    """By request, the side that owes an answer: ``agency`` or ``manager``."""
+    last = {one.about: one for one in holding(QUESTION.name, case, uow)}
+    return {
+        request: AGENCY if side_of(one, uow) == MANAGER else MANAGER
+        for request, one in last.items()
+        if one.outcome == "question"
+        and uow.get(AgencyRequest, request).state is not RequestState.CANCELLED
+    }
+
+
+def _barred(at: Recording) -> str:
+    taken_back = at.uow.get(AgencyRequest, at.request).state is RequestState.CANCELLED
+    return "This request was taken back." if taken_back else ""
+
+
+def _check(values: Values, at: Recording) -> None:
+    asked = holding(QUESTION.name, at.case, at.uow, about=at.request, outcome="question")
+    if values["what"] == "answer" and not asked:
+        raise WrongFields({"what": "Nothing was asked yet. Choose 'A question'"})
+
+
+def _tell_the_other_side(record: CaseRecord, _: Values, at: Recording) -> None:
+    if record.replaces and at.uow.get(CaseRecord, record.replaces).recorded_by != at.by:
+        raise Conflict("record-not-own", "Only the person who wrote this can change it.")
+    if side_of(record, at.uow) == AGENCY:
+        send_notice("question-for-manager", at.case, record.id, at.uow, roles=[Role.MANAGER])
+        return
+    officers = at.desk.staff.officers(at.uow.get(AgencyRequest, at.request).agency, at.uow)
+    send_notice("question-for-agency", at.case, record.id, at.uow, people=officers)
+
+
+QUESTION = Kind(
+    name="question",
+    title="Questions about this request",
+    lead="Only this agency and the managers of the case read these. The other side is told by "
+    "email that there is a message. A question does not change the date to answer by.",
+    fields=(
+        Field(
+            "what",
+            "What is this?",
+            FieldType.CHOICE,
+            missing="Choose whether this is a question or an answer",
+            options=(("question", "A question"), ("answer", "An answer")),
+        ),
+        Field(
+            "message",
+            "Message",
+            FieldType.TEXT,
+            missing="Enter your message",
+            hint="Use labels such as Child A instead of names. Messages stay after the return.",
+        ),
+    ),
+    writes=Action.REQUEST_QUESTION,
+    reads=Action.REQUEST_SEE,
+    of_request=True,
+    many=True,
+    button="Send the message",
+    done="Your message was sent.",
+    outcome="what",
+    barred=_barred,
+    check=_check,
+    then=_tell_the_other_side,
+)
+
+KINDS = (QUESTION,)
