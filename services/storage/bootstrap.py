@@ -42,6 +42,7 @@ from shared.ports.blobs import Blobs
 from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
+from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.service import Consumer, Service, Tick
 from shared.web import projection, titles
@@ -76,6 +77,7 @@ def build(
     scrub_rate: int = RATE,
     others: Callable[[], None] = nothing_else,
     rules: Rules | None = None,
+    sandbox: Sandbox | None = None,
 ) -> tuple[Service, StorageVault]:
     """The service, ready to be run, and the vault for the others.
 
@@ -88,11 +90,12 @@ def build(
     the log's public files lie and who is asked to witness them; without it there are none.
     ``others`` wraps anew what else hangs on the root key, when that is rotated. ``scrub_rate``
     is how many stored bytes a second are read again in the background; with 0 none are.
-    ``rules`` say how long records are kept.
+    ``rules`` say how long records are kept. In ``sandbox`` released files are taken apart for
+    reading in a browser; without one they are only downloaded.
     """
     log = Log(NoteSigner(log_origin, log_key), clock)
     vault = StorageVault(units, blobs, keys, keyring, log, clock, scrub=scrub)
-    desk = Desk(units, vault, log, clock, Packaging(vault, clock, bundles_key))
+    desk = Desk(units, vault, log, clock, Packaging(vault, clock, bundles_key), sandbox)
     retention_desk = RetentionDesk(vault, rules or Rules())
     seen = SeenDesk(units, vault, log, clock)
     scrubber = Scrubber(vault.turns, blobs, vault.ring, log, clock, rate=scrub_rate)
@@ -104,7 +107,7 @@ def build(
         api.blueprint(desk, seen),
         package_pages.blueprint(desk),
         package_api.blueprint(desk),
-        seen_pages.blueprint(seen),
+        seen_pages.blueprint(seen, called),
         key_pages.blueprint(key_desk),
         api.keys_blueprint(key_desk),
         scrub_pages.blueprint(scrubber),

@@ -14,18 +14,21 @@ from typing import TypeVar
 from services.storage.bundles import bundle
 from services.storage.domain.records import CaseFact, RecipientKey, Release, ReleaseItem
 from services.storage.downloads import Sent, watched
-from services.storage.handlers import logbook, reading, recipient_keys, releases
+from services.storage.handlers import logbook, lookup, reading, recipient_keys, releases
 from services.storage.handlers.logbook import Line, Question
 from services.storage.handlers.reading import ReleaseView
 from services.storage.log import Log
 from services.storage.packaging import Packaging, package_name
-from shared.domain.errors import Conflict, Unavailable
+from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Subject, Target
 from shared.ports.clock import Clock
+from shared.ports.sandbox import Sandbox
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext, Vault
+from shared.reader.released import TYPES, released_picture, released_screen
+from shared.reader.screens import Screen
 
 T = TypeVar("T")
 BUNDLE = "bundle.zip"
@@ -40,6 +43,7 @@ class Desk:
     log: Log
     clock: Clock
     packaging: Packaging
+    sandbox: Sandbox | None = None
 
     # --- releases -------------------------------------------------------------------------------
 
@@ -149,6 +153,34 @@ class Desk:
         chunks = watched(source.chunks(), self.watch(release_id, item_id, subject))
         return Sent(item.name, chunks, source.size)
 
+    def shows(self, release: Release, item: ReleaseItem) -> bool:
+        """Whether a file opens as a web page. What is sealed to a key never leaves in the clear."""
+        return self.sandbox is not None and not release.recipient_key and item.file_type in TYPES
+
+    def screen(self, release_id: str, item_id: str, subject: Subject, number: int) -> Screen:
+        """One screen of a file, made from the released bytes; checked and on record as a download.
+
+        Raises Refused ``download-only`` for a file that is not shown.
+        """
+        sandbox, item = self._shown(release_id, item_id, subject)
+        source = self.open_item(release_id, item_id, subject)[1]
+        return released_screen(sandbox, source, item.file_type, number)
+
+    def picture(self, release_id: str, item_id: str, subject: Subject, page: int) -> bytes:
+        """One page of a PDF as a PNG; raises as ``screen``, and Invalid ``page-missing``."""
+        sandbox, item = self._shown(release_id, item_id, subject)
+        if item.file_type != "pdf":
+            raise Invalid("page-missing", "There is no such page.")
+        return released_picture(sandbox, self.open_item(release_id, item_id, subject)[1], page)
+
+    def _shown(
+        self, release_id: str, item_id: str, subject: Subject
+    ) -> tuple[Sandbox, ReleaseItem]:
+        item, _ = self._readable_item(release_id, item_id, subject)
+        if self.sandbox is None or not self.shows(self.readable(release_id, subject).release, item):
+            raise Refused("download-only", "This document can only be downloaded.")
+        return self.sandbox, item
+
     def everything(self, release_id: str, subject: Subject) -> Sent:
         """All files of a release as a ZIP, or as a package where it is sealed to a key."""
         items = self.readable(release_id, subject).items
@@ -203,9 +235,20 @@ class Desk:
         """Entries of the log, newest first."""
         return self._read(lambda uow: logbook.answer(question, uow=uow, limit=limit))
 
+    def by_names(self, question: Question, called: Callable[[str], str]) -> lookup.Found:
+        """The question with its typed reference and name looked up; see ``lookup``."""
+        documents = self._read(lambda uow: lookup.documents_meant(question, uow=uow))
+        known = self._read(lookup.everybody) if question.actor else []
+        return lookup.found(question, documents, known, called)
+
+    def titles(self, lines: Sequence[Line]) -> dict[str, str]:
+        """What the documents of these entries are called, by the id that an entry has."""
+        return self._read(lambda uow: lookup.titles_in(lines, uow=uow))
+
     def export(self, question: Question, actor: str) -> Iterator[str]:
         """Entries of the log as CSV; that they were taken out is on the log itself."""
-        facts: dict[str, str | int] = {"actor": actor, "document": question.document}
+        document = question.document or next(iter(question.documents), "")
+        facts: dict[str, str | int] = {"actor": actor, "document": document}
         self.vault.log(LogEntry(new_id("log"), "log.exported", question.case, facts))
         return logbook.to_csv(self.ask(question))
 

@@ -8,6 +8,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.storage.domain.key_sets import case_of
 from services.storage.key_desk import KeyDesk, StartSchema
 from services.storage.words import JOBS
 from shared.domain.errors import Conflict, Invalid, Refused
@@ -65,7 +66,13 @@ def _page(
 
 
 def _shown(desk: KeyDesk) -> dict[str, Any]:
-    return {"keys": desk.state(), "job_names": JOBS, "finished": not _running(desk)}
+    references = {"": "All"} | {case.id: case.reference for case in desk.cases()}
+    return {
+        "keys": desk.state(),
+        "job_names": JOBS,
+        "job_case": lambda key_set: references.get(case_of(key_set), key_set),
+        "finished": not _running(desk),
+    }
 
 
 def _running(desk: KeyDesk) -> bool:

@@ -22,10 +22,13 @@ from services.storage.words import (
     WITNESS_STATES,
     audience_called,
     kind_called,
+    object_called,
 )
 from shared.domain.calendar import end_of_day
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
+from shared.domain.purposes import purpose_called
+from shared.reader.screens import number_in
 from shared.web.forms import Form, read_form
 from shared.web.guard import guarded, identity, may, subject
 
@@ -40,9 +43,11 @@ def blueprint(
     pages.app_context_processor(lambda: {"person_called": cache(called)})  # asked once a page
     pages.add_app_template_filter(audience_called)
     pages.add_app_template_filter(kind_called)
+    pages.add_app_template_filter(object_called)
+    pages.add_app_template_filter(purpose_called)
     _bundle_pages(pages, desk)
     _release_pages(pages, desk)
-    _log_pages(pages, desk, publisher)
+    _log_pages(pages, desk, called, publisher)
     return pages
 
 
@@ -53,13 +58,36 @@ def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/")
     @guarded(Action.OWN_ACCOUNT)
     def bundles() -> str:
-        return render_template("library/bundles.html", bundles=desk.releases_of(identity().actor))
+        found = desk.releases_of(identity().actor)
+        return render_template("library/bundles.html", bundles=found, shows=desk.shows)
 
     @pages.get("/bundles/<release>")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
     def bundle(release: str) -> str:
         view = desk.readable(release, subject())
-        return render_template("library/bundle.html", bundle=view, back=url_for("library.bundles"))
+        back = url_for("library.bundles")
+        return render_template("library/bundle.html", bundle=view, shows=desk.shows, back=back)
+
+    @pages.get("/bundles/<release>/read/<item>")
+    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
+    def read(release: str, item: str) -> str:
+        view = desk.readable(release, subject())
+        screen = desk.screen(release, item, subject(), number_in(request.args.get("part", "")))
+        here: dict[str, Any] = {"release": release, "item": item}
+        return render_template(
+            "library/read.html",
+            bundle=view,
+            item=next(one for one in view.items if one.id == item),
+            screen=screen,
+            address=lambda part: url_for("library.read", part=part, **here),
+            picture=lambda page: url_for("library.picture", page=page, **here),
+            back=url_for("library.bundle", release=release),
+        )
+
+    @pages.get("/bundles/<release>/read/<item>/pages/<int:page>.png")
+    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
+    def picture(release: str, item: str, page: int) -> Response:
+        return Response(desk.picture(release, item, subject(), page), mimetype="image/png")
 
     @pages.get("/bundles/<release>/files/<item>")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]), file=True)
@@ -167,25 +195,33 @@ def _day_errors(form: Form, error: Invalid) -> Mapping[str, str]:
 # --- the auditor ------------------------------------------------------------------------------
 
 
-def _log_pages(pages: Blueprint, desk: Desk, publisher: Publisher | None) -> None:
+def _log_pages(
+    pages: Blueprint, desk: Desk, called: Callable[[str], str], publisher: Publisher | None
+) -> None:
     @pages.get("/log")
     @guarded(Action.LOG_SEE)
     def log() -> str | tuple[str, int]:
         form = read_form(QuestionSchema(), request.args)
-        lines = desk.ask(to_question(form.values), SHOWN) if form.ok else []
+        found = desk.by_names(to_question(form.values), called) if form.ok else None
+        errors = found.errors if found else form.errors
+        lines = desk.ask(found.question, SHOWN) if found and not errors else []
+        cases = desk.cases()
         page = render_template(
             "library/log.html",
             lines=lines,
-            cases=desk.cases(),
+            titles=desk.titles(lines),
+            people=found.names if found else (),
+            cases=cases,
+            references={case.id: case.reference for case in cases},
             typed=form.typed,
-            errors=form.errors,
+            errors=errors,
             most=SHOWN,
             kinds=KINDS,
             reasons=REASONS,
             witnesses=publisher.standings() if publisher else (),
             witness_states=WITNESS_STATES,
         )
-        return page if form.ok else (page, 422)
+        return (page, 422) if errors else page
 
     @pages.post("/log/export")
     @guarded(Action.LOG_SEE)
@@ -193,7 +229,10 @@ def _log_pages(pages: Blueprint, desk: Desk, publisher: Publisher | None) -> Non
         form = read_form(QuestionSchema())
         if not form.ok:
             raise Invalid("log-question", "The question cannot be read.")
-        lines = desk.export(to_question(form.values), identity().actor)
+        found = desk.by_names(to_question(form.values), called)
+        if found.errors:
+            raise Invalid("log-question", next(iter(found.errors.values())))
+        lines = desk.export(found.question, identity().actor)
         return download((line.encode() for line in lines), "log.csv")
 
     @pages.get("/log/checkpoint")

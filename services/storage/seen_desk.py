@@ -51,6 +51,11 @@ class SeenDesk:
         with self.units() as uow:
             return seen.documents_of(case, uow=uow)
 
+    def choices(self, case: str) -> tuple[dict[str, str], set[str]]:
+        """What can be asked about in a case: its documents with their names, and who."""
+        with self.units() as uow:
+            return seen.documents_called(case, uow=uow), seen.actors_of(case, uow=uow)
+
     def who_saw(self, sought: Sought) -> list[Line]:
         """Every opening that is sought, newest first."""
         with self.units() as uow:

@@ -59,6 +59,22 @@ KINDS = {
     "destruction.stopped": "Destruction of case stopped by a legal hold",
     "destruction.certified": "Destruction of case certified",
     "log.exported": "Log downloaded",
+    "edition-approved": "Redacted copy approved",
+    "edition-proved": "Redacted copy passed its check",
+    "edition-blocked": "Redacted copy stopped",
+    "edition-withdrawn": "Redacted copy withdrawn",
+    "record-added": "Record made on a case",
+}
+
+OBJECTS = {
+    "original": "the file as it was sent",
+    "part": "an attachment",
+    "upload-part": "a piece of an upload",
+    "reading": "its text",
+    "rendition": "its pages",
+    "edition": "redacted copy",
+    "certificate": "certificate of the check",
+    "contact": "contact details",
 }
 
 FAULTS = {
@@ -81,6 +97,11 @@ JOBS = {
 def kind_called(kind: str) -> str:
     """A kind of log entry; one of another service is shown as its code, made readable."""
     return KINDS.get(kind) or kind.replace(".", " ").replace("-", " ").capitalize()
+
+
+def object_called(kind: str) -> str:
+    """What was stored or opened."""
+    return OBJECTS.get(kind) or kind.replace("-", " ")
 
 
 def audience_called(audience: str) -> str:

@@ -26,6 +26,7 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.handlers.authorship import require_approvable
 from services.redaction.handlers.clearance import Clearance, require_clear
 from services.redaction.handlers.reviews import (
     current_items,
@@ -62,6 +63,7 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
     )
     uow.save(submitted)
     announce_submitted(submitted, uow)
+    _tell_stage(review, "submitted", uow)
 
 
 def _require_main_file(review: Review, uow: UnitOfWork) -> None:
@@ -86,6 +88,7 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
+    _tell_stage(review, "sent-back", uow)
 
 
 def approve(
@@ -103,14 +106,16 @@ def approve(
 
     Raises Refused ``own-work`` for whoever decided or submitted any of it, Conflict when the
     document is not submitted, when its main file is held back, when a residual risk of an audience
-    has no answer, and while a near copy of the document shows what is taken out here. Approving the
-    same decisions twice changes nothing, except that an edition that was stopped is tried again.
+    has no answer, while a near copy of the document shows what is taken out here, and for a letter
+    to another relative. Approving the same decisions twice changes nothing, except that an edition
+    that was stopped is tried again.
     Editions by earlier decisions are withdrawn at once: they may show what was taken out since.
     """
     review = uow.get(Review, document)
     if review.state is not ReviewState.SUBMITTED:
         raise Conflict("review-not-submitted", "This document is not waiting for approval.")
     require_other_person(document_authors(review, uow), person)
+    require_approvable(review, audiences, person, uow)
     _require_main_file(review, uow)
     register = uow.get(CaseRegister, review.case)
     if register.version != review.register_version:
@@ -128,7 +133,15 @@ def approve(
             edition = _edition(review, item, audience, decisions, person, clock)
             edition = replace(edition, answers=answers[str(audience)])
             made += _order(edition, uow, vault)
+    if made:
+        _tell_stage(review, "approved", uow)
     return made
+
+
+def _tell_stage(review: Review, stage: str, uow: UnitOfWork) -> None:
+    """Let the front desk say on its pages what people did with a document."""
+    body = {"document": review.id, "stage": stage, "done": 0, "total": 0}
+    uow.emit("document.progress", case=review.case, aggregate=review.id, body=body)
 
 
 def item_decisions(item: Item, review: Review, policy_version: str, uow: UnitOfWork) -> str:

@@ -258,7 +258,7 @@ def answer_risks(
     changed = 0
     for one in given:
         if one.risk not in known:
-            raise Invalid("risk-missing", "There is no such residual risk in this document.")
+            raise Invalid("risk-missing", "There is no such question about this document.")
         if len(one.note) > MAX_NOTE:
             raise Invalid("risk-note", f"A note may have up to {MAX_NOTE} characters.")
         note = one.note.strip()

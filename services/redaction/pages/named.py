@@ -1,14 +1,37 @@
-"""What recipients and findings are called on the pages."""
+"""What documents, recipients and findings are called on the pages."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from services.redaction.domain.spans import Category
+from services.redaction.desk import Desk
+from services.redaction.domain.records import Review
+from services.redaction.domain.spans import BY_HAND, Category
 from shared.domain.audience import Audience, AudienceKind
+from shared.domain.document_names import RAPID_REVIEW
+from shared.web.titles import DocumentTitle, titles_of
 
 _FIXED = (AudienceKind.REVIEWER, AudienceKind.PANEL, AudienceKind.PARTNER)
 KINDS_OF_FINDING = {str(one): str(one).replace("-", " ").capitalize() for one in Category}
+_FOUND = {
+    BY_HAND: "added by a person",
+    "register": "matches the register",
+    "identifiers": "has the form of a number or contact",
+    "codes": "has the form of a reference",
+    "dates": "reads as a date or an age",
+}
+
+
+def how_found(detector: str) -> str:
+    """Why something is proposed, whatever the detector is called."""
+    return _FOUND.get(detector, "found from the wording")
+
+
+def documents_named(desk: Desk, case: str) -> dict[str, str]:
+    """By id, ``H-03 Health return``; ``Document 3`` until its name was heard of."""
+    with desk.units() as uow:
+        numbered = {one.id: f"Document {one.number}" for one in uow.find(Review, case=case)}
+        return numbered | {one.id: one.called for one in uow.find(DocumentTitle, case=case)}
 
 
 def audience_named(audience: str) -> str:
@@ -20,3 +43,19 @@ def audiences_named(family: Sequence[Audience]) -> list[tuple[str, str]]:
     """Whom a document may be approved for: the fixed audiences and the family by label."""
     fixed = [(str(kind), Audience(kind).called) for kind in _FIXED]
     return fixed + [(str(one), f"Family: {one.label}") for one in family]
+
+
+def recipients_of(desk: Desk, review: Review) -> list[tuple[str, str]]:
+    """Whom this document may be approved for: a letter only for the relative it is written to."""
+    only = desk.addressee(review.id)
+    every = audiences_named([Audience.parse(only)] if only else desk.family(review.case))
+    return [one for one in every if only in {"", one[0]}]
+
+
+def meant_for(desk: Desk, review: Review) -> list[str]:
+    """Whom the partnership wrote a document for; nobody for a return."""
+    with desk.units() as uow:
+        title = titles_of([review.id], uow)[review.id]
+    if title.purpose == RAPID_REVIEW:
+        return [str(AudienceKind.PANEL), str(AudienceKind.PARTNER)]
+    return [title.audience] if title.audience else []

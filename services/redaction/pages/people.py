@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.desk import Desk
 from services.redaction.domain.strangers import next_label
+from services.redaction.pages.named import documents_named
 from services.redaction.pages.register import ROLES, entry_error
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -78,7 +79,7 @@ def _case(args: Any) -> Target:
 def _page(desk: Desk, case: str, form: Form) -> str:
     record, register = desk.register(case)
     found = desk.strangers(case)
-    numbers = {review.id: review.number for review in desk.reviews(case)}
+    called = documents_named(desk, case)
     wanted = request.args.get("from", "")
     labels = {
         one.id: next_label(
@@ -93,10 +94,10 @@ def _page(desk: Desk, case: str, form: Form) -> str:
         "redaction/people.html",
         record=record,
         found=found,
-        numbers=numbers,
+        called=called,
         labels=labels,
         roles=ROLES,
-        came_from=wanted if wanted in numbers else "",
+        came_from=wanted if wanted in called else "",
         deciding=may(Action.REDACTION_DECIDE, Target(case=case)),
         form=form,
         errors=errors,

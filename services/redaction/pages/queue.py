@@ -5,6 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, render_template
 
 from services.redaction.desk import Desk
+from services.redaction.pages.named import documents_named
 from shared.domain.policy import Action, Target
 from shared.domain.refusals import refusal_message
 from shared.web.guard import guarded, may
@@ -28,6 +29,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         return render_template(
             "redaction/queue.html",
             cases=desk.queue(),
+            called=lambda case: documents_named(desk, case),
             states=STATES,
             refusal=refusal_message,
             sees=lambda case: may(Action.REDACTION_SEE, Target(case=case)),

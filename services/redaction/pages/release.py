@@ -20,7 +20,12 @@ from services.redaction.domain.records import Item, ReviewState
 from services.redaction.domain.residual import Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
-from services.redaction.pages.named import KINDS_OF_FINDING, audience_named, audiences_named
+from services.redaction.pages.named import (
+    KINDS_OF_FINDING,
+    audience_named,
+    documents_named,
+    recipients_of,
+)
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -131,7 +136,8 @@ def _page(desk: Desk, document: str, form: Form, looked: Clearance | None = None
         review=sight.review,
         chosen=[str(one) for one in audiences],
         named=[audience_named(str(one)) for one in audiences],
-        audiences=audiences_named(desk.family(sight.review.case)),
+        audiences=recipients_of(desk, sight.review),
+        called=documents_named(desk, sight.review.case),
         looked=looked,
         risks=risks,
         hidden=len(looked.risks) - len(risks),

@@ -29,7 +29,14 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
 from services.redaction.handlers.proposals import new_region_id
-from services.redaction.pages.named import KINDS_OF_FINDING, audience_named, audiences_named
+from services.redaction.pages.named import (
+    KINDS_OF_FINDING,
+    audience_named,
+    documents_named,
+    how_found,
+    meant_for,
+    recipients_of,
+)
 from services.redaction.pages.queue import STATES
 from services.redaction.readers.warnings import WARNINGS
 from shared.domain.audience import Audience
@@ -261,7 +268,7 @@ def _pointed_out(pages: Blueprint, desk: Desk, target: Any) -> None:
             spots = desk.sight(document).spots
             chosen = [spot.id for spot in spots if spot.state is SpotState.OPEN]
         changed = desk.decide_spots(document, chosen, state)
-        flash(f"{changed} {'region' if changed == 1 else 'regions'} decided.", "success")
+        flash(f"{changed} {'place' if changed == 1 else 'places'} decided.", "success")
         return _back(document, request.form.get("spot"))
 
 
@@ -298,7 +305,7 @@ def _approving(pages: Blueprint, desk: Desk, target: Any) -> None:
                 where = url_for("redaction.release_page", document=document, audience=chosen)
                 return redirect(where, 303)
             return _page(desk, document, Form(errors={"": error.message})), 409
-        text = f"Approved. {len(made)} {'edition is' if len(made) == 1 else 'editions are'} being"
+        text = f"Approved. {len(made)} {'copy is' if len(made) == 1 else 'copies are'} being"
         if not made:
             text = "These recipients were approved before. Nothing new is being"
         flash(f"{text} built and checked.", "success")
@@ -366,7 +373,10 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         named=audience_named,
         warning_words=_warning,
         answered=any(one.answers for one in sight.editions),
-        audiences=_audiences(desk, sight) if approving else (),
+        audiences=recipients_of(desk, sight.review) if approving else (),
+        ticked=Form(typed={"audience": _ticked(desk, sight)}, errors=form.errors),
+        called=documents_named(desk, sight.review.case),
+        how_found=how_found,
         own_work=identity().actor in desk.authors(document),
         stopped=_stopped(sight),
         why=WHY,
@@ -466,8 +476,11 @@ def _open_spots(sight: Sight) -> list[tuple[Item, int, list[Spot]]]:
     return [(items[key], page, spots) for (key, page), spots in waiting.items()]
 
 
-def _audiences(desk: Desk, sight: Sight) -> list[tuple[str, str]]:
-    return audiences_named(desk.family(sight.review.case))
+def _ticked(desk: Desk, sight: Sight) -> Sequence[str]:
+    """The recipients that were sent with the form; at first, those whom it was written for."""
+    if request.endpoint == "redaction.approve":
+        return request.form.getlist("audience")
+    return meant_for(desk, sight.review)
 
 
 def _stopped(sight: Sight) -> list[Edition]:
@@ -489,7 +502,8 @@ def _preview(desk: Desk, document: str) -> str:
         item=item,
         audience=str(audience),
         named_audience=audience_named(str(audience)),
-        audiences=_audiences(desk, sight),
+        audiences=recipients_of(desk, sight.review),
+        called=documents_named(desk, sight.review.case),
         text=views.previewed(reading, desk.preview(item, reading, audience)),
     )
 

@@ -34,7 +34,11 @@ COLUMNS = (
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """What is asked for; empty fields ask for everything. Times are half-open, from first on."""
+    """What is asked for; empty fields ask for everything. Times are half-open, from first on.
+
+    ``documents`` and ``people`` ask for any of several. With ``people``, an entry without an actor
+    counts too if one of its facts is such a person: an approval names its ``approver``.
+    """
 
     case: str = ""
     document: str = ""
@@ -42,6 +46,8 @@ class Question:
     kind: str = ""
     since: datetime | None = None
     before: datetime | None = None
+    documents: tuple[str, ...] = ()
+    people: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,8 +79,8 @@ def answer(question: Question, *, uow: UnitOfWork, limit: int = 0) -> list[Line]
         column: value
         for column, value in (
             ("case", question.case),
-            ("document", question.document),
-            ("actor", question.actor),
+            ("document", question.documents or question.document),
+            ("actor", question.people or question.actor),
             ("entry_kind", question.kind),
         )
         if value
@@ -82,7 +88,15 @@ def answer(question: Question, *, uow: UnitOfWork, limit: int = 0) -> list[Line]
     timed = question.since is not None or question.before is not None
     found = uow.find(LogLeaf, order_by="id", descending=True, limit=0 if timed else limit, **equals)
     lines = [line_of(leaf) for leaf in found if _in_time(leaf, question)]
+    if question.people:
+        lines = sorted([*lines, *_naming(question, equals, uow)], key=lambda one: -one.index)
     return lines[:limit] if limit else lines
+
+
+def _naming(question: Question, equals: dict[str, Any], uow: UnitOfWork) -> list[Line]:
+    found = uow.find(LogLeaf, **{**equals, "actor": ""})
+    lines = (line_of(leaf) for leaf in found if _in_time(leaf, question))
+    return [line for line in lines if not set(question.people).isdisjoint(line.facts.values())]
 
 
 def _in_time(leaf: LogLeaf, question: Question) -> bool:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import datetime
 
 from services.storage.domain.records import (
@@ -15,11 +16,13 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.domain.releases import is_readable
+from shared.domain.document_names import FAMILY_LETTER
 from shared.domain.errors import Refused
 from shared.domain.policy import Subject
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import ObjectContext
+from shared.web.titles import DocumentTitle, titles_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +37,25 @@ class ReleaseView:
     readable: bool
     items: tuple[ReleaseItem, ...]
     destroyed: bool
+    titles: Mapping[str, DocumentTitle] = field(default_factory=dict)
+
+    @property
+    def letters_first(self) -> list[ReleaseItem]:
+        """Its files as its recipient is shown them."""
+        return sorted(self.items, key=lambda one: self._title(one).purpose != FAMILY_LETTER)
+
+    def called(self, item: ReleaseItem) -> str:
+        """``H-03 Health return``, with which of its files it is; a letter has its title alone."""
+        title = self._title(item)
+        if not title.reference:
+            return f"Document {item.number}"
+        name = title.title if title.purpose == FAMILY_LETTER else title.called
+        files = [one.id for one in self.items if one.document == item.document]
+        which = f", file {files.index(item.id) + 1} of {len(files)}" if len(files) > 1 else ""
+        return name + which
+
+    def _title(self, item: ReleaseItem) -> DocumentTitle:
+        return self.titles.get(item.document) or DocumentTitle(item.document, item.case)
 
     @property
     def status(self) -> str:
@@ -109,4 +131,5 @@ def _view(release: Release, uow: UnitOfWork, now: datetime) -> ReleaseView:
         is_readable(release, now),
         tuple(items),
         destroyed=not uow.count(CaseKey, id=release.case, state=KeyState.ACTIVE),
+        titles=titles_of({item.document for item in items}, uow),
     )

@@ -17,6 +17,8 @@ from typing import Any
 from services.storage.domain.records import LogLeaf, StoredObject
 from services.storage.handlers.logbook import Line, harmless, line_of
 from shared.ports.unit_of_work import UnitOfWork
+from shared.web.projection import MembershipFact
+from shared.web.titles import titles_of
 
 OPENED, ORIGINAL = "object.opened", "original"
 PERSON = "per-"
@@ -53,6 +55,26 @@ def documents_of(case: str, *, uow: UnitOfWork) -> list[str]:
     """The documents of a case, in the order in which they came."""
     objects = uow.find(StoredObject, case=case, order_by="created_at")
     return list(dict.fromkeys(root_of(one.document) for one in objects if one.kind == ORIGINAL))
+
+
+def documents_called(case: str, *, uow: UnitOfWork) -> dict[str, str]:
+    """The same with their names; those that share a reference are told apart by version."""
+    documents = documents_of(case, uow=uow)
+    titles = titles_of(documents, uow)
+    called = {}
+    for number, document in enumerate(documents, start=1):
+        title = titles[document]
+        alike = [one for one in documents if titles[one].reference == title.reference]
+        version = f", version {alike.index(document) + 1}" if len(alike) > 1 else ""
+        called[document] = title.called + version if title.reference else f"Document {number}"
+    return called
+
+
+def actors_of(case: str, *, uow: UnitOfWork) -> set[str]:
+    """Whoever opened anything of a case, and whoever has or had a place on it."""
+    opened = uow.tally(LogLeaf, ("actor",), case=case, entry_kind=OPENED)
+    placed = uow.find(MembershipFact, case=case)
+    return {actor for (actor,) in opened} | {one.person for one in placed}
 
 
 def root_of(document: str) -> str:

@@ -139,9 +139,13 @@ def test_a_recipient_sees_their_own_bundles(site: Site):
 def test_a_bundle_shows_the_reference_of_each_document(site: Site):
     """By its number in the bundle nobody else would find it."""
     release = release_of(site.room, "per-1")
+    for document, reference in (("doc-1", "H-03"), ("doc-2", "H-04")):
+        site.room.hear(
+            "document.named", document=document, reference=reference, purpose="health", audience=""
+        )
     page = site.client("per-1").get(f"/bundles/{release.id}").text
-    for document in ("doc-1", "doc-2"):
-        assert f">{document}</span>" in page
+    for reference in ("H-03", "H-04"):
+        assert f">{reference} Health return</a>" in page
 
 
 def test_no_link_has_a_page_saved_as_if_it_were_the_document(site: Site):
@@ -368,7 +372,7 @@ def test_an_auditor_asks_who_opened_what(site: Site):
     client = site.client("per-auditor", Role.AUDITOR)
     page = client.get("/log?case=case-1&document=doc-2&kind=object.opened")
     assert page.status_code == 200
-    assert page.text.count("Opened: edition</td>") == 1
+    assert page.text.count("Opened: redacted copy</td>") == 1
     assert "per-1" in page.text
     for person in ("per-1", "per-manager"):
         assert site.client(person, Role.MANAGER).get("/log").status_code == 403

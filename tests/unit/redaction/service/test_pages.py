@@ -78,7 +78,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     assert "Choose at least one recipient" in approver.post(path, f"{path}/approve", 422)
     site.answer("doc-1", "FAMILY:Mother")
     text = approver.post(path, f"{path}/approve", audience=["REVIEWER", "FAMILY:Mother"])
-    assert "2 editions are being built" in text
+    assert "2 copies are being built" in text
     site.work()
     assert approver.get(path).count("Checked and released") == 2
     assert "approved before" in approver.post(path, f"{path}/approve", audience=["REVIEWER"])

@@ -46,8 +46,8 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     submitted(site, "doc-1", TELLING)
     approver = site.browser(APPROVER)
     text = approver.post(PATH, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
-    assert "What remains visible in document 1" in text
-    assert "Answer every residual risk" in text
+    assert "What remains visible in Document 1" in text
+    assert "Say why what remains visible may stand" in text
     assert "youngest of four" in text
     assert "[Child A] is" in text, "what is taken out is not shown around it"
     assert "Amelia" not in text
@@ -100,7 +100,7 @@ def test_copies_that_differ_and_values_decided_two_ways_are_shown_with_links(sit
     page = approver.get(PATH)
     assert "the copies differ" in page
     assert "not decided yet in" in page
-    assert "document 1, page 2" in page, "the copy came first and has the first number"
+    assert "Document 1, page 2" in page, "the copy came first and has the first number"
     text = approver.post(PATH, f"{PATH}/approve", audience=["REVIEWER"])
     assert "Decide both alike" in text
     [carol] = [one for one in site.proposals("doc-2") if one.label == "Person"]
@@ -332,9 +332,10 @@ def test_who_may_read_an_entry_is_chosen_by_name(site: Site):
 def test_a_document_is_shown_with_its_reference(site: Site):
     """Numbers differ from a reader's bundle; the reference does not."""
     site.accept("doc-1", PLAIN)
+    site.hear("document.named", document="doc-1", reference="P-02", purpose="police", audience="")
     officer = site.browser(OFFICER)
     for path in ("/", PATH):
-        assert ">doc-1</span>" in officer.get(path)
+        assert ">P-02 Police return<" in officer.get(path)
 
 
 def test_a_register_is_imported_from_a_file(site: Site):

@@ -1,0 +1,193 @@
+"""What a case's manager and partners may read of a document, checked anew at every request.
+
+With names only where the case allows it; else, or when they ask for it, a redacted copy that was
+approved and checked. A document that is withdrawn, replaced or held back does not open at all.
+"""
+
+from __future__ import annotations
+
+import io
+from dataclasses import dataclass
+from enum import StrEnum
+
+from PIL import Image
+
+from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Edition,
+    EditionState,
+    Item,
+    Review,
+    ReviewState,
+)
+from services.redaction.handlers.case_reading import allows_names
+from services.redaction.handlers.editions import edition_context
+from services.redaction.handlers.reviews import current_items, open_reading, source_context
+from services.redaction.readers.client import render_pages
+from shared.domain.audience import AudienceKind
+from shared.domain.errors import Invalid
+from shared.domain.purposes import REDACTED_COPY, WITH_NAMES
+from shared.ports.sandbox import Sandbox
+from shared.ports.source import Source
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, Vault
+from shared.reader.released import released_picture, released_screen
+from shared.reader.screens import PAGES_AT_ONCE, Passage, Screen, Section, screen_of
+from shared.web.titles import DocumentTitle, titles_of
+
+_BLOCKS_AT_ONCE = 200
+_DPI = 120
+
+
+class View(StrEnum):
+    """How a document is read; the values stand in addresses."""
+
+    NAMES = "names"
+    PARTNERS = "partners"
+    PANEL = "panel"
+
+
+_AUDIENCES = {View.PARTNERS: str(AudienceKind.PARTNER), View.PANEL: str(AudienceKind.PANEL)}
+
+
+@dataclass(frozen=True, slots=True)
+class Offer:
+    """A document as it can be read now. ``review`` is None until its reading has begun.
+
+    ``item`` is the file asked for, if the document opens; ``edition`` is its copy for the view,
+    checked or still being made; ``newer`` the document that replaced this one.
+    """
+
+    title: DocumentTitle
+    review: Review | None
+    names_allowed: bool
+    view: View
+    items: tuple[Item, ...] = ()
+    item: Item | None = None
+    edition: Edition | None = None
+    newer: str = ""
+
+    @property
+    def opens(self) -> bool:
+        """Whether anything of it may be shown."""
+        checked = self.edition is not None and self.edition.state is EditionState.PROVED
+        return self.item is not None and (self.view is View.NAMES or checked)
+
+
+def case_of(document: str, uow: UnitOfWork) -> str:
+    """Its case, known by its name before its turn to be read. Raises Invalid ``…-missing``."""
+    known = uow.find(Review, id=document)
+    return known[0].case if known else uow.get(DocumentTitle, document).case
+
+
+def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
+    """What there is for this view; names give way to the partners' copy in a restricted case.
+
+    Raises Invalid ``item-missing`` for a file that is not a readable one of this document.
+    """
+    names = allows_names(case_of(document, uow), uow)
+    view = View.PARTNERS if view is View.NAMES and not names else view
+    title = titles_of([document], uow)[document]
+    review = next(iter(uow.find(Review, id=document)), None)
+    if review is None or review.state not in UNDER_REVIEW:
+        replaced = review is not None and review.state is ReviewState.SUPERSEDED
+        newer = uow.find(Review, replaces=document, order_by="received_at") if replaced else []
+        return Offer(title, review, names, view, newer=newer[-1].id if newer else "")
+    items = sorted(current_items(review, uow), key=lambda one: [*map(int, one.path.split("."))])
+    chosen = next((one for one in items if one.state == "read" and item in {"", one.id}), None)
+    if chosen is None and item:
+        raise Invalid("item-missing", "There is no such file in this document.")
+    edition = _copy(chosen, view, uow) if chosen and view in _AUDIENCES else None
+    return Offer(title, review, names, view, tuple(items), chosen, edition)
+
+
+def _copy(item: Item, view: View, uow: UnitOfWork) -> Edition | None:
+    found = uow.find(
+        Edition,
+        item=item.id,
+        audience=_AUDIENCES[view],
+        state=(EditionState.PROVED, EditionState.APPROVED),
+    )
+    return min(found, key=lambda one: one.state is not EditionState.PROVED, default=None)
+
+
+def open_screen(
+    offered: Offer, number: int, person: str, *, vault: Vault, sandbox: Sandbox
+) -> Screen:
+    """One screen; the opening is on the log first. Raises Invalid ``item-missing``."""
+    item = _opened(offered)
+    if offered.edition:
+        source = _open_copy(offered.edition, person, vault)
+        return released_screen(sandbox, source, offered.edition.file_type, number)
+    if not item.pages:
+        return _flowing(open_reading(item, vault, Actor(person, WITH_NAMES)), number)
+    number, count, pages = screen_of(number, item.pages, PAGES_AT_ONCE)
+    shown = f"{pages.start + 1}-{pages.stop}" if count > 1 else ""
+    reading = open_reading(item, vault, Actor(person, WITH_NAMES, shown))
+    return Screen(number, count, _paged(reading, pages))
+
+
+def open_picture(
+    offered: Offer, page: int, person: str, *, vault: Vault, sandbox: Sandbox
+) -> bytes:
+    """One page as a PNG, on the log first. Raises Invalid ``item-missing`` or ``page-missing``."""
+    item = _opened(offered)
+    if offered.edition and offered.edition.file_type == "pdf":
+        return released_picture(sandbox, _open_copy(offered.edition, person, vault), page)
+    if offered.edition or not 1 <= page <= item.pages:
+        raise Invalid("page-missing", "There is no such page.")
+    actor = Actor(person, WITH_NAMES, str(page))
+    source = vault.open(item.object, source_context(item), actor)
+    [drawn] = render_pages(sandbox, source, _DPI, (page,))
+    drawn = drawn.upright(open_reading(item, vault, actor).pages[page - 1])
+    out = io.BytesIO()
+    Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels).save(out, "PNG")
+    return out.getvalue()
+
+
+def _opened(offered: Offer) -> Item:
+    if offered.item is None or not offered.opens:
+        raise Invalid("item-missing", "There is no such file in this document.")
+    return offered.item
+
+
+def _open_copy(edition: Edition, person: str, vault: Vault) -> Source:
+    """Logged as a whole: the pages of a copy need not be those of its source."""
+    return vault.open(edition.object, edition_context(edition), Actor(person, REDACTED_COPY))
+
+
+def _flowing(reading: Reading, asked: int) -> Screen:
+    number, count, wanted = screen_of(asked, len(reading.blocks), _BLOCKS_AT_ONCE)
+    blocks = reading.blocks[wanted.start : wanted.stop]
+    before = reading.blocks[: wanted.start]
+    heads = [one for one in before if one.header and one.table == blocks[0].table][:1]
+    return Screen(number, count, (Section(0, _passages(reading, [*heads, *blocks])),))
+
+
+def _paged(reading: Reading, wanted: range) -> tuple[Section, ...]:
+    """These pages; the last one is followed by what stands on none, such as comments."""
+    sections = []
+    for page in reading.pages[wanted.start : wanted.stop]:
+        blocks = [one for one in reading.blocks if page.start <= one.start < page.end]
+        sections.append(Section(page.number, _passages(reading, blocks), picture=True))
+    if wanted.stop == len(reading.pages):
+        first, last = reading.pages[0].start, max(page.end for page in reading.pages)
+        rest = _passages(reading, [one for one in reading.blocks if not first <= one.start < last])
+        sections += [Section(0, rest)] if rest else []
+    return tuple(sections)
+
+
+def _passages(reading: Reading, blocks: list[Block]) -> tuple[Passage, ...]:
+    found = (_passage(reading.text, block) for block in blocks)
+    return tuple(one for one in found if any(map(str.strip, one.cells)))
+
+
+def _passage(text: str, block: Block) -> Passage:
+    if block.kind is BlockKind.ROW:
+        cells = tuple(text[start:end] for start, end in block.cells)
+        return Passage("head-row" if block.header else "row", cells, block.table)
+    said = text[block.start : block.end]
+    if block.kind is BlockKind.LIST_ITEM:
+        said = said.removeprefix("• ")
+    return Passage("heading" if block.kind is BlockKind.PART else str(block.kind), (said,))

@@ -1,0 +1,31 @@
+"""Why something was opened, as pages say it. The log keeps the codes."""
+
+from __future__ import annotations
+
+from types import MappingProxyType
+
+WITH_NAMES = "read-with-names"
+REDACTED_COPY = "read-redacted-copy"
+
+_WORDS = MappingProxyType(
+    {
+        WITH_NAMES: "read it with names",
+        REDACTED_COPY: "read a redacted copy",
+        "release-read": "read what was shared with them",
+        "review": "redact it or check the redaction",
+        "approve": "approve it",
+        "register": "work on the register",
+        "register-change": "change the register",
+        "contact-changed": "change contact details",
+        "build-edition": "make a redacted copy",
+        "read": "find its text",
+        "accept": "accept it",
+        "assemble-pack": "put the pack together",
+        "see-recipient": "see whom an email is for",
+    }
+)
+
+
+def purpose_called(purpose: str) -> str:
+    """What follows "to": ``read it with names``. Any other code is shown without its hyphens."""
+    return _WORDS.get(purpose) or purpose.replace("-", " ")

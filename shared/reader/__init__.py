@@ -1,0 +1,1 @@
+"""Documents as web pages: text that reflows, a screen at a time, for redaction and storage."""

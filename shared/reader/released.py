@@ -1,0 +1,52 @@
+"""A released file as a web page shows it. Nothing but that file's own bytes goes into it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from shared.domain.errors import Invalid
+from shared.domain.refusals import refusal_message
+from shared.ports.sandbox import Limits, Sandbox
+from shared.ports.source import Source
+from shared.reader.screens import KINDS, Passage, Screen, Section
+
+PROGRAM = "shared.reader.program"
+TYPES = frozenset({"pdf", "xlsx", "csv"})
+_LIMITS = Limits(wall_seconds=60.0, cpu_seconds=60, memory_bytes=1536 << 20)
+_PNG = b"\x89PNG\r\n\x1a\n"
+
+
+def released_screen(sandbox: Sandbox, source: Source, file_type: str, number: int) -> Screen:
+    """One screen of a file of one of the ``TYPES``; raises what the sandbox port names."""
+    request = {"task": "text", "type": file_type, "screen": number}
+    untrusted: list[Any] = list(sandbox.run(PROGRAM, request, source, _LIMITS))
+    try:
+        [screen] = untrusted
+        sections = tuple(map(_section, screen["sections"]))
+        return Screen(int(screen["number"]), int(screen["count"]), sections, redacted=True)
+    except (KeyError, TypeError, ValueError) as error:
+        raise _crash() from error
+
+
+def _section(untrusted: Any) -> Section:
+    passages = tuple(
+        Passage(one["kind"], tuple(map(str, one["cells"])), int(one["table"]))
+        for one in untrusted["passages"]
+    )
+    if not all(one.kind in KINDS and one.cells for one in passages):
+        raise _crash()
+    return Section(int(untrusted["page"]), passages, bool(untrusted["picture"]))
+
+
+def released_picture(sandbox: Sandbox, source: Source, page: int) -> bytes:
+    """One page of a PDF as a PNG. Raises Invalid ``page-missing``, and as the sandbox does."""
+    untrusted = list(sandbox.run(PROGRAM, {"task": "picture", "page": page}, source, _LIMITS))
+    if not untrusted:
+        raise Invalid("page-missing", "There is no such page.")
+    if not isinstance(untrusted[0], bytes) or not untrusted[0].startswith(_PNG):
+        raise _crash()
+    return untrusted[0]
+
+
+def _crash() -> Invalid:
+    return Invalid("sandbox-crash", refusal_message("sandbox-crash") or "")
