@@ -5,9 +5,10 @@
 The payload is canonical JSON in base64url; the signature is Ed25519 over ``lockgate-access-v1``, a
 line feed and the payload as sent, so that it can never be taken for the signature of an event.
 
-Three kinds exist. SESSION (a signed-in person) and AGENCY_SYSTEM (an agency's computer) are signed
-by the front desk only and live at most ten minutes. SERVICE (one service calling another) is signed
-by the calling service for one named audience and lives at most two minutes.
+Four kinds exist. SESSION (a signed-in person), GUEST (somebody who came by a link and a code) and
+AGENCY_SYSTEM (an agency's computer) are signed by the front desk only and live at most ten minutes.
+SERVICE (one service calling another) is signed by the calling service for one named audience and
+lives at most two minutes.
 
 What this module does not do: it knows no cookie, no person's standing and no revocation. Whoever
 reads a token compares its ``revision`` with what it has heard since.
@@ -46,6 +47,7 @@ class TokenKind(StrEnum):
     SESSION = "session"
     AGENCY_SYSTEM = "agency-system"
     SERVICE = "service"
+    GUEST = "guest"
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +56,8 @@ class AccessClaims:
 
     ``subject`` is a person's id, an API token's id or a service's name; ``session`` the id (not the
     secret) of the sign-in session; ``revision`` the person's access revision when it was signed;
-    ``scopes`` the only actions an agency's system may use. Times are seconds since 1970, UTC.
+    ``scopes`` the only actions an agency's system may use, or the id of the one thing that a guest
+    is bound to. Times are seconds since 1970, UTC.
     """
 
     kind: TokenKind
@@ -99,6 +102,8 @@ def _plausible(claims: AccessClaims, service: str) -> bool:
     if claims.kind is TokenKind.SERVICE:
         own = claims.issuer == claims.subject and not claims.roles
         return own and claims.audience == service and 0 < life <= MAX_SERVICE_LIFE
+    if claims.kind is TokenKind.GUEST and (len(claims.scopes) != 1 or not claims.scopes[0]):
+        return False
     front = claims.issuer == FRONT_DESK and claims.audience == EVERYBODY
     return front and bool(claims.subject) and 0 < life <= MAX_LIFE
 

@@ -76,6 +76,14 @@ class Identity:
         """Roles held everywhere and roles held on some case."""
         return self.subject.roles | {held.role for held in self.subject.memberships}
 
+    @property
+    def landing(self) -> str:
+        """Where a guest starts: on their request, or in the library. Empty for anybody else."""
+        if not self.subject.bound_to:
+            return ""
+        officer = Role.AGENCY_OFFICER in self.subject.roles
+        return f"/requests/{self.subject.bound_to}" if officer else "/library/"
+
 
 ANONYMOUS = Identity(Subject())
 
@@ -97,7 +105,7 @@ class Door:
         claims = self._read(untrusted)
         if isinstance(claims, Denied):
             return claims
-        if claims.kind is not TokenKind.SESSION:
+        if claims.kind not in {TokenKind.SESSION, TokenKind.GUEST}:
             return Denied.INVALID
         return self._person(claims, by_cookie=True)
 
@@ -123,8 +131,10 @@ class Door:
 
     def _person(self, claims: AccessClaims, *, by_cookie: bool) -> Identity | Denied:
         standing = self.access.standing(claims.subject)
+        guest = claims.kind is TokenKind.GUEST
         if standing is not None and not standing.active:
-            return Denied.INVALID
+            # A guest has nowhere to sign in; renewal fails, and tells them what to do.
+            return Denied.EXPIRED if guest else Denied.INVALID
         if standing is not None and standing.revision > claims.revision:
             return Denied.EXPIRED
         subject = Subject(
@@ -132,6 +142,7 @@ class Door:
             roles=_roles(claims),
             agency=claims.agency,
             memberships=standing.memberships if standing else frozenset(),
+            bound_to=claims.scopes[0] if guest else "",
         )
         return Identity(subject, session=claims.session, by_cookie=by_cookie)
 

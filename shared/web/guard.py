@@ -23,7 +23,7 @@ from wtforms.validators import (  # type: ignore[import-untyped]
 )
 
 from shared.domain.errors import Invalid, Refused
-from shared.domain.policy import NOWHERE, Action, Subject, Target, allows
+from shared.domain.policy import NOWHERE, OWN, Action, Subject, Target, allows
 from shared.web.access import ANONYMOUS, Denied, Door, Identity
 from shared.web.again import while_nothing_stands
 from shared.web.origin import SAFE_METHODS, check_origin
@@ -109,7 +109,7 @@ def subject() -> Subject:
 def may(action: Action, target: Target = NOWHERE) -> bool:
     """Whether who asks may do this; for showing or leaving out a button."""
     who = identity()
-    if who.scopes is not None and action.value not in {*who.scopes, Action.OWN_ACCOUNT}:
+    if who.scopes is not None and action.value not in {*who.scopes, *OWN}:
         return False
     return allows(who.subject, action, target)
 

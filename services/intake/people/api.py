@@ -10,7 +10,7 @@ from flask import request
 from marshmallow import RAISE, Schema, fields, validate
 
 from services.intake.people.domain import CASE_ROLES
-from services.intake.people.handlers import api_tokens, directory
+from services.intake.people.handlers import api_tokens, colleagues, directory
 from services.intake.people.pages.members import case_of, case_of_membership
 from services.intake.people.ports import Desk
 from services.intake.people.records import AgencyKind, CaseMembership
@@ -69,6 +69,17 @@ class MembershipSchema(_Strict):
 
     id = fields.String(dump_only=True)
     person = fields.String(required=True)
+    role = fields.String(
+        required=True, validate=validate.OneOf(sorted(role.value for role in CASE_ROLES))
+    )
+    audience = fields.String(load_default="")
+
+
+class InvitationSchema(_Strict):
+    """A role on a case for whoever has an address; ``name`` is needed for somebody new."""
+
+    email = fields.String(required=True, validate=validate.Length(3, 320))
+    name = fields.String(load_default="")
     role = fields.String(
         required=True, validate=validate.OneOf(sorted(role.value for role in CASE_ROLES))
     )
@@ -195,6 +206,17 @@ def _add_members(api: Any, desk: Desk) -> None:
             found = uow.get(CaseMembership, made)
             uow.commit()
         return found
+
+    @api.route("/cases/<case>/invitations", methods=["POST"])
+    @guarded(Action.CASE_MANAGE, target=case_of)
+    @api.arguments(InvitationSchema)
+    @api.response(201, MembershipSchema)
+    def invite(sent: dict[str, Any], case: str) -> CaseMembership:
+        """Give a role by email address. Somebody new is emailed a link to choose a password."""
+        with desk.uow_factory() as uow:
+            made, _ = colleagues.add(case, **sent, by=identity().actor, uow=uow, desk=desk)
+            uow.commit()
+        return made
 
     @api.route("/cases/<case>/members/<membership>", methods=["DELETE"])
     @guarded(Action.CASE_MANAGE, target=case_of_membership(desk))

@@ -2,18 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from services.intake.people.hashing import DirectoryKey, Passwords
 from shared.domain.access_tokens import Sign
 from shared.ports.clock import Clock
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.texts import CodeTexter
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+
+
+def _no_labels(_case: str, _uow: UnitOfWork) -> tuple[str, ...]:
+    return ()
 
 
 @dataclass(frozen=True, slots=True)
 class Desk:
-    """The ports that the front desk's pages use. ``sign`` is intake's Ed25519 key."""
+    """The ports that the front desk's pages use. ``sign`` is intake's Ed25519 key.
+
+    ``labels`` are those of the people on a case's register. Without a ``texter`` codes are only
+    read out.
+    """
 
     uow_factory: UnitOfWorkFactory
     vault: Vault
@@ -22,3 +32,5 @@ class Desk:
     key: DirectoryKey
     passwords: Passwords
     https: bool = False
+    labels: Callable[[str, UnitOfWork], tuple[str, ...]] = _no_labels
+    texter: CodeTexter | None = None

@@ -11,6 +11,7 @@ KEY = b"k" * 32
 
 
 def test_the_right_code_works_once_however_it_is_spaced() -> None:
+    """People copy the spaces of a code that was read out."""
     code, issued = codes.issue(key=KEY, now=NOW)
     accepted, used = codes.check(issued, f" {codes.spaced(code)} ", key=KEY, now=NOW)
     assert accepted
@@ -18,12 +19,14 @@ def test_the_right_code_works_once_however_it_is_spaced() -> None:
 
 
 def test_a_code_is_refused_late_or_under_another_key() -> None:
+    """A code belongs to one link and one quarter of an hour."""
     code, issued = codes.issue(key=KEY, now=NOW)
     assert not codes.check(issued, code, key=KEY, now=NOW + codes.LIFE)[0]
     assert not codes.check(issued, code, key=b"x" * 32, now=NOW)[0]
 
 
 def test_the_last_attempt_still_counts_and_none_after_it() -> None:
+    """Whatever is typed costs one of five attempts."""
     code, issued = codes.issue(key=KEY, now=NOW)
     for wrong in ("", "\ud800", "x" * 9999, "12345"):
         accepted, issued = codes.check(issued, wrong, key=KEY, now=NOW)

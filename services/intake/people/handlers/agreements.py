@@ -26,10 +26,14 @@ def waiting(link: Invitation, now: datetime, uow: UnitOfWork) -> dict[str, froze
     """The cases that have yet to agree, each with the people who can agree for it.
 
     Those are its managers, and its other staff only where no manager can; they may be nobody.
+    A manager's invitation, which nobody but its addressee has seen, speaks for her own cases.
     """
     if link.made_by == domain.OPERATOR:
         return {}
     cases = changes.cases_of(uow.get(Person, link.person), now, uow)
+    if link.case:
+        own = uow.find(CaseMembership, person=link.made_by, role=Role.MANAGER.value)
+        cases -= {one.case for one in own}
     if not cases:
         return {}
     roles = uow.find(CaseMembership, case=tuple(cases))

@@ -10,10 +10,12 @@ from datetime import UTC, datetime
 from services.intake.handlers.lasting import lasting
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
+from services.intake.people.guest import Guest
 from services.intake.people.handlers import (
     agreements,
     api_tokens,
     changes,
+    guests,
     links,
     sessions,
     throttle,
@@ -100,10 +102,11 @@ def add_person(
     address = domain.clean_email(email)
     checked = domain.check_roles(roles, agency)
     known_as = domain.clean_name(name)
+    sealed_name, sealed_email = sealed(known_as, address, vault)
     person = Person(
         id=new_id("per"),
-        sealed_name=vault.seal_value(DIRECTORY, _NAME, known_as.encode()),
-        sealed_email=vault.seal_value(DIRECTORY, _EMAIL, address.encode()),
+        sealed_name=sealed_name,
+        sealed_email=sealed_email,
         email_index=key.digest("email", domain.index_form(address)),
         roles=checked,
         agency=agency,
@@ -139,19 +142,36 @@ def change_contact(
     The managers of their cases are told, and so is the address that an account in use had.
     """
     address, known_as = domain.clean_email(email), domain.clean_name(name)
-    person = uow.get(Person, person_id)
+    person = _account(person_id, uow)
     was = view(person, vault)
+    sealed_name, sealed_email = sealed(known_as, address, vault)
     changed = replace(
         person,
-        sealed_name=vault.seal_value(DIRECTORY, _NAME, known_as.encode()),
-        sealed_email=vault.seal_value(DIRECTORY, _EMAIL, address.encode()),
+        sealed_name=sealed_name,
+        sealed_email=sealed_email,
         email_index=key.digest("email", domain.index_form(address)),
         contact_revision=person.contact_revision + 1,
     )
     uow.save(changed)
+    if changed.email_index != person.email_index:
+        links.stop_emailed(person_id, _now(clock), uow, vault, by=by)
     if (was.name, was.email) != (known_as, address):
         _tell_of_contact(person, was, by=by, now=_now(clock), uow=uow, vault=vault)
     _announce_contact(changed, _seal_contact(changed, known_as, address, vault, by=by), uow)
+
+
+def sealed(name: str, email: str, vault: Vault) -> tuple[bytes, bytes]:
+    """A name and an address as they rest."""
+    return (
+        vault.seal_value(DIRECTORY, _NAME, name.encode()),
+        vault.seal_value(DIRECTORY, _EMAIL, email.encode()),
+    )
+
+
+def _account(person_id: str, uow: UnitOfWork) -> Person:
+    """Somebody who is no guest; raises Invalid ``person-missing``, Conflict ``person-guest``."""
+    guests.refuse(person_id, uow)
+    return uow.get(Person, person_id)
 
 
 def _tell_of_contact(
@@ -187,9 +207,11 @@ def change_roles(
     checked = domain.check_roles(roles, agency)
     if agency:
         uow.get(Agency, agency)
-    person = uow.get(Person, person_id)
+    person = _account(person_id, uow)
     changed = sessions.bump(replace(person, roles=checked, agency=agency), uow)
     now = _now(clock)
+    if (person.roles, person.agency) != (checked, agency):
+        links.stop_emailed(person_id, now, uow, vault, by=by)
     _end_what_they_made(person, changed, by=by, now=now, uow=uow, vault=vault)
     if Role.AGENCY_OFFICER not in person.roles or person.agency != agency:
         _tell_agency(changed, by, now, uow)
@@ -207,7 +229,7 @@ def set_active(
     """
     if person_id == by:
         raise Conflict("own-account", "You cannot shut out yourself.")
-    person = uow.get(Person, person_id)
+    person = _account(person_id, uow)
     changed = sessions.bump(replace(person, active=active), uow)
     if not active:
         sessions.end_all(person_id, uow=uow, clock=clock)
@@ -295,7 +317,9 @@ def see_person(person_id: str, *, uow: UnitOfWork, vault: Vault) -> PersonView:
 
 
 def exists(person_id: str, *, uow: UnitOfWork) -> str:
-    """The id again; raises Invalid ``person-missing``."""
+    """The id again; raises Invalid ``person-missing``, also for a guest, who has no account."""
+    if uow.count(Guest, id=person_id):
+        raise Invalid("person-missing", "There is no such person.")
     return uow.get(Person, person_id).id
 
 
@@ -307,15 +331,24 @@ def name_of(person_id: str, *, uow: UnitOfWork, vault: Vault) -> str:
 def names_of(people: Collection[str], *, uow: UnitOfWork, vault: Vault) -> dict[str, str]:
     """What each of several is called, by id, for one question to the vault."""
     found = uow.find(Person, id=tuple(people))
-    sealed = [one.sealed_name for one in found]
-    opened = vault.open_values(DIRECTORY, _NAME, sealed) if sealed else []
+    resting = [one.sealed_name for one in found]
+    opened = vault.open_values(DIRECTORY, _NAME, resting) if resting else []
     names = {one.id: name.decode() for one, name in zip(found, opened, strict=True)}
     return {one: names.get(one, one) for one in people}
 
 
 def see_people(*, uow: UnitOfWork, vault: Vault) -> list[PersonView]:
-    """Everybody, by name."""
-    views = _views(uow.find(Person), vault)
+    """Everybody with an account, by name. Guests are their case's concern alone."""
+    left_out = {one.id for one in uow.find(Guest)}
+    return _by_name(_views([one for one in uow.find(Person) if one.id not in left_out], vault))
+
+
+def see_some(people: Collection[str], *, uow: UnitOfWork, vault: Vault) -> list[PersonView]:
+    """These people, by name."""
+    return _by_name(_views(uow.find(Person, id=tuple(people)), vault)) if people else []
+
+
+def _by_name(views: Iterable[PersonView]) -> list[PersonView]:
     return sorted(views, key=lambda one: (one.name.casefold(), one.id))
 
 
@@ -330,11 +363,21 @@ def staffed_agencies(*, uow: UnitOfWork) -> frozenset[str]:
     return frozenset(one.agency for one in found if Role.AGENCY_OFFICER in one.roles)
 
 
-def _seal_contact(person: Person, name: str, email: str, vault: Vault, *, by: str) -> str:
+def announce_link(person: Person, path: str, *, by: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Have this recipient's emails lead to a link of their own, and not to signing in."""
+    shown = view(person, vault)
+    contact = _seal_contact(person, shown.name, shown.email, vault, by=by, link=path)
+    _announce_contact(person, contact, uow)
+
+
+def _seal_contact(
+    person: Person, name: str, email: str, vault: Vault, *, by: str, link: str = ""
+) -> str:
     """Seal how to reach a person where only the notification service opens it."""
     object_id = f"contact-{person.id}-{person.contact_revision}"
     context = ObjectContext(DIRECTORY, person.id, person.contact_revision, "contact")
-    body = json.dumps({"email": email, "name": name}, sort_keys=True, ensure_ascii=False)
+    fields = {"email": email, "name": name} | ({"link": link} if link else {})
+    body = json.dumps(fields, sort_keys=True, ensure_ascii=False)
     if person.contact_revision > 1:
         # An attempt that was rolled back may have sealed another address under this number.
         object_id = f"{object_id}-{new_id('c')}"
@@ -365,7 +408,7 @@ def invite(
     in ``vault`` says who made it. The person and their cases' managers are told, and those who can
     agree to it are asked.
     """
-    person = uow.get(Person, person_id)
+    person = _account(person_id, uow)
     if not person.active:
         raise Conflict("person-inactive", "Let this person in again before inviting them.")
     now, secret = clock.now(), fresh_secret()
@@ -489,9 +532,10 @@ def grant(
     """Give a person a role on a case and return the membership's id.
 
     Raises Invalid ``role``, ``audience-…`` or ``person-missing``, Conflict ``role-held``,
-    ``role-conflict`` (one person may not both redact and approve) or ``person-inactive``.
+    ``role-conflict`` (one person may not both redact and approve), ``person-inactive`` or
+    ``person-guest``.
     """
-    person = uow.get(Person, person_id)
+    person = _account(person_id, uow)
     if not person.active:
         raise Conflict("person-inactive", "This person was shut out.")
     held = uow.find(CaseMembership, case=case, person=person_id, revoked_at=None)
@@ -515,7 +559,10 @@ def grant(
 def revoke(
     membership_id: str, *, uow: UnitOfWork, vault: Vault, clock: Clock, by: str
 ) -> CaseMembership:
-    """Take a role away at the person's next request; a second time changes nothing."""
+    """Take a role away at the person's next request; a second time changes nothing.
+
+    A guest's link ends with their role, and a manager's unused invitation with the last one.
+    """
     membership = uow.get(CaseMembership, membership_id)
     if membership.revoked_at is not None:
         return membership
@@ -523,6 +570,10 @@ def revoke(
     body = {"membership": membership.id, "person": membership.person}
     uow.emit("membership.revoked", case=membership.case, aggregate=membership.id, body=body)
     _log_membership("membership-revoked", membership, by, vault)
+    for guest in uow.find(Guest, id=membership.person):
+        guests.shut_out(guest, by=by, uow=uow, vault=vault, clock=clock)
+    if not uow.count(CaseMembership, person=membership.person, revoked_at=None):
+        links.stop_emailed(membership.person, clock.now(), uow, vault, by=by)
     return membership
 
 

@@ -35,6 +35,13 @@ def stop(now: datetime, uow: UnitOfWork, vault: Vault | None, *, by: str, **equa
         log("link-stopped", link, by, vault)
 
 
+def stop_emailed(person: str, now: datetime, uow: UnitOfWork, vault: Vault, *, by: str) -> None:
+    """End a manager's invitation, once the account is not what she invited somebody to."""
+    for link in uow.find(Invitation, person=person, used_at=None):
+        if link.case:
+            stop(now, uow, vault, by=by, id=link.id)
+
+
 def log(kind: str, link: Invitation, actor: str, vault: Vault | None) -> None:
     """Put what happened to a link on the log, where the caller has one."""
     if vault is not None:

@@ -55,9 +55,12 @@ def overview(person_id: str, *, now: datetime, uow: UnitOfWork) -> Overview:
     officer = Role.AGENCY_OFFICER in me.roles
     officers = set(changes.officers_of(me.agency, uow=uow)) if officer else set()
     also = {Change.OFFICER_ADDED: officers, Change.CASE_TAKEN_ON: {one.person for one in roles}}
+    if officer:
+        also[Change.GUEST_ADDED] = {one.id for one in uow.find(Person, agency=me.agency)}
+    watched = {me.id, *people}.union(*also.values())
     lately = [
         one
-        for one in changes.since(now - SHOWN_FOR, {me.id, *people, *officers}, uow)
+        for one in changes.since(now - SHOWN_FOR, watched, uow)
         if one.person == me.id or one.person in members or one.person in also.get(one.change, ())
     ]
     return Overview(links.living(now, uow, person=me.id), shown, lately)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from services.intake.people.domain import LONGEST, MAX_DEVICES, session_lives
+from services.intake.people.guest import Guest
 from services.intake.people.hashing import DirectoryKey, fresh_secret, same
 from services.intake.people.records import KnownDevice, Person, Session
 from shared.domain.access_tokens import (
@@ -34,18 +35,18 @@ class SignedIn:
 def begin(
     person: Person, *, uow: UnitOfWork, key: DirectoryKey, clock: Clock, sign: Sign
 ) -> SignedIn:
-    """Begin a session for someone who showed both factors."""
-    now, secret = clock.now(), fresh_secret()
+    """Begin a session for someone who showed both factors; a guest's ends with their link."""
+    now, secret, guest = clock.now(), fresh_secret(), _guest(person.id, uow)
     session = Session(
         id=new_id("ses"),
         person=person.id,
         digest=key.digest("session", secret),
         began_at=now,
         seen_at=now,
-        ends_at=now + LONGEST,
+        ends_at=min(now + LONGEST, guest.expires_at) if guest else now + LONGEST,
     )
     uow.add(session)
-    return SignedIn(f"{session.id}.{secret}", _access_token(person, session, now, sign))
+    return SignedIn(f"{session.id}.{secret}", mint(_claims(person, guest, session, now), sign))
 
 
 def renew(
@@ -70,7 +71,13 @@ def renew(
         raise _over()
     if used:
         uow.save(replace(session, seen_at=now))
-    return _access_token(person, session, now, sign)
+    return mint(_claims(person, _guest(person.id, uow), session, now), sign)
+
+
+def guest_behind(untrusted_cookie: str, *, uow: UnitOfWork, key: DirectoryKey) -> Guest | None:
+    """The guest whose session this is or was; None for anybody else's."""
+    session = _session(untrusted_cookie, uow, key)
+    return _guest(session.person, uow) if session else None
 
 
 def end(untrusted_cookie: str, *, uow: UnitOfWork, key: DirectoryKey, clock: Clock) -> None:
@@ -161,10 +168,14 @@ def _session(untrusted_cookie: str, uow: UnitOfWork, key: DirectoryKey) -> Sessi
     return found[0]
 
 
-def _access_token(person: Person, session: Session, now: datetime, sign: Sign) -> str:
+def _guest(person: str, uow: UnitOfWork) -> Guest | None:
+    return next(iter(uow.find(Guest, id=person)), None)
+
+
+def _claims(person: Person, guest: Guest | None, session: Session, now: datetime) -> AccessClaims:
     issued = int(now.timestamp())
-    claims = AccessClaims(
-        kind=TokenKind.SESSION,
+    return AccessClaims(
+        kind=TokenKind.GUEST if guest else TokenKind.SESSION,
         issuer=FRONT_DESK,
         subject=person.id,
         audience=EVERYBODY,
@@ -172,10 +183,10 @@ def _access_token(person: Person, session: Session, now: datetime, sign: Sign) -
         expires_at=min(issued + int(ACCESS_LIFE.total_seconds()), int(session.ends_at.timestamp())),
         session=session.id,
         revision=person.access_revision,
-        roles=person.roles,
+        roles=(guest.role.value,) if guest else person.roles,
         agency=person.agency,
+        scopes=(guest.bound_to,) if guest else (),
     )
-    return mint(claims, sign)
 
 
 def _over() -> Refused:

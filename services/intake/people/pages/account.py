@@ -38,9 +38,10 @@ def blueprint(desk: Desk) -> Blueprint:
     pages = Blueprint("account", __name__, template_folder="../templates")
 
     @pages.get("/")
-    @guarded(Action.OWN_ACCOUNT)
+    @guarded(Action.OWN_SESSION)
     def home() -> Response:
-        return cast(Response, redirect(first_page(identity().all_roles), 303))
+        who = identity()
+        return cast(Response, redirect(who.landing or first_page(who.all_roles), 303))
 
     @pages.get("/account")
     @guarded(Action.OWN_ACCOUNT)

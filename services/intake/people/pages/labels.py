@@ -35,6 +35,8 @@ CHANGES: dict[Change, str] = {
     Change.LET_IN: "Let in again",
     Change.OFFICER_ADDED: "Made a records officer",
     Change.CASE_TAKEN_ON: "Took on a case that had no manager",
+    Change.GUEST_ADDED: "Given a link to one request",
+    Change.WORK_ACCOUNT: "Work account connected",
 }
 
 _SCOPE_WORDS = {
@@ -43,5 +45,6 @@ _SCOPE_WORDS = {
     Action.UPLOAD_SEE.value: "See the agency's own uploads and receipts",
     Action.DOCUMENT_WITHDRAW.value: "Withdraw a document",
     Action.NIL_RETURN_SIGN.value: "Sign a nil return",
+    Action.REFERRAL_MAKE.value: "Refer a case, and see what became of it",
 }
 SCOPES: list[tuple[str, str]] = [(scope, _SCOPE_WORDS.get(scope, scope)) for scope in TOKEN_SCOPES]

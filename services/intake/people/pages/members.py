@@ -8,27 +8,31 @@ from typing import Any, cast
 from flask import Blueprint, Response, flash, make_response, redirect, render_template
 from marshmallow import Schema, fields, validate
 
-from services.intake.people.handlers import directory
+from services.intake.people.guest import Guest
+from services.intake.people.handlers import colleagues, directory
+from services.intake.people.pages import guests
+from services.intake.people.pages.guests import case_of
 from services.intake.people.pages.labels import CASE_ROLE_NAMES
 from services.intake.people.ports import Desk
-from services.intake.people.records import CaseMembership
+from services.intake.people.records import CaseMembership, Person
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, identity
 
-_LABEL_WANTED = "Enter the label exactly as on the register, for example Mother"
+__all__ = ["blueprint", "case_of", "case_of_membership"]
+
+_LABEL_TYPED = "Enter the label exactly as on the register, for example Mother"
+_LABEL_CHOSEN = "Choose which family member this is"
+_INVITED = "We are emailing them a link, which works for 7 days."
 
 
 class _GrantForm(Schema):
-    person = fields.String(load_default="", validate=validate.Length(1, error="Choose a person"))
+    person = fields.String(load_default="")
+    email = fields.String(load_default="")
+    name = fields.String(load_default="")
     role = fields.String(load_default="", validate=validate.Length(1, error="Choose a role"))
     audience = fields.String(load_default="")
-
-
-def case_of(args: Mapping[str, Any]) -> Target:
-    """The case in the address; whether it exists shows in who holds a role on it."""
-    return Target(case=args["case"])
 
 
 def blueprint(desk: Desk) -> Blueprint:
@@ -44,29 +48,18 @@ def blueprint(desk: Desk) -> Blueprint:
     @guarded(Action.CASE_MANAGE, target=case_of)
     def members_send(case: str) -> Response:
         form = read_form(_GrantForm())
-        if not form.ok:
-            return make_response(_page(desk, case, form), 422)
-        values = form.values
-        label = values["audience"].removeprefix("FAMILY:").strip()
-        try:
-            with desk.uow_factory() as uow:
-                directory.grant(
-                    case,
-                    values["person"],
-                    values["role"],
-                    audience=f"FAMILY:{label}",
-                    uow=uow,
-                    vault=desk.vault,
-                    clock=desk.clock,
-                    by=identity().subject.person,
-                )
-                uow.commit()
-        except (Invalid, Conflict) as error:
-            field = _field(error.code)
-            said = _LABEL_WANTED if field == "audience" else error.message
-            failed = Form({}, form.typed, {field: said})
-            return make_response(_page(desk, case, failed), 422)
-        flash("The role was given.", "success")
+        errors = {**_who_is_unclear(form.typed), **form.errors} or _give(desk, case, form.values)
+        if errors:
+            return make_response(_page(desk, case, Form({}, form.typed, errors)), 422)
+        return cast(Response, redirect(f"/cases/{case}/people", 303))
+
+    @pages.post("/cases/<case>/people/<membership>/invite-again")
+    @guarded(Action.CASE_MANAGE, target=case_of_membership(desk))
+    def invite_again_send(case: str, membership: str) -> Response:
+        with desk.uow_factory() as uow:
+            colleagues.invite_again(membership, by=identity().subject.person, uow=uow, desk=desk)
+            uow.commit()
+        flash(_INVITED, "success")
         return cast(Response, redirect(f"/cases/{case}/people", 303))
 
     @pages.post("/cases/<case>/people/<membership>/revoke")
@@ -100,27 +93,66 @@ def case_of_membership(desk: Desk) -> TargetOf:
     return target
 
 
+def _who_is_unclear(typed: Mapping[str, str]) -> dict[str, str]:
+    if typed.get("person") and typed.get("email"):
+        return {"person": "Choose a person or enter an email address, not both"}
+    if not typed.get("person") and not typed.get("email"):
+        return {"person": "Choose a person, or enter an email address"}
+    return {}
+
+
+def _give(desk: Desk, case: str, values: Mapping[str, str]) -> dict[str, str]:
+    """Give the role and say so; what is returned is wrong with the form."""
+    audience = f"FAMILY:{values['audience'].removeprefix('FAMILY:').strip()}"
+    me, role, invited = identity().subject.person, values["role"], False
+    with desk.uow_factory() as uow:
+        listed = bool(desk.labels(case, uow))
+        try:
+            if person := values["person"]:
+                vault, clock = desk.vault, desk.clock
+                directory.grant(
+                    case, person, role, audience=audience, uow=uow, vault=vault, clock=clock, by=me
+                )
+            else:
+                email, name = values["email"], values["name"]
+                _, invited = colleagues.add(
+                    case, email, role, name=name, audience=audience, by=me, uow=uow, desk=desk
+                )
+        except (Invalid, Conflict) as error:
+            if error.code.startswith("audience"):
+                return {"audience": _LABEL_CHOSEN if listed else _LABEL_TYPED}
+            if error.code.startswith("person-"):
+                return {"person" if values["person"] else "email": error.message}
+            return {error.code if error.code in {"email", "name"} else "role": error.message}
+        uow.commit()
+    flash(f"The role was given. {_INVITED}" if invited else "The role was given.", "success")
+    return {}
+
+
 def _page(desk: Desk, case: str, form: Form) -> str:
     with desk.uow_factory() as uow:
-        members = directory.members_of(case, uow=uow)
-        people = directory.see_people(uow=uow, vault=desk.vault)
-    names = {person.id: person.name for person in people}
-    choices = [(person.id, person.called) for person in people if person.active]
+        linked = guests.shown(uow.find(Guest, case=case, revoked_at=None), uow, desk)
+        apart = {one.guest.id for one in linked}
+        members = [one for one in directory.members_of(case, uow=uow) if one.person not in apart]
+        ids = tuple({one.person for one in members})
+        people = directory.see_some(ids, uow=uow, vault=desk.vault)
+        invited = {
+            one.id for one in uow.find(Person, id=ids) if colleagues.can_invite_again(one, uow)
+        }
+        known = colleagues.known_to(identity().subject.person, uow=uow, vault=desk.vault)
+        labels = desk.labels(case, uow)
     return render_template(
         "people/members.html",
         case=case,
         members=members,
-        names=names,
-        choices=[("", "Choose a person"), *choices],
+        people={one.id: one for one in people},
+        invited=invited,
+        guests=linked,
+        choices=[(one.id, one.called) for one in known],
+        labels=[(label, label) for label in labels],
         roles=CASE_ROLE_NAMES,
         role_names=dict(CASE_ROLE_NAMES),
         form=form,
         errors=form.errors,
         back=f"/cases/{case}",
     )
-
-
-def _field(code: str) -> str:
-    if code in {"person-missing", "person-inactive"}:
-        return "person"
-    return "audience" if code.startswith("audience") else "role"

@@ -22,6 +22,7 @@ from shared.web.tokens import (
 )
 
 AWAY = "https://www.bbc.co.uk/weather"
+LINK_AGAIN = "/link"
 UNATTENDED = "X-Unattended"
 """The header of what a page fetches by itself, which is no use of the session."""
 
@@ -51,7 +52,7 @@ def _add_renewal(pages: Blueprint, desk: Desk) -> None:
         except Refused:
             page = _is_safe() and "file" not in request.args
             wanted = safe_next(request.args.get("next")) if page else "/"
-            return _forget(desk, go(SIGN_IN, wanted=wanted))
+            return _forget(desk, _for_guest(desk) or go(SIGN_IN, wanted=wanted))
         # 307 lets a form that met an expired access token arrive after all, body and all
         response = go(safe_next(request.args.get("next")), 303 if _is_safe() else 307)
         put_cookie(response, access_cookie(https=desk.https), token, https=desk.https)
@@ -68,7 +69,7 @@ def _add_renewal(pages: Blueprint, desk: Desk) -> None:
         return renew()
 
     @pages.get("/session/alive")
-    @guarded(Action.OWN_ACCOUNT)
+    @guarded(Action.OWN_SESSION)
     def alive() -> Response:
         return Response(status=204)
 
@@ -99,12 +100,22 @@ def _add_ending(pages: Blueprint, desk: Desk) -> None:
     def sign_out() -> Response:
         _end(desk)
         session.clear()
-        return _forget(desk, go("/signed-out"))
+        return _forget(desk, _for_guest(desk) or go("/signed-out"))
 
     @pages.get("/signed-out")
     @guarded(Action.PUBLIC)
     def signed_out() -> str:
         return render_template("people/signed_out.html")
+
+
+def _for_guest(desk: Desk) -> Response | None:
+    """Where a guest whose session is over learns how to come back; they have no password."""
+    cookie = request.cookies.get(session_cookie(https=desk.https), "")
+    with desk.uow_factory() as uow:
+        guest = sessions.guest_behind(cookie, uow=uow, key=desk.key)
+    if guest is None:
+        return None
+    return go(f"{LINK_AGAIN}?for=request" if guest.request else LINK_AGAIN)
 
 
 def _end(desk: Desk) -> None:
