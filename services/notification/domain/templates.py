@@ -28,7 +28,31 @@ _FOOT = (
     "runs Lockgate for your partnership. Do not reply with case details by email."
 )
 
+_OWN_LINK_FOOT = (
+    "\n\nOpen your link: $link\n\n"
+    "The link is only for you. Please do not pass it on. This message holds no details on purpose. "
+    "If you did not expect it, or need help, contact the person who invited you."
+)
+_NO_PASSWORD = "\n\nYou do not need a password or an app. The page tells you how to get a code."  # noqa: S105
+
 _CHANGES = "/account/changes"
+
+_GUIDANCE = "The date comes from statutory guidance."
+_PRACTICE = "The date is the partnership's usual practice."
+_DEADLINES = {
+    "c1": ("notify the Panel of a serious incident", _GUIDANCE, "/cases"),
+    "c2": ("tell the safeguarding partners of a serious incident", _GUIDANCE, "/cases"),
+    "c3": ("notify the Secretary of State and Ofsted", _GUIDANCE, "/cases"),
+    "c4": ("ask agencies for their records", _PRACTICE, "/cases"),
+    "c5": ("send a rapid review to the Panel", _GUIDANCE, "/cases"),
+    "c6": (
+        "send an agency's return",
+        "The partnership set this date, and can give more time.",
+        "/",
+    ),
+    "c7": ("sign a rapid review", "It must reach the Panel on the same day.", "/decisions"),
+    "c10": ("publish a local review", _GUIDANCE, "/cases"),
+}
 
 _TEMPLATES: dict[str, Words] = {
     "account-changed": Words(
@@ -42,6 +66,32 @@ _TEMPLATES: dict[str, Words] = {
         "to you themselves. If you do not get it, or it does not work, tell the partnership's "
         "manager.",
     ),
+    "invited-to-case": Words(
+        "You are invited to Lockgate",
+        "The manager of a safeguarding partnership has added you to a case. Use the link within 7 "
+        "days to choose a password. You will also need an authenticator app on your phone.",
+    ),
+    "member-added": Words("You were added to a case", "A manager has given you a role on a case."),
+    "guest-request": Words(
+        "Records are requested from your agency",
+        "A safeguarding partnership asks your agency for records, or to say that you hold none. "
+        "The page says what is asked for, and by when.",
+    ),
+    "guest-link-renewed": Words(
+        "Your new link", "Here is a new link for you. The one that you had before does not work."
+    ),
+    "guest-waits": Words(
+        "Somebody needs a code from you",
+        "Somebody to whom a link was sent has asked for a code, and no text could bring it. "
+        "People on this case says who. Ring them and read out a code.",
+        "/cases",
+    ),
+    "agency-guest-added": Words(
+        "Somebody may answer one request for your agency",
+        "A partnership's manager has given somebody a link with which they can answer one request "
+        "for your agency. The site says who. If you do not know them, tell that manager now.",
+        _CHANGES,
+    ),
     "own-link-made": Words(
         "A link to reset your account was made",
         "An administrator has made a link that sets a new password and code for your account. If "
@@ -52,6 +102,18 @@ _TEMPLATES: dict[str, Words] = {
         "A password was set for your account",
         "A link was used to set the password of your account. If that was not you, somebody else "
         "can act in your name: ring the partnership's manager now.",
+        _CHANGES,
+    ),
+    "own-work-account": Words(
+        "A work account was connected to your account",
+        "Your account can be opened with a work account from here on. If that was not you, "
+        "somebody else can act in your name: ring the partnership's manager now.",
+        _CHANGES,
+    ),
+    "member-work-account": Words(
+        "Somebody on your case connected a work account",
+        "Somebody on one of your cases signs in with a work account from here on. The site says "
+        "who. Check with them that they did this themselves.",
         _CHANGES,
     ),
     "own-contact-changed": Words(
@@ -123,26 +185,131 @@ _TEMPLATES: dict[str, Words] = {
         "account was reset. If a system still needs it, make a new one.",
         "/api-tokens",
     ),
+    "case-referred": Words(
+        "An agency has referred a case",
+        "An agency has referred a case to the partnership. Nobody manages it yet. Take it on "
+        "under Cases and read the referral today: the Panel may have to be notified within 5 "
+        "working days.",
+        "/cases",
+    ),
+    "referral-received": Words(
+        "Your referral has arrived",
+        "The partnership has your referral. You will get another email when it has decided.",
+        "/refer",
+    ),
+    "referral-answered": Words(
+        "There is news of your referral",
+        "The partnership has decided on a case that you referred. The site says what.",
+        "/refer",
+    ),
+    "view-wanted": Words(
+        "Your view on a serious incident is needed",
+        "The local authority must decide whether to notify the Panel of an incident. Open the "
+        "case and give your organisation's view on the threshold.",
+        "/cases",
+    ),
+    "view-given": Words(
+        "A partner has given its view on the threshold",
+        "A safeguarding partner has given its view on one of your cases.",
+        "/cases",
+    ),
+    "threshold-decided": Words(
+        "The local authority has decided on the threshold",
+        "The local authority has decided whether one of your cases meets the threshold for a "
+        "notification. The site has the decision and its reasons.",
+        "/cases",
+    ),
+    "partners-told": Words(
+        "Notice to the safeguarding partners",
+        "The local authority has notified an incident, or is about to. You are told as a "
+        "safeguarding partner. Open the case to read the notification.",
+        "/cases",
+    ),
     "case-changed": Words(
         "One of your cases needs your attention",
         "Something was recorded on one of your cases. The site says what.",
     ),
+    "safety-actions-shared": Words(
+        "Immediate safety actions: please read them now",
+        "Actions for a child's immediate safety were shared with you ahead of the rapid review. "
+        "Open the case, then its rapid review: they stand first.",
+        "/cases",
+    ),
+    "safety-action-due": Words(
+        "An immediate safety action is due",
+        "An action for a child's immediate safety is due on $due_on and is not recorded as done. "
+        "Open the case, then its rapid review.",
+        "/cases",
+    ),
+    "family-not-told": Words(
+        "Can the family be told now?",
+        "It is on record that a family is not to be told yet, and that this is to be looked at "
+        "again on $due_on. Write to them, or record the reason and a new date.",
+        "/cases",
+    ),
+    "own-upload-refused": Words(
+        "Your upload could not be accepted",
+        "A file that you added to a case was not accepted and is not kept. The page on which you "
+        "added it says why and what to do next.",
+        "/cases",
+    ),
     "request-issued": Words(
         "Records are requested from your agency",
         "A safeguarding partnership asks your agency for records, or for a nil return if you hold "
-        "none. Please answer by $due_on.",
+        "none. Please answer by $due_on. The duty to answer is set by law; the date is set by the "
+        "partnership, which can give you more time.",
+        "/requests",
+    ),
+    "request-changed": Words(
+        "A request to your agency was changed",
+        "The partnership has changed who a request is about, its form or its contact. Read it "
+        "again before you answer.",
+        "/requests",
+    ),
+    "request-chased": Words(
+        "Your agency's return is still awaited",
+        "A safeguarding partnership still waits for your records, or for a nil return. The date "
+        "to answer by is $due_on. The duty to answer is set by law; the date is set by the "
+        "partnership. If you have sent all your files, choose 'That is everything'. If you need "
+        "more time, ask on the request's page.",
+        "/requests",
+    ),
+    "request-escalated": Words(
+        "An agency has not made its return",
+        "The manager of one of your cases asks you to take this up with the agency. Its date to "
+        "answer by is $due_on. That is the partnership's own date, not a statutory one, but the "
+        "rapid review depends on it. The case's page says which agency.",
+        "/cases",
+    ),
+    "question-for-agency": Words(
+        "There is a message about a request to your agency",
+        "The partnership has asked or answered a question. It does not change your date.",
+        "/requests",
+    ),
+    "question-for-manager": Words(
+        "An agency has written about a request",
+        "An agency has asked or answered a question on one of your cases.",
+        "/cases",
+    ),
+    "return-complete": Words(
+        "An agency has made its return",
+        "An agency has said that it has sent everything for one of your cases.",
+        "/cases",
+    ),
+    "return-recorded": Words(
+        "Your agency's return was recorded",
+        "The partnership has recorded that it has your agency's whole return. Your receipt is on "
+        "the site. If something is missing, you can still send it there.",
         "/requests",
     ),
     "upload-receipt": Words(
         "Your upload was accepted",
         "A file that you uploaded was checked, sealed and accepted. Your receipt is on the site.",
-        "/requests",
     ),
     "upload-refused": Words(
         "Your upload could not be accepted",
         "A file that you uploaded was not accepted and is not kept. The site says why and what to "
         "do next.",
-        "/requests",
     ),
     "nil-return-receipt": Words(
         "Your nil return was recorded",
@@ -209,9 +376,16 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "decision-blocked": Words(
         "The text of a decision must be changed",
-        "The text of a decision holds something that identifies a person. Change the text; the "
-        "partners must then sign the new decision. If a review pack with this text has not reached "
-        "the Panel yet, it will not be sent.",
+        "The text of a decision holds something that identifies a person. The words are marked. "
+        "Change the text; the partners must then sign the new decision. Or ask a second reader to "
+        "pass a false alarm. Until then a review pack with this text will not be sent.",
+        "/decisions",
+    ),
+    "words-to-read": Words(
+        "Marked words wait for a second reader",
+        "Words in a decision were marked because they may identify somebody. Their author thinks "
+        "that they do not, and asks you to read them. The decision waits for you.",
+        "/decisions",
     ),
     "annex-gone": Words(
         "The partners must sign a new decision",
@@ -221,9 +395,17 @@ _TEMPLATES: dict[str, Words] = {
         "/deliveries/",
     ),
     "clock-reminder": Words(
-        "A statutory clock needs your attention",
-        "A statutory clock on one of your cases is due soon or has passed. Due date: $due_on.",
+        "A deadline needs your attention",
+        "A deadline on one of your cases is near or has passed. Due date: $due_on.",
     ),
+    **{
+        f"clock-reminder-{code}": Words(
+            f"Deadline: {duty}",
+            f"The last day to {duty} is $due_on. {basis}",
+            path,
+        )
+        for code, (duty, basis, path) in _DEADLINES.items()
+    },
     "pack-waiting": Words(
         "A review pack is ready for the Panel",
         "A signed review pack is ready. It can be collected on the site.",
@@ -241,6 +423,29 @@ _TEMPLATES: dict[str, Words] = {
         "The Panel's signed receipt has arrived and is on the record.",
         "/board",
     ),
+    "pack-sent": Words(
+        "The review pack was sent to the Panel",
+        "The review pack was sent to the Panel's mailbox. When the Panel acknowledges it, the "
+        "manager records that on the case.",
+        "/board",
+    ),
+    "pack-code": Words(
+        "The Panel needs a code from you",
+        "The review pack was too large for an email, so the Panel was sent a link. Open the pack "
+        "on the case, make a code, and give it to the Panel's secretariat by telephone.",
+        "/board",
+    ),
+    "pack-rehearsed": Words(
+        "Rehearsal: the review pack was not sent",
+        "The review pack was put together and kept here. Nobody at the Panel was sent anything.",
+        "/board",
+    ),
+    "pack-delayed": Words(
+        "The review pack has not left yet",
+        "The review pack could not be sent so far. Lockgate keeps trying. If it is due, open the "
+        "pack on the case, download it, send it another way and record that you did.",
+        "/deliveries/",
+    ),
     "delivery-parked": Words(
         "Something could not be delivered",
         "A delivery failed several times and needs a person. Nothing was lost.",
@@ -254,8 +459,8 @@ def names() -> frozenset[str]:
     return frozenset(_TEMPLATES)
 
 
-def render(template: str, *, site: str, **dates: str) -> tuple[str, str]:
-    """Subject and body of a message, dates in words.
+def render(template: str, *, site: str, own_link: str = "", **dates: str) -> tuple[str, str]:
+    """Subject and body of a message, dates in words; ``own_link`` is a path instead of signing in.
 
     Raises Invalid ``template-unknown``, and ``template-dates`` when a date that it needs is not
     given.
@@ -265,8 +470,10 @@ def render(template: str, *, site: str, **dates: str) -> tuple[str, str]:
     except KeyError as error:
         raise Invalid("template-unknown", "There is no such message.") from error
     shown = {name: _in_words(value) for name, value in dates.items()}
+    foot = _OWN_LINK_FOOT if own_link else _FOOT
+    text = words.body + (_NO_PASSWORD if own_link.startswith("/link/") else "") + foot
     try:
-        body = Template(words.body + _FOOT).substitute(link=site.rstrip("/") + words.path, **shown)
+        body = Template(text).substitute(link=site.rstrip("/") + (own_link or words.path), **shown)
     except KeyError as error:
         raise Invalid("template-dates", "The message lacks a date that it names.") from error
     return words.subject, body
@@ -294,6 +501,7 @@ def subject_of(template: str) -> str:
 
 _REASONS = {
     "contact-unknown": "No address is known for this person yet.",
+    "guest-without-email": "This person gets no emails. Tell them yourself.",
     "contact-empty": "This person has no email address. Ask an administrator to add one.",
     "mail-address": "The email address does not work. Ask an administrator to correct it.",
     "mail-unavailable": "The mail server does not answer, or asks to come later.",
@@ -304,6 +512,14 @@ _REASONS = {
     "mail-refused": "The mail server refuses this email. Tell an administrator.",
     "panel-certificate": "The certificate of the Panel's gateway cannot be verified. Tell an "
     "administrator.",
+    "mail-tls": "The mail server offers no encrypted connection, and the pack does not leave "
+    "without one. Tell an administrator.",
+    "smime-certificate": "The certificate that the pack is encrypted to has expired or cannot be "
+    "used. Tell an administrator.",
+    "panel-address": "The mail server refuses the Panel's address. Tell an administrator.",
+    "sent-another-way": "The manager recorded that it went another way.",
+    "text-not-typesettable": "Its text could not be typeset. Tell an administrator.",
+    "out-of-date": "What it says was no longer true when it could have gone.",
     "panel-unreachable": "The Panel's gateway does not answer.",
     "panel-busy": "The Panel's gateway asks to come later.",
     "panel-refused": "The Panel's gateway refused the pack. Ask the Panel's secretariat why.",

@@ -90,8 +90,16 @@ def on_told_event(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
     telling = TELLINGS[event.type]
     if telling.named and event.body[telling.named] in names():
         telling = replace(telling, template=event.body[telling.named])
-    if event.type == "clock.changed" and event.body["state"] not in REMINDING_STATES:
-        return
+    if event.type == "clock.changed":
+        if event.body["state"] not in REMINDING_STATES:
+            return
+        own = f"{telling.template}-{event.body['code'].lower()}"
+        telling = replace(telling, template=own if own in names() else telling.template)
+    if event.body.get("agency") == "partnership":  # its own documents answer no request
+        if event.type == "document.accepted":
+            return
+        if event.type == "document.refused":
+            telling = replace(telling, template="own-upload-refused")
     if event.type == "decision.blocked" and event.body["decision"].startswith(_DISSENT):
         return  # its signatory puts it in other words; an edit would void the other signatures
     dates = {name: str(event.body[field])[:10] for name, field in (telling.dates or {}).items()}
@@ -214,7 +222,7 @@ def tell_all(
 
 def say_settled(delivery: Delivery, uow: UnitOfWork) -> None:
     """Tell the board of the case when a delivery that is taken up or stopped was parked."""
-    if delivery.state is DeliveryState.PARKED and delivery.case:
+    if delivery.needs_a_person and delivery.case:
         uow.emit(
             "delivery.settled",
             case=delivery.case,

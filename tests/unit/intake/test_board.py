@@ -78,7 +78,7 @@ def test_the_case_page_shows_documents_by_their_own_name_and_stage(room):
         )
     with room.units() as uow:
         shown = case_page.documents_of(request=document.request, uow=uow, desk=room.desk)[0]
-    assert shown.stage_words == "Withdrawn: quarantined"
+    assert shown.stage_words == "Taken back: closed to everybody"
 
 
 def test_an_agency_sees_its_own_requests_only(room):

@@ -266,7 +266,7 @@ def test_the_receipt_of_an_earlier_pack_leaves_the_next_notification_open(room):
     assert states == [ClockState.STOPPED, ClockState.RUNNING]
     with room.units() as uow:
         row = board_row(uow.get(Case, case), uow=uow, desk=room.desk)
-    assert row.next.words == "Ask agencies for their records"
+    assert row.next.task == "register"
 
 
 def test_clearances_reach_the_decision_or_the_dissent(room):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import event
 
+from services.intake.review.domain.clocks import ClockCode
 from services.notification.domain.backoff import PARK_AFTER, STEPS, next_attempt
 from services.notification.domain.records import UNLOGGED, DeliveryKind, DeliveryState
 from services.notification.domain.templates import names, reason_of, render, subject_of
@@ -142,12 +143,21 @@ def test_a_clock_reminds_only_when_it_is_near_or_late(room: Room):
     room.hear("clock.changed", state="running", **body)
     assert room.deliveries() == []
     room.hear("clock.changed", state="due-soon", **body)
-    assert [one.template for one in room.deliveries()] == ["clock-reminder"]
+    assert [one.template for one in room.deliveries()] == ["clock-reminder-c1"]
+
+
+@pytest.mark.parametrize("code", ClockCode)
+def test_a_reminder_says_which_deadline_is_meant(code):
+    """Each clock has words of its own, and local practice is not called statutory."""
+    subject, body = render(f"clock-reminder-{code.lower()}", site="", due_on="2026-03-16")
+    assert subject.startswith("Deadline: ")
+    assert "16 March 2026" in body
+    assert ("statutory" in body) == (code not in {"C4", "C6", "C7"})
 
 
 def test_a_reminder_leads_each_role_to_its_own_first_page():
     """Agencies are reminded too, and may not open the board."""
-    _, body = render("clock-reminder", site="https://x.example", due_on="2026-03-16")
+    _, body = render("clock-reminder-c6", site="https://x.example", due_on="2026-03-16")
     assert "Sign in: https://x.example/\n" in body
 
 

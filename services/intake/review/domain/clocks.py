@@ -1,21 +1,25 @@
 """The clocks of a case: from recorded facts to what people see.
 
-Facts are append-only: what happened, when it happened, when it was recorded, by whom. A correction
-is a later fact of the same kind; the earlier one stays. A clock is never stored as running or
-stopped: it is reckoned from the facts, the holidays and the present every time, so that it cannot
-drift from its evidence.
+A clock is a row of ``RULES``. It is never stored as running or stopped: it is reckoned from the
+facts, the holidays and the present every time, so that it cannot drift from its evidence.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date
 from enum import StrEnum
 from functools import lru_cache
 
 from services.intake.review.domain import due_dates
 from services.intake.review.domain.due_dates import Due, RuleSet
+from services.intake.review.domain.facts import (
+    ClockFact,
+    FactKind,
+    Timeline,
+    check_fact,  # noqa: F401 - a name of 0.1.0
+)
 from shared.domain.calendar import (
     Calendar,
     Holiday,
@@ -23,55 +27,9 @@ from shared.domain.calendar import (
     local_date,
     working_days_between,
 )
-from shared.domain.errors import Conflict, Invalid
 
 _KEPT = 1024
 """How many clocks are kept as reckoned: the same facts say the same all day."""
-
-
-class FactKind(StrEnum):
-    """What can happen that starts, stops or explains a clock."""
-
-    AWARE = "aware"
-    SIN_SENT = "sin-sent"
-    SIN_WITHDRAWN = "sin-withdrawn"
-    PANEL_RECEIVED = "panel-received"
-    REVIEW_LATE_REASON = "review-late-reason"
-    LCSPR_DECIDED = "lcspr-decided"
-    LCSPR_PUBLISHED = "lcspr-published"
-    DELAY_NOTICE = "delay-notice"
-    THRESHOLD_MET = "threshold-met"
-    THRESHOLD_NOT_MET = "threshold-not-met"
-    SERIOUS_INCIDENT = "serious-incident"
-    DEATH_WITHOUT_REVIEW = "death-without-review"
-    PARTNERS_TOLD = "partners-told"
-    REQUESTS_ISSUED = "requests-issued"
-    SIGNED_OFF = "signed-off"
-    PANEL_SENT = "panel-sent"
-    LCSPR_DROPPED = "lcspr-dropped"
-    CASE_CLOSED = "case-closed"
-    CASE_REOPENED = "case-reopened"
-
-
-@dataclass(frozen=True, slots=True)
-class ClockFact:
-    """One thing that happened on a case; never edited.
-
-    ``happened_at`` is when it was so, ``recorded_at`` when it was written down. ``reason`` is
-    sealed. ``evidence`` is the id of what proves it (a receipt, say); ``forecast_on`` is the new
-    date of a delay notice.
-    """
-
-    id: str
-    case: str
-    kind: FactKind
-    happened_at: datetime
-    recorded_at: datetime
-    recorded_by: str
-    back_dated: bool = False
-    sealed_reason: bytes | None = None
-    evidence: str = ""
-    forecast_on: date | None = None
 
 
 class ClockCode(StrEnum):
@@ -81,6 +39,10 @@ class ClockCode(StrEnum):
     C5 = "C5"
     C6 = "C6"
     C10 = "C10"
+    C2 = "C2"
+    C3 = "C3"
+    C4 = "C4"
+    C7 = "C7"
 
     @property
     def called(self) -> str:
@@ -90,6 +52,10 @@ class ClockCode(StrEnum):
 
 _TITLES = {
     ClockCode.C1: "Notify the Panel",
+    ClockCode.C2: "Tell the safeguarding partners",
+    ClockCode.C3: "Notify the Secretary of State and Ofsted",
+    ClockCode.C4: "Ask agencies for records",
+    ClockCode.C7: "Partners sign",
     ClockCode.C5: "Rapid review to the Panel",
     ClockCode.C6: "Agency return",
     ClockCode.C10: "Local review published",
@@ -113,7 +79,8 @@ class ClockView:
 
     ``remaining`` counts working days from today (exclusive) to the due date (inclusive), negative
     when late. ``on_time`` is None until the clock stops. ``ended`` says how it stopped. ``duty`` is
-    what else must be done by a certain day, in a sentence.
+    what else must be done by a certain day, in a sentence. A ``needless`` clock stopped without its
+    work being done; one that ``applies`` not belongs to another kind of notification.
     """
 
     code: ClockCode
@@ -127,58 +94,13 @@ class ClockView:
     forecast_on: date | None = None
     back_dated: bool = False
     duty: str = ""
+    applies: bool = True
+    needless: bool = False
 
     @property
     def is_open(self) -> bool:
         """Whether somebody still has to act on it."""
         return self.state not in {ClockState.STOPPED, ClockState.NOT_STARTED}
-
-
-_ANSWERS = frozenset({FactKind.SIN_SENT, FactKind.SIN_WITHDRAWN, FactKind.REVIEW_LATE_REASON})
-
-
-@dataclass(frozen=True, slots=True)
-class Timeline:
-    """The facts that hold: the last recorded of each kind.
-
-    A notification, its withdrawal and the reason for a late review answer the awareness before
-    them. A later awareness starts the clocks anew, so they do not hold for it. Neither does the
-    receipt of a pack that left for an earlier notification.
-    """
-
-    holding: tuple[ClockFact, ...]
-
-    @classmethod
-    def of(cls, facts: Iterable[ClockFact]) -> Timeline:
-        """The facts that hold among all that were ever recorded."""
-        last: dict[FactKind, ClockFact] = {}
-        for fact in sorted(facts, key=lambda one: (one.recorded_at, one.id)):
-            last[fact.kind] = fact
-        aware = last.get(FactKind.AWARE)
-        if aware:
-            for kind in _ANSWERS & last.keys():
-                if last[kind].happened_at < aware.happened_at:
-                    del last[kind]
-        sent, received = last.get(FactKind.SIN_SENT), last.get(FactKind.PANEL_RECEIVED)
-        if received and (sent is None or received.recorded_at < sent.recorded_at):
-            del last[FactKind.PANEL_RECEIVED]
-        return cls(tuple(last.values()))
-
-    def fact(self, kind: FactKind) -> ClockFact | None:
-        """The fact of this kind that holds, if any."""
-        return next((fact for fact in self.holding if fact.kind is kind), None)
-
-    def withdrawal(self) -> ClockFact | None:
-        """The withdrawal of the notification, unless one was sent again since."""
-        gone, sent = self.fact(FactKind.SIN_WITHDRAWN), self.fact(FactKind.SIN_SENT)
-        if gone and sent and sent.recorded_at > gone.recorded_at:
-            return None
-        return gone
-
-    def on(self, kind: FactKind) -> date | None:
-        """The London date of that fact."""
-        fact = self.fact(kind)
-        return local_date(fact.happened_at) if fact else None
 
 
 def state_on(today: date, due: Due, stopped_on: date | None, *, explained: bool) -> ClockState:
@@ -218,59 +140,23 @@ def view(
     )
 
 
-def _waiting(code: ClockCode, for_what: str) -> ClockView:
-    return ClockView(code, ClockState.NOT_STARTED, waits_for=for_what)
+@dataclass(frozen=True, slots=True)
+class Rule:
+    """One clock: the fact that starts it, how it counts, and the facts that stop it.
 
-
-def c1(times: Timeline, today: date, calendar: Calendar) -> ClockView:
-    """C1: from awareness to the serious incident notification."""
-    aware = times.fact(FactKind.AWARE)
-    if aware is None:
-        return _waiting(ClockCode.C1, "the day the local authority became aware")
-    due = due_dates.notification(local_date(aware.happened_at), calendar)
-    sent = times.fact(FactKind.SIN_SENT)
-    return view(ClockCode.C1, due, today, calendar, stop=sent, back_dated=aware.back_dated)
-
-
-def c5(times: Timeline, rules: RuleSet, today: date, calendar: Calendar) -> ClockView:
-    """C5: from the rule-set's start to the Panel's receipt of the pack (or a withdrawn SIN).
-
-    A meeting held does not stop it. It has no pause: late with a recorded reason is still late.
+    It is done, in time or late, at the first of ``stops``; one of ``ends`` makes it needless. A
+    clock ``of_review`` starts where the case's rule-set starts the rapid review. ``death`` says
+    that it runs only with, or only without, a death that is notified with no rapid review.
     """
-    from_sent = rules is RuleSet.FROM_NOTIFICATION
-    start = times.fact(FactKind.SIN_SENT if from_sent else FactKind.AWARE)
-    if start is None:
-        return _waiting(
-            ClockCode.C5,
-            "the notification to be sent" if from_sent else "the day of becoming aware",
-        )
-    due = due_dates.rapid_review(local_date(start.happened_at), calendar)
-    stop = times.fact(FactKind.PANEL_RECEIVED) or times.withdrawal()
-    return view(
-        ClockCode.C5,
-        due,
-        today,
-        calendar,
-        stop=stop,
-        explained=times.fact(FactKind.REVIEW_LATE_REASON),
-        back_dated=start.back_dated,
-    )
 
-
-def c10(times: Timeline, today: date, calendar: Calendar) -> ClockView:
-    """C10: from the decision to initiate a local review to its publication."""
-    decided = times.on(FactKind.LCSPR_DECIDED)
-    if decided is None:
-        return _waiting(ClockCode.C10, "a decision to commission a local review")
-    clock = view(
-        ClockCode.C10,
-        due_dates.local_review(decided, calendar),
-        today,
-        calendar,
-        stop=times.fact(FactKind.LCSPR_PUBLISHED),
-        explained=times.fact(FactKind.DELAY_NOTICE),
-    )
-    return replace(clock, duty=_duty_of_publishing(clock, today, calendar))
+    starts: FactKind
+    count: Callable[[date, Calendar], Due]
+    stops: tuple[FactKind, ...]
+    ends: tuple[FactKind, ...] = ()
+    explains: tuple[FactKind, ...] = ()
+    of_review: bool = False
+    death: bool | None = None
+    duty: Callable[[ClockView, date, Calendar], str] | None = None
 
 
 def _duty_of_publishing(clock: ClockView, today: date, calendar: Calendar) -> str:
@@ -287,6 +173,101 @@ def _duty_of_publishing(clock: ClockView, today: date, calendar: Calendar) -> st
     return f"{copies}: if they go today, you can publish on {in_words(first)}."
 
 
+_F = FactKind
+_OVER = (_F.CASE_CLOSED, _F.THRESHOLD_NOT_MET)
+_PAST = (*_OVER, _F.SIN_WITHDRAWN, _F.PANEL_SENT, _F.PANEL_RECEIVED)
+
+RULES: Mapping[ClockCode, Rule] = {
+    ClockCode.C1: Rule(_F.AWARE, due_dates.notification, (_F.SIN_SENT,), _OVER, death=False),
+    ClockCode.C2: Rule(
+        _F.AWARE, due_dates.notification, (_F.PARTNERS_TOLD,), (*_PAST, _F.SIGNED_OFF), death=False
+    ),
+    ClockCode.C3: Rule(
+        _F.AWARE, due_dates.notification, (_F.SIN_SENT,), (_F.CASE_CLOSED,), death=True
+    ),
+    ClockCode.C4: Rule(
+        _F.SIN_SENT, due_dates.requests, (_F.REQUESTS_ISSUED,), (*_PAST, _F.SIGNED_OFF), death=False
+    ),
+    ClockCode.C7: Rule(
+        _F.SIN_SENT, due_dates.sign_off, (_F.SIGNED_OFF,), _PAST, of_review=True, death=False
+    ),
+    ClockCode.C5: Rule(
+        _F.SIN_SENT,
+        due_dates.rapid_review,
+        (_F.PANEL_SENT, _F.PANEL_RECEIVED),
+        (*_OVER, _F.SIN_WITHDRAWN),
+        explains=(_F.REVIEW_LATE_REASON,),
+        of_review=True,
+        death=False,
+    ),
+    ClockCode.C10: Rule(
+        _F.LCSPR_DECIDED,
+        due_dates.local_review,
+        (_F.LCSPR_PUBLISHED,),
+        (_F.CASE_CLOSED,),
+        explains=(_F.DELAY_NOTICE,),
+        duty=_duty_of_publishing,
+    ),
+}
+"""Every clock of a case, in the order of the work. None has a pause: late with a reason is late."""
+
+_WAITS_FOR = {
+    _F.AWARE: "the day the local authority became aware",
+    _F.SIN_SENT: "the notification to be sent",
+    _F.LCSPR_DECIDED: "a decision to commission a local review",
+}
+_DEFAULT = RuleSet.FROM_NOTIFICATION
+
+
+def reckon(
+    code: ClockCode, times: Timeline, rules: RuleSet, today: date, calendar: Calendar
+) -> ClockView:
+    """One clock of the table as of ``today``."""
+    rule = RULES[code]
+    if rule.death is not None and rule.death != bool(times.fact(_F.DEATH_WITHOUT_REVIEW)):
+        waits = "another kind of notification"
+        return ClockView(code, ClockState.NOT_STARTED, waits_for=waits, applies=False)
+    starts = _F.AWARE if rule.of_review and rules is RuleSet.FROM_AWARENESS else rule.starts
+    start = times.fact(starts)
+    if start is None:
+        return ClockView(code, ClockState.NOT_STARTED, waits_for=_WAITS_FOR[starts])
+    stop = times.first(rule.stops)
+    clock = view(
+        code,
+        rule.count(local_date(start.happened_at), calendar),
+        today,
+        calendar,
+        stop=stop or times.first(rule.ends),
+        explained=times.first(rule.explains),
+        back_dated=start.back_dated,
+    )
+    if clock.stopped_on and not stop:
+        return replace(clock, needless=True)
+    return replace(clock, duty=rule.duty(clock, today, calendar)) if rule.duty else clock
+
+
+def c1(times: Timeline, today: date, calendar: Calendar) -> ClockView:
+    """C1: from awareness to the serious incident notification."""
+    return reckon(ClockCode.C1, times, _DEFAULT, today, calendar)
+
+
+def c5(times: Timeline, rules: RuleSet, today: date, calendar: Calendar) -> ClockView:
+    """C5: from the rule-set's start to the sending of the pack; a meeting does not stop it."""
+    return reckon(ClockCode.C5, times, rules, today, calendar)
+
+
+def c10(times: Timeline, today: date, calendar: Calendar) -> ClockView:
+    """C10: from the decision to initiate a local review to its publication."""
+    return reckon(ClockCode.C10, times, _DEFAULT, today, calendar)
+
+
+def is_over(times: Timeline) -> bool:
+    """Whether the case was closed, or ended because the threshold is not met."""
+    if times.fact(_F.DEATH_WITHOUT_REVIEW):
+        return times.fact(_F.CASE_CLOSED) is not None
+    return times.first(_OVER) is not None
+
+
 @lru_cache(_KEPT)
 def c6(
     day0: date,
@@ -301,69 +282,45 @@ def c6(
     return view(ClockCode.C6, due, today, calendar, stopped_on=answered_on)
 
 
+MAIN = (ClockCode.C1, ClockCode.C5, ClockCode.C10)
+STATUTORY = frozenset({*MAIN, ClockCode.C3})
+"""The clocks of a notification, the rapid review and the local review; they order the board."""
+
+
 def case_clocks(
     facts: Iterable[ClockFact], rules: RuleSet, today: date, calendar: Calendar
 ) -> tuple[ClockView, ...]:
     """C1, C5 and C10 of one case as of ``today``."""
-    return _case_clocks(tuple(facts), rules, today, calendar)
+    return tuple(one for one in every_clock(facts, rules, today, calendar) if one.code in MAIN)
+
+
+def all_clocks(
+    facts: Iterable[ClockFact], rules: RuleSet, today: date, calendar: Calendar
+) -> tuple[ClockView, ...]:
+    """The clocks that apply to one case as of ``today``; C6 is each request's own."""
+    return tuple(one for one in every_clock(facts, rules, today, calendar) if one.applies)
+
+
+def every_clock(
+    facts: Iterable[ClockFact], rules: RuleSet, today: date, calendar: Calendar
+) -> tuple[ClockView, ...]:
+    """Every clock of the table, also those that do not apply."""
+    return _every_clock(tuple(facts), rules, today, calendar)
 
 
 @lru_cache(_KEPT)
-def _case_clocks(
+def _every_clock(
     facts: tuple[ClockFact, ...], rules: RuleSet, today: date, calendar: Calendar
 ) -> tuple[ClockView, ...]:
     times = Timeline.of(facts)
-    return (
-        c1(times, today, calendar),
-        c5(times, rules, today, calendar),
-        c10(times, today, calendar),
-    )
+    return tuple(reckon(code, times, rules, today, calendar) for code in RULES)
 
 
-def check_fact(
-    kind: FactKind, happened_at: datetime, now: datetime, reason: str, times: Timeline
-) -> bool:
-    """Whether the fact is back-dated (recorded on a later London day than it happened).
-
-    Raises Invalid ``fact-in-future``, ``fact-before-start`` (a notification before awareness, a
-    withdrawal before the notification), or ``reason-required``: back-dated awareness, a withdrawn
-    notification, a late reason and a delay notice all need one. Raises Conflict ``pack-received``
-    for awareness after a notification whose pack the Panel holds: the case takes no other.
-    """
-    if happened_at > now:
-        raise Invalid("fact-in-future", "The time must not lie in the future.")
-    _check_order(kind, happened_at, times)
-    back_dated = local_date(happened_at) < local_date(now)
-    if not reason.strip() and (kind in _NEED_REASON or (kind is FactKind.AWARE and back_dated)):
-        raise Invalid("reason-required", "Give the reason; it is kept with the record.")
-    return back_dated
-
-
-_NEED_REASON = frozenset(
-    {FactKind.SIN_WITHDRAWN, FactKind.REVIEW_LATE_REASON, FactKind.DELAY_NOTICE}
-)
-_AFTER = {
-    FactKind.SIN_SENT: FactKind.AWARE,
-    FactKind.SIN_WITHDRAWN: FactKind.SIN_SENT,
-    FactKind.PANEL_RECEIVED: FactKind.SIN_SENT,
-    FactKind.LCSPR_PUBLISHED: FactKind.LCSPR_DECIDED,
-    FactKind.DELAY_NOTICE: FactKind.LCSPR_DECIDED,
+_ENDED: Mapping[str, str] = {
+    FactKind.SIN_WITHDRAWN: "notification withdrawn",
+    FactKind.THRESHOLD_NOT_MET: "threshold not met",
+    FactKind.CASE_CLOSED: "case closed",
 }
-
-
-def _check_order(kind: FactKind, happened_at: datetime, times: Timeline) -> None:
-    sent, received = times.fact(FactKind.SIN_SENT), times.fact(FactKind.PANEL_RECEIVED)
-    if kind is FactKind.AWARE and sent and received and happened_at > sent.happened_at:
-        raise Conflict(
-            "pack-received",
-            "The Panel already holds the pack of this case. Open a new case for a new incident.",
-        )
-    earlier = _AFTER.get(kind)
-    if earlier is None:
-        return
-    before = times.fact(earlier)
-    if before is None or happened_at < before.happened_at:
-        raise Invalid("fact-before-start", "Record what comes before this first; check both times.")
 
 
 def _days(count: int) -> str:
@@ -375,8 +332,8 @@ def remaining_in_words(clock: ClockView) -> str:
     if clock.state is ClockState.NOT_STARTED:
         return "not started"
     if clock.state is ClockState.STOPPED:
-        if clock.ended == FactKind.SIN_WITHDRAWN:
-            return "stopped: notification withdrawn"
+        if clock.needless or clock.ended == FactKind.SIN_WITHDRAWN:
+            return f"stopped: {_ENDED.get(clock.ended, 'no longer needed')}"
         return "done on time" if clock.on_time else "done late"
     if clock.state is ClockState.DUE_TODAY:
         return "due today"
@@ -419,6 +376,7 @@ def explain(clock: ClockView) -> Explanation:
     said = [f"Day 0 is {in_words(due.day0)}; the last day is {due.rule} after it."]
     if not due.rule.startswith("working day"):
         said = [f"Counted from {in_words(due.day0)}: {due.rule}."]
+    said += ["This date is usual practice, not law."] if clock.code in _PRACTICE else []
     if due.excluded:
         said.append(f"Not counted: {holidays_in_words(due.excluded)}.")
     if due.target_on != due.due_on:
@@ -439,4 +397,5 @@ def explain(clock: ClockView) -> Explanation:
     return Explanation(headline(clock), tuple(said))
 
 
+_PRACTICE = frozenset({ClockCode.C4, ClockCode.C7})
 _AREAS = {"england-and-wales": "England and Wales", "united-kingdom": "the whole United Kingdom"}

@@ -1,12 +1,12 @@
 """When things are due. One pure function per statutory or guidance clock.
 
-Where a paragraph or section is known it is named. Local practice (C6) is shown as such and may be
-changed per request; the rest is not negotiable in the product.
+Where a paragraph or section is known it is named. Local practice (C4, C6, C7) is shown as such,
+and C6 may be changed per request; the rest is not negotiable in the product.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum
 
@@ -24,6 +24,8 @@ from shared.domain.calendar import (
 
 NOTIFY_DAYS = 5
 RAPID_REVIEW_DAYS = 15
+REQUEST_DAYS = 1
+SIGN_OFF_TARGET_DAYS = 12
 RETURN_TARGET_DAYS = 7
 RETURN_HARD_DAYS = 10
 REVIEW_MONTHS = 6
@@ -98,6 +100,17 @@ def notification(aware_on: date, calendar: Calendar) -> Due:
 def rapid_review(started_on: date, calendar: Calendar) -> Due:
     """C5: rapid review with the Panel by working day 15 after the day its rule-set names."""
     return _working_days(started_on, RAPID_REVIEW_DAYS, calendar)
+
+
+def requests(sin_sent_on: date, calendar: Calendar) -> Due:
+    """C4 (local practice): agencies are asked by working day 1 after the notification."""
+    return _working_days(sin_sent_on, REQUEST_DAYS, calendar)
+
+
+def sign_off(started_on: date, calendar: Calendar) -> Due:
+    """C7 (local practice): the partners sign from working day 12, and by the last day of C5."""
+    target = add_working_days(started_on, SIGN_OFF_TARGET_DAYS, calendar)
+    return replace(rapid_review(started_on, calendar), target_on=target)
 
 
 def return_day0(issued_on: date, sin_sent_on: date | None, calendar: Calendar) -> date:

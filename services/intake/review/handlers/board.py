@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import threading
 import time
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from services.intake.domain.documents import (
     DeliveryNote,
@@ -25,33 +25,40 @@ from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.handlers.desk import Desk
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import (
+    MAIN,
+    STATUTORY,
     ClockFact,
     ClockState,
     ClockView,
     Explanation,
-    case_clocks,
+    FactKind,
+    Timeline,
+    every_clock,
     explain,
     headline,
+    is_over,
 )
 from services.intake.review.domain.decisions import (
+    CaseSeat,
     Decision,
     DecisionState,
     DecisionVersion,
-    Seat,
     Signature,
-    missing_seats,
+    unsigned,
     version_id,
 )
 from services.intake.review.domain.next_step import CaseNow, Step, next_step
-from services.intake.review.handlers.clockwork import return_clock
+from services.intake.review.handlers.clockwork import implied_facts, return_clock
+from services.intake.review.handlers.progress import Progress, by
+from services.intake.review.handlers.seats import seats_by_case
 from shared.domain.calendar import Calendar
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 ROWS = 25
 _LATE = frozenset({ClockState.LATE, ClockState.LATE_EXPLAINED})
 _TROUBLE = (WorkStage.BLOCKED, WorkStage.QUARANTINED)
+_IN_HAND = (WorkStage.WAITING, WorkStage.READING, WorkStage.SUBMITTED, WorkStage.APPROVED)
 _SET_ASIDE = (DocumentState.WITHDRAWN, DocumentState.REPLACED)
-_T = TypeVar("_T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +111,21 @@ class BoardRow:
     failed_deliveries: int
     next: Step
     managed: bool
+    now: CaseNow | None = None
+
+    @property
+    def all_clocks(self) -> tuple[ShownClock, ...]:
+        """Every clock that applies to the case; ``clocks`` are C1, C5 and C10."""
+        return tuple(ShownClock(one) for one in self.now.clocks if one.applies) if self.now else ()
+
+    @property
+    def pressing(self) -> tuple[ShownClock, ...]:
+        """The clocks that the board shows: those of the law once started, others while late."""
+        return tuple(
+            one
+            for one in self.all_clocks
+            if one.view.state in _LATE or (one.view.due and one.view.code in STATUTORY)
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,6 +222,8 @@ class _Gathered:
     signatures: Mapping[str, list[Signature]]
     annexes_gone: frozenset[str]
     managed: frozenset[str]
+    seats: Mapping[str, Sequence[CaseSeat]]
+    progress: Progress
 
     def in_stage(self, case: str, *stages: WorkStage) -> int:
         """How many standing documents of the case are at one of these stages."""
@@ -216,19 +240,21 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
     return _Gathered(
         today,
         calendar,
-        facts=_by("case", uow.find(ClockFact, case=ids)),
-        requests=_by("case", requests),
+        facts=by("case", uow.find(ClockFact, case=ids)),
+        requests=by("case", requests),
         names=desk.staff.agency_names({one.agency for one in requests}, uow),
         stages=_stages(ids, aside, uow),
         deliveries=_failed_deliveries(ids, uow),
-        decisions=_by("case", decisions),
-        signatures=_by("decision", uow.find(Signature, decision=signed, order_by="signed_at")),
+        decisions=by("case", decisions),
+        signatures=by("decision", uow.find(Signature, decision=signed, order_by="signed_at")),
         annexes_gone=frozenset(
             one.decision
             for one in uow.find(DecisionVersion, id=current)
             if not set(aside).isdisjoint(one.annexes)
         ),
         managed=desk.staff.managed(ids, uow),
+        seats=seats_by_case(ids, uow),
+        progress=Progress.of(ids, set(aside), uow),
     )
 
 
@@ -250,21 +276,22 @@ def _failed_deliveries(ids: Sequence[str], uow: UnitOfWork) -> Mapping[str, int]
     return found
 
 
-def _by(field: str, records: Sequence[_T]) -> dict[str, list[_T]]:
-    found = defaultdict[str, list[_T]](list)
-    for record in records:
-        found[getattr(record, field)].append(record)
-    return found
-
-
 def _row(case: Case, gathered: _Gathered) -> BoardRow:
     gone = case.state is CaseState.DESTROYED
-    facts = gathered.facts.get(case.id, [])
-    clocks = case_clocks(facts, case.rule_set, gathered.today, gathered.calendar)
-    requests = gathered.requests.get(case.id, [])
+    requests, decisions = gathered.requests.get(case.id, []), gathered.decisions.get(case.id, [])
+    facts = [*gathered.facts.get(case.id, []), *implied_facts(requests, decisions)]
+    clocks, times = (
+        every_clock(facts, case.rule_set, gathered.today, gathered.calendar),
+        Timeline.of(facts),
+    )
     asked = [one for one in requests if one.state is not RequestState.CANCELLED]
-    late = () if gone else tuple(_late(asked, gathered))
-    decision = next(iter(gathered.decisions.get(case.id, [])), None)
+    over = (
+        ("the case is closed" if times.fact(FactKind.CASE_CLOSED) else "the threshold is not met")
+        if is_over(times)
+        else ""
+    )
+    late = () if gone or over else tuple(_late(asked, gathered))
+    decision, seats = next(iter(decisions), None), gathered.seats[case.id]
     now = CaseNow(
         clocks=clocks,
         requests=len(asked),
@@ -273,21 +300,29 @@ def _row(case: Case, gathered: _Gathered) -> BoardRow:
         troubled=gathered.in_stage(case.id, *_TROUBLE),
         to_redact=gathered.in_stage(case.id, WorkStage.PROPOSED),
         decision=_stage(decision),
-        seats_missing=_missing(decision, gathered) if decision else (),
+        seats_missing=_missing(decision, seats, gathered) if decision else (),
         annex_gone=decision is not None and decision.id in gathered.annexes_gone,
         destroyed=gone,
+        lacks=frozenset(gathered.progress.lacks(case.id, times, seats)),
+        questions=gathered.progress.questions(case.id, {one.id for one in asked}),
+        documents=gathered.in_stage(case.id, *WorkStage),
+        in_hand=gathered.in_stage(case.id, *_IN_HAND),
+        review=gathered.progress.review(case.id),
+        parked=gathered.deliveries.get(case.id, 0),
+        over=over,
     )
     return BoardRow(
         case=case,
-        clocks=() if gone else tuple(map(ShownClock, clocks)),
+        clocks=() if gone else tuple(ShownClock(one) for one in clocks if one.code in MAIN),
         late=late,
         requests=len(asked),
         answered=sum(one.state.is_answer for one in asked),
-        documents=gathered.in_stage(case.id, *WorkStage),
+        documents=now.documents,
         troubled=now.troubled,
-        failed_deliveries=gathered.deliveries.get(case.id, 0),
+        failed_deliveries=now.parked,
         next=next_step(now),
         managed=gone or case.id in gathered.managed,
+        now=None if gone else now,
     )
 
 
@@ -310,9 +345,11 @@ def _stage(decision: Decision | None) -> DecisionState | None:
     return DecisionState.BLOCKED if decision.must_change else decision.state
 
 
-def _missing(decision: Decision, gathered: _Gathered) -> tuple[Seat, ...]:
+def _missing(
+    decision: Decision, seats: Sequence[CaseSeat], gathered: _Gathered
+) -> tuple[CaseSeat, ...]:
     signed = gathered.signatures.get(decision.id, [])
-    return missing_seats([one for one in signed if one.version == decision.version])
+    return unsigned(seats, [one for one in signed if one.version == decision.version])
 
 
 # --- requests -------------------------------------------------------------------------------------

@@ -12,6 +12,7 @@ from datetime import date, datetime
 from typing import Any
 
 from services.intake.domain.requests import AgencyRequest
+from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import Desk
 from services.intake.review.domain.case_records import CaseRecord, Field, Values, check_values
 from services.intake.review.domain.cases import Case, CaseState
@@ -83,6 +84,10 @@ class Kind:
     """Raises WrongFields for answers that do not go together."""
     then: Callable[[CaseRecord, Values, Recording], None] | None = None
     """What else follows, in the same transaction."""
+    shown_on: str = ""
+    """The page of the case that the form leads back to. With ``about``, only it shows records."""
+    again: str = "Add another"
+    """The heading of the empty form below earlier records."""
 
     def fields_for(self, at: Recording) -> tuple[Field, ...]:
         """The questions on this case."""
@@ -162,7 +167,7 @@ def _tell(notice: Notice | None, record: CaseRecord, uow: UnitOfWork, desk: Desk
         record.id,
         uow,
         roles=notice.roles,
-        people=[person for one in asked for person in desk.staff.officers(one.agency, uow)],
+        people=[person for one in asked for person in officers_for(one, uow, desk)],
         due_on=record.due_on,
     )
 

@@ -12,7 +12,8 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.handlers.desk import Desk
+from services.intake.handlers.answering import officers_for
+from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.log_entries import log_made_again
 from services.intake.review.domain.cases import (
     NOTHING_DUE,
@@ -22,16 +23,21 @@ from services.intake.review.domain.cases import (
     check_text,
 )
 from services.intake.review.domain.clocks import (
+    STATUTORY,
     ClockCode,
     ClockFact,
     ClockState,
     ClockView,
     FactKind,
     Timeline,
+    all_clocks,
     c6,
     case_clocks,
     check_fact,
+    every_clock,
+    is_over,
 )
+from services.intake.review.domain.decisions import Decision, DecisionState
 from services.intake.review.domain.standing import DueChange, Reminder, Standing, reminder_for
 from shared.domain.calendar import Calendar, local_date
 from shared.domain.errors import Conflict, Invalid
@@ -150,6 +156,30 @@ def clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
     return case_clocks(facts, case.rule_set, desk.today(), desk.calendar(uow))
 
 
+def all_clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
+    """Every clock that applies to the case now."""
+    facts = _facts(case.id, uow.find(AgencyRequest, case=case.id), uow)
+    return all_clocks(facts, case.rule_set, desk.today(), desk.calendar(uow))
+
+
+def _facts(case: str, requests: Iterable[AgencyRequest], uow: UnitOfWork) -> list[ClockFact]:
+    signed = uow.find(Decision, case=case, state=DecisionState.COMPLETE)
+    return [*uow.find(ClockFact, case=case), *implied_facts(requests, signed)]
+
+
+def implied_facts(
+    requests: Iterable[AgencyRequest], decisions: Iterable[Decision]
+) -> list[ClockFact]:
+    """What requests and decisions show by themselves: agencies were asked, the partners signed."""
+    asked = (one for one in requests if one.state is not RequestState.CANCELLED)
+    first = min(asked, key=lambda one: one.issued_at, default=None)
+    shown = [(first.id, first.case, FactKind.REQUESTS_ISSUED, first.issued_at)] if first else []
+    shown += [
+        (d.id, d.case, FactKind.SIGNED_OFF, d.completed_at) for d in decisions if d.completed_at
+    ]
+    return [ClockFact(key, case, kind, at, at, SERVICE) for key, case, kind, at in shown]
+
+
 def return_clock(request: AgencyRequest, today: date, calendar: Calendar) -> ClockView:
     """C6 of one request on a day."""
     answered = local_date(request.answered_at) if request.answered_at else None
@@ -169,24 +199,41 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     known = {one.id: one for one in uow.find(Standing, case=case)}
     managers = desk.staff.managers(case, uow)
     changed = 0
-    views = case_clocks(uow.find(ClockFact, case=case), found.rule_set, today, calendar)
-    _keep_place(found, views, today, uow)
+    requests = uow.find(AgencyRequest, case=case)
+    facts = _facts(case, requests, uow)
+    views = every_clock(facts, found.rule_set, today, calendar)
+    over = is_over(Timeline.of(facts))
+    _keep_place(found, views, today, uow, unheeded=not managers and not over)
     for view in views:
         key = f"{case}.{view.code}"
-        changed += _tell(_Turn(key, case, "", cause, managers), view, known.get(key), uow, desk)
-    for request in uow.find(AgencyRequest, case=case):
+        owners = managers
+        if view.code is ClockCode.C7 and reminder_for(view) is not Reminder.NONE:
+            owners = tuple(dict(desk.staff.signatories(case, uow)))
+        elif view.code is ClockCode.C2 and views[0].is_open:
+            owners = ()  # the reminder to notify, which tells the partners too, is of the same day
+        changed += _tell(_Turn(key, case, "", cause, owners), view, known.get(key), uow, desk)
+    for request in requests:
         if request.state is RequestState.CANCELLED:
             continue
         key = f"{request.id}.{ClockCode.C6}"
-        owners = (*managers, *desk.staff.officers(request.agency, uow))
+        owners = (*managers, *officers_for(request, uow, desk))
         turn = _Turn(key, case, request.id, cause, owners)
-        changed += _tell(turn, return_clock(request, today, calendar), known.get(key), uow, desk)
+        view = return_clock(request, today, calendar)
+        if over and view.is_open:
+            view = replace(view, state=ClockState.STOPPED, needless=True)
+        changed += _tell(turn, view, known.get(key), uow, desk)
     return changed
 
 
-def _keep_place(case: Case, views: Iterable[ClockView], today: date, uow: UnitOfWork) -> None:
-    """Where the case stands on the board, and that its clocks were reckoned for today."""
-    due = [one.due.due_on for one in views if one.is_open and one.due]
+def _keep_place(
+    case: Case, views: Iterable[ClockView], today: date, uow: UnitOfWork, *, unheeded: bool
+) -> None:
+    """Where the case stands on the board, and that its clocks were reckoned for today.
+
+    One that nobody manages, such as a referral, was due on the day it was opened.
+    """
+    due = [one.due.due_on for one in views if one.is_open and one.due and one.code in STATUTORY]
+    due += [local_date(case.opened_at)] if unheeded else []
     place = replace(case, urgent_on=min(due, default=NOTHING_DUE), reckoned_on=today)
     if place != case:
         uow.save(place)

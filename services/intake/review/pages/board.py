@@ -11,11 +11,12 @@ from services.intake.pages.paging import page_number, pagination
 from services.intake.pages.times import PARTS, TypedWrongError, typed_instant
 from services.intake.review.domain.cases import Guidance
 from services.intake.review.handlers import board, cases
+from services.intake.review.pages import own_cases
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
 from shared.web.forms import Form
-from shared.web.guard import guarded
+from shared.web.guard import guarded, may
 
 _FROM_SENT = "The rapid review counts from the day the notification was sent"
 _FROM_AWARE = "The rapid review counts from the day the local authority became aware"
@@ -34,9 +35,9 @@ def add(pages: Blueprint, front: Front) -> None:
     first = board.FirstPage(front.units, front.desk)
 
     @pages.get("/cases")
-    @guarded(Action.BOARD_SEE)
+    @guarded(Action.OWN_ACCOUNT)
     def the_board() -> str:
-        return _board(front, first, Form())
+        return _board(front, first, Form()) if may(Action.BOARD_SEE) else own_cases.page(front)
 
     @pages.get("/cases/find")
     @guarded(Action.BOARD_SEE)

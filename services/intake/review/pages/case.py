@@ -1,4 +1,4 @@
-"""The case page: clocks, requests and returns, documents, decision, people."""
+"""The case page: the task list, clocks, requests and returns, documents, people, the record."""
 
 from __future__ import annotations
 
@@ -8,20 +8,22 @@ from flask import Blueprint, render_template
 
 from services.intake.front import Front
 from services.intake.pages.paging import page_number, pagination
+from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.clocks import ClockCode, FactKind
-from services.intake.review.domain.decisions import missing_seats
+from services.intake.review.domain.next_step import tasks
 from services.intake.review.handlers import case_page
 from services.intake.review.handlers.case_page import CasePage
+from services.intake.review.handlers.case_records import holding
 from services.intake.review.handlers.clockwork import REASON
-from services.intake.review.handlers.signing import signatures_on
+from services.intake.review.pages.task_list import address_of, task_lists
 from shared.domain.policy import Action
 from shared.web.guard import guarded
 
 FACTS = {
     FactKind.AWARE: "Became aware",
-    FactKind.SIN_SENT: "Notification sent to the Panel",
+    FactKind.SIN_SENT: "Notification sent",
     FactKind.SIN_WITHDRAWN: "Notification withdrawn",
-    FactKind.PANEL_RECEIVED: "Panel received the pack",
+    FactKind.PANEL_RECEIVED: "Pack acknowledged",
     FactKind.REVIEW_LATE_REASON: "Reason for a late rapid review",
     FactKind.LCSPR_DECIDED: "Local review commissioned",
     FactKind.LCSPR_PUBLISHED: "Local review published",
@@ -31,7 +33,7 @@ FACTS = {
     FactKind.SERIOUS_INCIDENT: "To be notified as a serious incident",
     FactKind.DEATH_WITHOUT_REVIEW: "To be notified as a death, with no rapid review",
     FactKind.PARTNERS_TOLD: "Safeguarding partners told",
-    FactKind.PANEL_SENT: "Pack sent to the Panel",
+    FactKind.PANEL_SENT: "Pack sent",
     FactKind.LCSPR_DROPPED: "Local review no longer commissioned",
     FactKind.CASE_CLOSED: "Case closed",
     FactKind.CASE_REOPENED: "Case opened again",
@@ -57,7 +59,8 @@ def add(pages: Blueprint, front: Front) -> None:
 def _page(front: Front, case: str) -> str:
     with front.units() as uow:
         page = case_page.case_page(case, uow=uow, desk=front.desk, number=page_number())
-        signatures = signatures_on(page.decision, uow) if page.decision else []
+        referred = uow.count(CaseRecord, case=case, record_kind="referral")
+        escalated = {one.about for one in holding("escalation", case, uow)}
         managers, seats = front.staff.managers(case, uow), front.staff.signatories(case, uow)
         recorders = [one.recorded_by for one in page.facts]
         names = front.staff.person_names({*managers, *dict(seats), *recorders}, uow)
@@ -74,7 +77,10 @@ def _page(front: Front, case: str) -> str:
         recorders=names,
         managers=[names[one] for one in managers],
         seats=[(seat.called, names[person]) for person, seat in seats],
-        missing=missing_seats(signatures),
+        referred=referred,
+        escalated=escalated,
+        lists=task_lists(tasks(page.row.now), case) if page.row.now else [],
+        next_address=address_of(page.row.next.task, case),
         back="/cases",
     )
 

@@ -26,6 +26,7 @@ from services.intake.review.domain.case_records import (
 from services.intake.review.handlers.case_records import Kind, add_record, recording, records_at
 from services.intake.review.kinds import declared
 from shared.domain.errors import Conflict, Invalid
+from shared.domain.policy import Action
 from shared.web.forms import Form
 from shared.web.guard import guarded, may
 from shared.web.layout import uk_date, uk_time
@@ -62,7 +63,7 @@ def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
             errors = error.errors if isinstance(error, WrongFields) else other
             return _page(front, kind, address, Form({}, sent_as_typed(kind.fields), errors)), 422
         flash(kind.done, "success")
-        return redirect(request.path if kind.many else _owner(address), 303)
+        return redirect(request.path if kind.many else _owner(address) + kind.shown_on, 303)
 
 
 def _owner(address: Mapping[str, str]) -> str:
@@ -143,13 +144,14 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
         "review/case_record.html",
         kind=kind,
         asked=asked,
-        records=records,
+        records=[] if kind.shown_on and kind.about else records,
         names=names,
         barred=barred,
         writes=may(kind.writes, target),
         form=form,
         errors=form.errors,
-        back=_owner(address),
+        back=(_owner(address) if may(Action.REQUEST_SEE, target) else f"/cases/{at.case}")
+        + kind.shown_on,
     )
 
 

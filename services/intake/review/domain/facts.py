@@ -1,0 +1,218 @@
+"""The facts that clocks run on, and which of them hold.
+
+Facts are append-only: what happened, when it happened, when it was recorded, by whom. A correction
+is a later fact of the same kind; the earlier one stays.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date, datetime
+from enum import StrEnum
+
+from shared.domain.calendar import (
+    local_date,
+)
+from shared.domain.errors import Conflict, Invalid
+
+
+class FactKind(StrEnum):
+    """What can happen that starts, stops or explains a clock."""
+
+    AWARE = "aware"
+    SIN_SENT = "sin-sent"
+    SIN_WITHDRAWN = "sin-withdrawn"
+    PANEL_RECEIVED = "panel-received"
+    REVIEW_LATE_REASON = "review-late-reason"
+    LCSPR_DECIDED = "lcspr-decided"
+    LCSPR_PUBLISHED = "lcspr-published"
+    DELAY_NOTICE = "delay-notice"
+    THRESHOLD_MET = "threshold-met"
+    THRESHOLD_NOT_MET = "threshold-not-met"
+    SERIOUS_INCIDENT = "serious-incident"
+    DEATH_WITHOUT_REVIEW = "death-without-review"
+    PARTNERS_TOLD = "partners-told"
+    REQUESTS_ISSUED = "requests-issued"
+    SIGNED_OFF = "signed-off"
+    PANEL_SENT = "panel-sent"
+    LCSPR_DROPPED = "lcspr-dropped"
+    CASE_CLOSED = "case-closed"
+    CASE_REOPENED = "case-reopened"
+
+
+@dataclass(frozen=True, slots=True)
+class ClockFact:
+    """One thing that happened on a case; never edited.
+
+    ``happened_at`` is when it was so, ``recorded_at`` when it was written down. ``reason`` is
+    sealed. ``evidence`` is the id of what proves it (a receipt, say); ``forecast_on`` is the new
+    date of a delay notice.
+    """
+
+    id: str
+    case: str
+    kind: FactKind
+    happened_at: datetime
+    recorded_at: datetime
+    recorded_by: str
+    back_dated: bool = False
+    sealed_reason: bytes | None = None
+    evidence: str = ""
+    forecast_on: date | None = None
+
+
+_ANSWERS = frozenset(
+    {
+        FactKind.SIN_SENT,
+        FactKind.SIN_WITHDRAWN,
+        FactKind.REVIEW_LATE_REASON,
+        FactKind.PARTNERS_TOLD,
+        FactKind.THRESHOLD_NOT_MET,
+    }
+)
+"""These answer the awareness before them, and do not hold for a later one."""
+_REPEATED = frozenset(
+    {
+        FactKind.PARTNERS_TOLD,
+        FactKind.REQUESTS_ISSUED,
+        FactKind.SIGNED_OFF,
+        FactKind.PANEL_SENT,
+        FactKind.PANEL_RECEIVED,
+        FactKind.LCSPR_DECIDED,
+    }
+)
+"""These can happen many times, and the first counts. Of any other kind a later one corrects."""
+_UNDOES = {
+    FactKind.THRESHOLD_MET: FactKind.THRESHOLD_NOT_MET,
+    FactKind.THRESHOLD_NOT_MET: FactKind.THRESHOLD_MET,
+    FactKind.SERIOUS_INCIDENT: FactKind.DEATH_WITHOUT_REVIEW,
+    FactKind.DEATH_WITHOUT_REVIEW: FactKind.SERIOUS_INCIDENT,
+    FactKind.CASE_REOPENED: FactKind.CASE_CLOSED,
+    FactKind.LCSPR_DROPPED: FactKind.LCSPR_DECIDED,
+}
+_PACK = frozenset({FactKind.SIGNED_OFF, FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED})
+_OF_A_RECORD = "rec-"
+
+
+def _sent_before(aware: ClockFact, fact: ClockFact) -> bool:
+    return fact.kind is FactKind.SIN_SENT and fact.happened_at < aware.happened_at
+
+
+def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
+    """Whether an earlier fact no longer holds, now that ``fact`` is recorded."""
+    if earlier.kind is fact.kind:
+        corrects = all(one.evidence.startswith(_OF_A_RECORD) for one in (fact, earlier))
+        return corrects or fact.kind not in _REPEATED
+    if fact.kind is FactKind.SIN_SENT and earlier.kind is FactKind.PANEL_RECEIVED:
+        return earlier.recorded_at < fact.recorded_at
+    return _UNDOES.get(fact.kind) is earlier.kind
+
+
+@dataclass(frozen=True, slots=True)
+class Timeline:
+    """The facts that hold, in the order in which they happened; there may be many of a kind.
+
+    A later awareness starts the clocks anew: what answered the one before does not hold for it,
+    nor does the kind of a notification that was sent for it. What was signed, sent or received for
+    an earlier notification does not hold for a later one.
+    """
+
+    holding: tuple[ClockFact, ...]
+
+    @classmethod
+    def of(cls, facts: Iterable[ClockFact]) -> Timeline:
+        """The facts that hold among all that were ever recorded."""
+        held: list[ClockFact] = []
+        for fact in sorted(facts, key=lambda one: (one.recorded_at, one.id)):
+            held = [one for one in held if not _takes_over(fact, one)]
+            if fact.kind is FactKind.AWARE and any(_sent_before(fact, one) for one in held):
+                held = [one for one in held if one.kind is not FactKind.DEATH_WITHOUT_REVIEW]
+            held.append(fact)
+        times = cls(tuple(sorted(held, key=lambda one: one.happened_at)))
+        times = times.since(FactKind.AWARE, _ANSWERS)
+        if times.fact(FactKind.SIN_SENT) is None:
+            return cls(tuple(one for one in times.holding if one.kind not in _PACK))
+        return times.since(FactKind.SIN_SENT, _PACK - {FactKind.PANEL_RECEIVED})
+
+    def since(self, start: FactKind, kinds: frozenset[FactKind]) -> Timeline:
+        """Without the facts of these kinds that happened before ``start`` did."""
+        first = self.fact(start)
+        return Timeline(
+            tuple(
+                one
+                for one in self.holding
+                if not (first and one.kind in kinds and one.happened_at < first.happened_at)
+            )
+        )
+
+    def first(self, kinds: Collection[FactKind]) -> ClockFact | None:
+        """The earliest that holds of any of these kinds; a withdrawal only while it stands."""
+        found = (one for one in self.holding if one.kind in kinds)
+        return next(
+            (one for one in found if one.kind is not FactKind.SIN_WITHDRAWN or self.withdrawal()),
+            None,
+        )
+
+    def fact(self, kind: FactKind) -> ClockFact | None:
+        """The first fact of this kind that holds, if any."""
+        return next((fact for fact in self.holding if fact.kind is kind), None)
+
+    def withdrawal(self) -> ClockFact | None:
+        """The withdrawal of the notification, unless one was sent again since."""
+        gone, sent = self.fact(FactKind.SIN_WITHDRAWN), self.fact(FactKind.SIN_SENT)
+        if gone and sent and sent.recorded_at > gone.recorded_at:
+            return None
+        return gone
+
+    def on(self, kind: FactKind) -> date | None:
+        """The London date of that fact."""
+        fact = self.fact(kind)
+        return local_date(fact.happened_at) if fact else None
+
+
+def check_fact(
+    kind: FactKind, happened_at: datetime, now: datetime, reason: str, times: Timeline
+) -> bool:
+    """Whether the fact is back-dated (recorded on a later London day than it happened).
+
+    Raises Invalid ``fact-in-future``, ``fact-before-start`` (a notification before awareness, a
+    withdrawal before the notification), or ``reason-required``: back-dated awareness, a withdrawn
+    notification, a late reason and a delay notice all need one. Raises Conflict ``pack-received``
+    for awareness after a notification whose pack the Panel holds: the case takes no other.
+    """
+    if happened_at > now:
+        raise Invalid("fact-in-future", "The time must not lie in the future.")
+    _check_order(kind, happened_at, times)
+    back_dated = local_date(happened_at) < local_date(now)
+    if not reason.strip() and (kind in _NEED_REASON or (kind is FactKind.AWARE and back_dated)):
+        raise Invalid("reason-required", "Give the reason; it is kept with the record.")
+    return back_dated
+
+
+_NEED_REASON = frozenset(
+    {FactKind.SIN_WITHDRAWN, FactKind.REVIEW_LATE_REASON, FactKind.DELAY_NOTICE}
+)
+_AFTER = {
+    FactKind.SIN_SENT: FactKind.AWARE,
+    FactKind.SIN_WITHDRAWN: FactKind.SIN_SENT,
+    FactKind.PANEL_RECEIVED: FactKind.SIN_SENT,
+    FactKind.PANEL_SENT: FactKind.SIN_SENT,
+    FactKind.LCSPR_PUBLISHED: FactKind.LCSPR_DECIDED,
+    FactKind.DELAY_NOTICE: FactKind.LCSPR_DECIDED,
+}
+
+
+def _check_order(kind: FactKind, happened_at: datetime, times: Timeline) -> None:
+    sent, received = times.fact(FactKind.SIN_SENT), times.fact(FactKind.PANEL_RECEIVED)
+    if kind is FactKind.AWARE and sent and received and happened_at > sent.happened_at:
+        raise Conflict(
+            "pack-received",
+            "The Panel already holds the pack of this case. Open a new case for a new incident.",
+        )
+    earlier = _AFTER.get(kind)
+    if earlier is None:
+        return
+    before = times.fact(earlier)
+    if before is None or happened_at < before.happened_at:
+        raise Invalid("fact-before-start", "Record what comes before this first; check both times.")

@@ -1,0 +1,112 @@
+"""Which tasks of some cases are done: from ids and codes, in a fixed number of questions."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, TypeVar
+
+from services.intake.domain.documents import DocumentProgress, OwnDocument, WorkStage
+from services.intake.domain.register_people import RegisterNote
+from services.intake.people.records import CaseMembership
+from services.intake.review.domain.case_records import CaseRecord
+from services.intake.review.domain.cases import Threshold
+from services.intake.review.domain.decisions import Appointment, CaseSeat
+from services.intake.review.domain.facts import FactKind, Timeline
+from shared.domain.document_names import FAMILY_LETTER, RAPID_REVIEW
+from shared.domain.policy import Role
+from shared.ports.unit_of_work import UnitOfWork
+
+_T = TypeVar("_T")
+_NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
+_TEAM = frozenset({Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value})
+_READ = ("question", "family-not-told")
+
+
+def by(field: str, records: Iterable[_T]) -> dict[str, list[_T]]:
+    """Records by the value of one field, in their order."""
+    found = defaultdict[str, list[_T]](list)
+    for record in records:
+        found[getattr(record, field)].append(record)
+    return found
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """What was done on some cases; the mappings are by case, but ``stages`` by document."""
+
+    recorded: Mapping[tuple[Any, ...], int]
+    records: Mapping[str, list[CaseRecord]]
+    members: Mapping[str, list[CaseMembership]]
+    appointed: Mapping[str, list[Appointment]]
+    own: Mapping[str, list[OwnDocument]]
+    stages: Mapping[str, WorkStage]
+    decided: Collection[tuple[Any, ...]]
+    registered: Collection[str]
+
+    @classmethod
+    def of(cls, cases: Sequence[str], aside: Collection[str], uow: UnitOfWork) -> Progress:
+        """Read it. ``aside`` are the documents that were taken back or replaced."""
+        own = uow.find(OwnDocument, case=cases, purpose=(RAPID_REVIEW, FAMILY_LETTER))
+        standing = [one.id for one in own if one.id not in aside]
+        read = uow.find(
+            CaseRecord, case=cases, record_kind=_READ, holds=True, order_by="recorded_at"
+        )
+        return cls(
+            recorded=uow.tally(CaseRecord, ("case", "record_kind"), case=cases, holds=True),
+            records=by("case", read),
+            members=by("case", uow.find(CaseMembership, case=cases, revoked_at=None)),
+            appointed=by("case", uow.find(Appointment, case=cases)),
+            own=by("case", own),
+            stages={one.id: one.stage for one in uow.find(DocumentProgress, id=standing)},
+            decided=uow.tally(Threshold, ("case",), case=cases),
+            registered={one.id for one in uow.find(RegisterNote, id=cases) if one.labels},
+        )
+
+    def lacks(self, case: str, times: Timeline, seats: Sequence[CaseSeat]) -> set[str]:
+        """The tasks of a case that are not done, by their names in ``next_step``."""
+        members = self.members.get(case, [])
+        signing = {one.person for one in members if one.role == Role.SIGNATORY}
+        appointed = [one for one in self.appointed.get(case, []) if one.person in signing]
+        done = {
+            "threshold": (case,) in self.decided,
+            "notification": all((case, kind) in self.recorded for kind in _NOTIFICATION),
+            "register": case in self.registered,
+            "seats": {one.seat_code for one in appointed} >= {seat.value for seat in seats},
+            "team": {one.role for one in members} >= _TEAM,
+            "safety": (case, "safety-action") in self.recorded,
+            "signed": times.fact(FactKind.SIGNED_OFF),
+            "acknowledged": times.fact(FactKind.PANEL_RECEIVED),
+            "family": self._family_told(case),
+            "close": times.fact(FactKind.CASE_CLOSED),
+        }
+        return {name for name, is_done in done.items() if not is_done}
+
+    def questions(self, case: str, requests: Collection[str]) -> int:
+        """On how many of these requests the last word is a question of the agency."""
+        staff = {one.person for one in self.members.get(case, [])}
+        last = {one.about: one for one in self._of(case, "question") if one.about in requests}
+        return sum(
+            one.outcome == "question" and one.recorded_by not in staff for one in last.values()
+        )
+
+    def review(self, case: str) -> WorkStage | None:
+        """How far redaction is with the rapid review; None while there is none."""
+        return next((stage for _, stage in self._own(case, RAPID_REVIEW)), None)
+
+    def _of(self, case: str, kind: str) -> list[CaseRecord]:
+        return [one for one in self.records.get(case, []) if one.record_kind == kind]
+
+    def _own(self, case: str, purpose: str) -> list[tuple[OwnDocument, WorkStage]]:
+        found = (one for one in reversed(self.own.get(case, [])) if one.purpose == purpose)
+        return [(one, self.stages[one.id]) for one in found if one.id in self.stages]
+
+    def _family_told(self, case: str) -> bool:
+        """Whether each relative has a letter, or a reason not to tell whose date has not come."""
+        waits = {one.about for one in self._of(case, "family-not-told") if not one.reminded}
+        letters = self._own(case, FAMILY_LETTER)
+        told = {one.audience for one, stage in letters if stage is WorkStage.PROVED}
+        relatives = [one for one in self.members.get(case, []) if one.role == Role.FAMILY]
+        each = all(one.audience in told or one.person in waits for one in relatives)
+        return "" in waits or (bool(relatives) and each)

@@ -1,0 +1,115 @@
+"""The case page is a task list that always names the next duty."""
+
+import re
+from datetime import timedelta
+
+import pytest
+
+from services.intake.domain.register_people import RegisterNote
+from services.intake.handlers import requests
+from services.intake.review.domain.decisions import Outcome
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.handlers import clockwork
+from shared.domain.policy import Role
+from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
+from tests.unit.intake.site import Site
+
+
+@pytest.fixture
+def site(tmp_path):
+    """Intake's pages."""
+    made = Site(tmp_path)
+    yield made
+    made.close()
+
+
+def page(site, case, person=MANAGER, role=Role.MANAGER):
+    """The case page."""
+    return site.browser(person, role).get(f"/cases/{case}").text
+
+
+def upcoming(site, case):
+    """The words after "Next:"."""
+    return re.sub("<.*?>", "", re.search("Next:</strong>(.*)</div>", page(site, case))[1]).strip()
+
+
+def happen(site, case, kind):
+    """A fact, now."""
+    with site.unit() as uow:
+        fact = clockwork.NewFact(kind, site.clock.now())
+        clockwork.record_fact(case, fact, by=MANAGER, **site.ports(uow))
+
+
+def record(site, case, kind, **values):
+    """A record with fields, by the manager."""
+    answer = site.browser(MANAGER, Role.MANAGER).api("POST", f"/cases/{case}/{kind}", json=values)
+    assert answer.status_code == 201, answer.text
+
+
+def test_the_next_duty_leads_through_register_partners_and_team(site):
+    """Each thing that is done brings the next, and none is left to be guessed."""
+    case = site.open_case()
+    assert upcoming(site, case) == "Record when the local authority became aware"
+    happen(site, case, FactKind.AWARE)
+    assert upcoming(site, case) == "Notify the Panel: first decide on the threshold"
+    site.notify(case)
+    assert upcoming(site, case) == "List the people in the identity register"
+    with site.unit() as uow:
+        uow.add(RegisterNote(case, 1, "obj-1", ("Child A",), START))
+    assert upcoming(site, case) == "Ask agencies for their records"
+    request = site.ask(case)[0]
+    assert upcoming(site, case) == "Name who signs for each partner"
+    site.appoint_all(case)
+    assert upcoming(site, case) == "Tell the safeguarding partners"
+    happen(site, case, FactKind.PARTNERS_TOLD)
+    assert upcoming(site, case) == "Add a redaction officer and a second reader"
+    with site.unit() as uow:
+        for person, role in ((LA, Role.REDACTION_OFFICER), (ICB, Role.REDACTION_APPROVER)):
+            site.desk.staff.grant(case, person, role, "", by=MANAGER, uow=uow)
+    assert upcoming(site, case) == "Waiting for 1 return from agencies"
+    site.document(request)
+    assert upcoming(site, case) == "Record what is done for immediate safety"
+
+
+def test_a_duty_is_named_while_a_local_review_runs_and_returns_are_owed(site):
+    """The end of the rapid review is not the end of the case."""
+    case = site.open_case(aware_at=START)
+    site.notify(case)
+    site.appoint_all(case)
+    request = site.ask(case)[0]
+    version = site.open_for_signature(case, outcome=Outcome.COMMISSION)
+    for person in (LA, ICB, POLICE):
+        site.sign(version, person)
+    happen(site, case, FactKind.PANEL_RECEIVED)
+    assert upcoming(site, case) == "Tell the family why, or record why not yet"
+    again = (START + timedelta(days=60)).date().isoformat()
+    record(site, case, "family-not-told", who="family", reason="The police ask for time", again=again)
+    assert upcoming(site, case) == "Waiting for 1 return from agencies"
+    site.clock.move(days=20)
+    assert upcoming(site, case) == "Chase 1 overdue return"
+    with site.unit() as uow:
+        requests.cancel_request(request, by=MANAGER, **site.ports(uow))
+    assert upcoming(site, case) == "Complete and publish the local review by Sunday 30 May 2027"
+
+
+def test_a_case_that_has_ended_asks_only_to_be_closed(site):
+    """And then for nothing."""
+    case = site.open_case(aware_at=START)
+    happen(site, case, FactKind.THRESHOLD_NOT_MET)
+    site.clock.move(days=30)
+    assert upcoming(site, case) == "Close the case"
+    assert "days late" not in page(site, case)
+    happen(site, case, FactKind.CASE_CLOSED)
+    assert upcoming(site, case) == "Nothing: the case is closed"
+
+
+@pytest.mark.parametrize(("person", "role"), [(MANAGER, Role.MANAGER), (LA, Role.SIGNATORY)])
+def test_every_link_of_the_list_opens_for_who_is_given_it(site, person, role):
+    """Those of intake; the browser story follows the two that lead to other services."""
+    case = site.open_case(aware_at=START)
+    site.notify(case)
+    site.appoint_all(case)
+    links = re.findall(r'task-list__link" href="(/cases/[^"#]*)', page(site, case, person, role))
+    assert len(links) > 5
+    browser = site.browser(person, role)
+    assert {link: code for link in links if (code := browser.get(link).status_code) != 200} == {}
