@@ -2,6 +2,7 @@
 SHELL := /bin/sh
 PYTHON ?= python3
 VENV := .venv
+AXE := tests/browser/node_modules/axe-core/axe.min.js
 BIN := $(VENV)/bin
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # One more than there are cores: a third of the time is spent waiting for servers.
@@ -55,13 +56,17 @@ run: venv assets ## Start Lockgate on http://127.0.0.1:8080 (keeps its data)
 demo: venv assets ## Play a whole review, from upload to the Panel's receipt
 	@$(BIN)/lockgate demo
 
-test: dev assets check ## Run every check, and every test but the long ones (MARKER=server: those only)
+$(AXE): tests/browser/package-lock.json | assets
+	@PATH="$$PATH:$(abspath $(BIN))" npm ci --prefix tests/browser --ignore-scripts --no-audit --no-fund --silent
+	@touch $@
+
+test: dev assets $(AXE) check ## Run every check, and every test but the long ones (MARKER=server: those only)
 	@$(PYTEST) --dist worksteal -m "not long$(if $(MARKER), and $(MARKER))"
 
 test-fast: dev assets ## Run the unit tests that are quick and need no server
 	@$(PYTEST) --dist worksteal -m "not (long or slow or server)" tests/unit tests/architecture
 
-test-long: dev assets ## Run the rest: large files, exhaustive vectors, faults, installing, upgrading
+test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, faults, installing, upgrading
 	@$(PYTEST) --dist loadfile -m long
 
 bench: $(VENV)/.bench ## Measure speed and quality beside peers (QUICK=1: shorter)

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.installations import Compose, Lockgate, fresh_settings
+from tests.servers import absent
 
 CHROMIUM = shutil.which("chromium") or ""
 
@@ -35,6 +36,11 @@ def browser():
             pytest.fail("chromium is missing, and CI must have it")
         pytest.skip("chromium is not installed")
     from playwright.sync_api import sync_playwright
+
+    from tests.browser.visitor import AXE
+
+    if not AXE.is_file():
+        absent("axe-core, which `make test` installs,")
 
     with sync_playwright() as playwright:
         opened = playwright.chromium.launch(

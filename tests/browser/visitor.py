@@ -22,6 +22,11 @@ HEAVIEST = 100_000
 _PICTURES = os.environ.get("BROWSER_PICTURES", "")
 _EXPECTED = re.compile(r"status of (401|403|404|409|422)")
 _LOOK = (Path(__file__).with_name("look.js")).read_text()
+AXE = Path(__file__).with_name("node_modules") / "axe-core" / "axe.min.js"
+_AXE_RUN = """async () => (await axe.run({resultTypes: ['violations']})).violations
+    .map(one => `axe ${one.id}: ${one.nodes[0].target}`)"""
+_JUDGED: set[tuple[str, ...]] = set()
+"""Pages that axe has seen in this process, by address without ids, title and name of the look."""
 
 
 @dataclass
@@ -130,7 +135,7 @@ class Visitor:
 
     # --- looking ------------------------------------------------------------------------------
     def look(self, name: str = "") -> None:
-        """Judge the present page on a wide and on a narrow screen."""
+        """Judge the present page on a wide and on a narrow screen, and by every rule of axe."""
         kept = self.page.viewport_size
         for width in (DESKTOP, PHONE):
             self.page.set_viewport_size({"width": width, "height": 800})
@@ -139,6 +144,12 @@ class Visitor:
             if _PICTURES and name:
                 self._picture(f"{self.key} {name} {width}")
         self.page.set_viewport_size(kept)
+        page = (re.sub(r"[a-z]+-\w{20,}|^\w+://[^/]*", "", self.page.url), self.page.title(), name)
+        if page not in _JUDGED:
+            _JUDGED.add(page)
+            self.page.evaluate(AXE.read_text())
+            for fault in self.page.evaluate(_AXE_RUN):
+                self.blame(fault)
 
     def _picture(self, name: str) -> None:
         path = Path(_PICTURES) / (re.sub(r"[^a-z0-9]+", "-", name.lower()) + ".png")
