@@ -14,7 +14,7 @@ from typing import Any
 
 from benchmarks.load import backlog, board, cost, growth, soak, uploads
 from benchmarks.load.estate import Estate, estate
-from benchmarks.load.people import browsers
+from benchmarks.load.people import browsers, give_cases
 from benchmarks.load.report import OBJECTS, page
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -73,7 +73,7 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
     size = _QUICK if quick else _WHOLE
     found = Found()
     people = browsers(running.lockgate, _people(chosen, size["people"]))
-    documents = list[str]()
+    documents, cases = list[str](), list[str]()
 
     def send(name: str) -> dict[str, float]:
         return uploads.run(running, rate=rate or RATES[name], seconds=size["seconds"]).row()
@@ -83,7 +83,7 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
             return send("receipts")
 
     def look() -> dict[str, float]:
-        return board.run(running, people, seconds=size["seconds"] / 4)
+        return board.run(running, people, seconds=size["seconds"] / 4, cases=cases)
 
     def drain() -> dict[str, float]:
         some = documents[: max(1, size["events"] // 50)]
@@ -101,6 +101,7 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
     for name in (one for one in SCENARIOS if one in chosen):
         if name == "board":
             growth.fill(running, cases=_FEW, documents=_FEW * 100)
+            cases += give_cases(running.lockgate, len(people))
         if name in {"growth", "backlog"} and not documents:
             documents += growth.fill(
                 running, cases=size["cases"], documents=size["documents"], first=_FEW

@@ -12,28 +12,41 @@ from benchmarks.load.figures import percentile
 
 PAUSE = 10.0
 """Seconds between two pages of one person, on average."""
+CASE_EVERY = 5
+"""Of so many pages one is that of a case, where people have cases."""
 
 
 def run(
-    estate: Estate, people: Sequence[requests.Session], *, seconds: float, workers: int = 32
+    estate: Estate,
+    people: Sequence[requests.Session],
+    *,
+    seconds: float,
+    workers: int = 32,
+    cases: Sequence[str] = (),
 ) -> dict[str, float]:
-    """Everybody opens the board every ``PAUSE`` seconds on average.
+    """Everybody opens the board, or their one of ``cases``, every ``PAUSE`` seconds on average.
 
     Once before that, too: access is renewed every ten minutes, and never by all at once.
     """
     base = estate.lockgate.settings.base_url
     rate = len(people) / PAUSE
 
+    def of_case(number: int) -> bool:
+        return bool(cases) and (number + number // len(people)) % CASE_EVERY == 0
+
     def look(_: int, number: int) -> None:
-        answer = people[number % len(people)].get(f"{base}/cases", timeout=30)
-        if not answer.ok or "Cases" not in answer.text:
+        who = number % len(people)
+        path, says = (f"/cases/{cases[who]}", "Next:") if of_case(number) else ("/cases", "Cases")
+        answer = people[who].get(f"{base}{path}", timeout=30)
+        if not answer.ok or says not in answer.text:
             raise RuntimeError(f"GET {answer.status_code}")
 
     for number in range(len(people)):
         look(0, number)
     cpu = estate.cpu_seconds()
     done = open_loop(poisson(rate, seconds, seed=2), look, workers)
-    answered = [one.seconds for one in done if not one.failed]
+    answered = [one.seconds for one in done if not one.failed and not of_case(one.number)]
+    opened = [one.seconds for one in done if not one.failed and of_case(one.number)]
     return {
         "people": len(people),
         "pages": len(done),
@@ -41,5 +54,6 @@ def run(
         "p50": percentile(answered, 0.5),
         "p95": percentile(answered, 0.95),
         "p99": percentile(answered, 0.99),
+        **({"case page p95": percentile(opened, 0.95)} if cases else {}),
         "CPU seconds per 1,000": (estate.cpu_seconds() - cpu) * 1000 / max(1, len(done)),
     }

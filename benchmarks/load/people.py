@@ -6,6 +6,7 @@ import os
 import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
+from itertools import cycle
 from typing import Any
 from unittest.mock import patch
 
@@ -15,7 +16,9 @@ from requests.adapters import HTTPAdapter
 
 from services.apart import open_people
 from services.demo.client import Player
+from services.intake.people.handlers import directory
 from services.intake.people.seed import SeedPerson, seed_people
+from services.intake.review.domain.cases import Case
 from shared.domain.policy import Role
 from shared.settings import Settings, load_settings
 from tests.installations import Apart
@@ -48,6 +51,25 @@ def browsers(lockgate: Apart, count: int) -> list[requests.Session]:
     for number, session in enumerate(found):
         session.mount("http://", FromAddress(number))
     return found
+
+
+def give_cases(lockgate: Apart, count: int) -> list[str]:
+    """Make each of so many managers manage one of the cases; answers which, in their order."""
+    with as_service(lockgate, "intake") as settings:
+        desk = open_people(settings)
+    given = []
+    with desk.uow_factory() as uow:
+        cases = [one.id for one in uow.find(Case)]
+        known = directory.see_people(uow=uow, vault=desk.vault)
+        ids = {one.email: one.id for one in known}
+        for number, case in zip(range(count), cycle(cases)):
+            person, role = ids[f"load-{number}@example.org"], Role.MANAGER.value
+            directory.grant(
+                case, person, role, uow=uow, vault=desk.vault, clock=desk.clock, by=person
+            )
+            uow.commit()
+            given.append(case)
+    return given
 
 
 class FromAddress(HTTPAdapter):

@@ -28,6 +28,7 @@ _AIMS = {
     ("uploads", "receipt p99"): "below 1",
     ("uploads", "lost"): "0",
     ("board", "p95"): "below 0.3",
+    ("board", "case page p95"): "below 0.3",
     ("growth", "p95"): "at most 1.5 times that with 30 cases",
     ("backlog", "drained a second"): "800 or more",
 }
@@ -35,7 +36,7 @@ _CALLED = {
     "cost": "What one file of 500 KB costs, without reading it",
     "receipts": "Files of 500 KB for ten minutes, from due to the signed receipt",
     "uploads": "Files of 500 KB for ten minutes, while each is read for redaction",
-    "board": "People looking at a board of 30 cases, a page every 10 s each",
+    "board": "People looking at a board of 30 cases, a page every 10 s each, one in five a case",
     "growth": "The same, with 2,000 cases and 200,000 documents more in the database",
     "backlog": "A backlog of events about documents, worked off",
     "soak": "Memory over time",
