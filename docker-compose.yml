@@ -39,6 +39,7 @@ x-worker: &worker
 x-settings: &settings
   LOCKGATE_BASE_URL: https://${SITE_HOST:-localhost}:${SITE_PORT:-8443}
   LOCKGATE_PROXIES: "1"
+  LOCKGATE_REHEARSAL: ${REHEARSAL:-false}
   LOCKGATE_DATABASE_PASSWORD_FILE: /data/keys/database.password
   LOCKGATE_BUS_PASSWORD_FILE: /data/keys/bus.password
   LOCKGATE_BUS_CA_FILE: /data/keys/ca.pem
@@ -75,6 +76,7 @@ x-notification: &notification
   LOCKGATE_BUS_URL: amqps://notification@broker:5671/lockgate
   LOCKGATE_MAIL_URL: ${MAIL_URL:-smtp://mail:2525}
   LOCKGATE_MAIL_FROM: ${MAIL_FROM:-lockgate@localhost}
+  LOCKGATE_PANEL_MAILBOX: ${PANEL_MAILBOX:-}
   LOCKGATE_PANEL_URL: ${PANEL_URL:-}
   LOCKGATE_PANEL_KEY_FILE: /data/keys/panel.json
 

@@ -64,12 +64,15 @@ def run(*, no_demo_people: bool) -> None:
 
     from services.demo.free_port import free_port
     from services.demo.people import demo_people, sign_in_lines
+    from services.demo.trial_pages import open_trial
     from services.embedded import serve
     from shared.settings import load_settings
 
     settings = load_settings()
     if not settings.port:  # chosen before the start: the site's address stands in emails
         settings = load_settings(port=free_port())
+
+    trial = False
 
     def ready(_site: Any) -> None:
         click.echo(f"\nLockgate answers on {settings.base_url}")
@@ -80,12 +83,17 @@ def run(*, no_demo_people: bool) -> None:
             click.echo(f"{_WITHOUT_OCR}\n")
         if not no_demo_people:
             click.echo(sign_in_lines(settings))
+        if trial:
+            click.echo(f"New here? Open {settings.base_url} and press 'Load example cases'.")
+            click.echo("You pick a person there, and need no password or code.\n")
         click.echo("Press Ctrl-C to stop. Your data stays.")
         sys.stdout.flush()
 
     def prepare(site: Any) -> None:
+        nonlocal trial
         if not no_demo_people:
             demo_people(site.settings, site.people)
+            trial = open_trial(site, settings)
 
     serve(settings, prepare, ready)
 

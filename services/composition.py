@@ -37,7 +37,9 @@ from services.identity import (
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
 from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey, Passwords
+from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
+from services.intake.review.handlers.sections_file import load_sections
 from services.redaction.detectors.plugged import detecting
 from services.redaction.disputed import with_disputed
 from services.redaction.signing import signed_pdf
@@ -55,6 +57,7 @@ from shared.adapters.holidays_govuk import england_and_wales
 from shared.adapters.migrate import migrate
 from shared.adapters.panel_http import HttpPanelGateway
 from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.texts_notify import open_texter
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.adapters.witness_http import ask_witness
 from shared.contracts.events import SERVICES
@@ -68,6 +71,7 @@ from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
+from shared.ports.identity_provider import IdentityProvider
 from shared.ports.keys import Keys
 from shared.ports.records import Record
 from shared.ports.sandbox import Sandbox
@@ -113,6 +117,7 @@ class Ground:
             https=https,
             origin=self.settings.base_url if https else "",
             proxies=self.settings.proxies,
+            rehearsal=compose.is_rehearsal(self.settings),
         )
 
 
@@ -212,6 +217,7 @@ def build_storage(
         publishing=_publishing(ground.settings),
         scrub_rate=ground.settings.scrub_mib_a_second << 20,
         rules=_rules(ground.settings),
+        sandbox=open_sandbox(ground.settings),
         others=partial(rewrap_secrets, ground.settings.under_data("keys"), keys),
     )
     vault.move_keys()
@@ -275,12 +281,25 @@ def build_intake(
         verify=ground.identity.verify,
         viewers=viewers,
         serve_inner=serve_inner,
+        identity_provider=_identity_provider(ground.settings),
+        texter=open_texter(ground.settings),
         partnership=Partnership(
             ground.settings.partnership_name,
             ground.settings.partnership_area,
             ground.settings.panel_name,
+            sections=load_sections(ground.settings.review_sections_file),
         ),
     )
+
+
+def _identity_provider(settings: Settings) -> IdentityProvider | None:
+    if not settings.oidc_issuer:
+        return None
+    from shared.adapters.identity_oidc import OidcProvider  # noqa: PLC0415 - slow to import
+
+    secret = read_secret(settings.oidc_client_secret_file)
+    back = f"{settings.base_url}{RETURN}"
+    return OidcProvider(settings.oidc_issuer, settings.oidc_client_id, secret, back)
 
 
 def build_redaction(ground: Ground, units: SqlUnits, vault: Vault, sandbox: Sandbox) -> Service:
@@ -349,10 +368,13 @@ def viewers_of(asked: viewings.Viewings) -> Viewers:
 
 
 def read_panel(settings: Settings) -> notification.Panel:
-    """The Panel's side from its key file. Raises Invalid ``panel-keys`` for a bad one."""
+    """The Panel's side: its mailbox, or what its key file says; Invalid ``panel-keys`` for none."""
+    if settings.panel_mailbox:
+        mailbox = compose.open_mailbox(settings, system_clock())
+        return notification.Panel(None, None, None, mailbox, settings.panel_name)
     path = settings.panel_key_file
     if path is None:
-        raise Invalid("panel-keys", "LOCKGATE_PANEL_KEY_FILE must name the Panel's public keys.")
+        raise Invalid("panel-keys", "Set LOCKGATE_PANEL_MAILBOX, or LOCKGATE_PANEL_KEY_FILE.")
     try:
         raw = json.loads(path.read_text(encoding="utf-8"))
         recipient = Recipient.parse(raw["recipient"])
@@ -360,7 +382,7 @@ def read_panel(settings: Settings) -> notification.Panel:
     except (OSError, ValueError, KeyError, TypeError) as error:
         raise Invalid("panel-keys", "The file of the Panel's public keys is unusable.") from error
     gateway = HttpPanelGateway(settings.panel_url) if settings.panel_url else None
-    return notification.Panel(recipient, receipts, gateway)
+    return notification.Panel(recipient, receipts, gateway, name=settings.panel_name)
 
 
 def write_sender_key(settings: Settings) -> Path:

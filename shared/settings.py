@@ -25,6 +25,7 @@ BENCH_PREFIX = "LOCKGATE_BENCH_"
 WEB_THREADS = 32
 PANEL_NAME = "Child Safeguarding Practice Review Panel"
 _PORT = 8080
+_MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES = 20, 150
 _HIGHEST_PORT = 65535
 _FASTEST_SCRUB = 10_000
 _MOST_YEARS = 150
@@ -139,6 +140,28 @@ class Settings:
     """The local authority area that it covers."""
     panel_name: str = PANEL_NAME
     """What the body that gets rapid reviews is called."""
+    panel_mailbox: str = ""
+    """The address that packs are e-mailed to, instead of a gateway or collection."""
+    panel_certificate_file: Path | None = None
+    """The S/MIME certificate of that mailbox; none: TLS alone protects the e-mail."""
+    panel_mail_megabytes: int = _MAIL_MEGABYTES
+    """The largest e-mail to the Panel; a larger pack is fetched with a link and a code."""
+    rehearsal: bool = False
+    """Whether something stands in for the Panel, so that every page and e-mail must say so."""
+    review_sections_file: Path | None = None
+    """TOML file with the partnership's own sections of the rapid review; none: ours."""
+    oidc_issuer: str = ""
+    """The OpenID Connect provider at which staff may sign in; empty: passwords only."""
+    oidc_client_id: str = ""
+    """What Lockgate is called there."""
+    oidc_client_secret_file: Path | None = None
+    """Secret of that client."""
+    notify_url: str = ""
+    """Where GOV.UK Notify's API stands; empty: codes are only read out by telephone."""
+    notify_template: str = ""
+    """Id of Notify's text message template, whose one placeholder is ``((code))``."""
+    notify_key_file: Path | None = None
+    """API key of the Notify service."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -351,4 +374,15 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "partnership_name": _text(""),
     "partnership_area": _text(""),
     "panel_name": _text(PANEL_NAME),
+    "notify_url": _url("", required_host=True),
+    "notify_template": _text(""),
+    "notify_key_file": _file,
+    "panel_mailbox": _text(""),
+    "panel_certificate_file": _file,
+    "panel_mail_megabytes": _bounded(_MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES),
+    "rehearsal": _flag(default=False),
+    "review_sections_file": _file,
+    "oidc_issuer": _url("", required_host=True),
+    "oidc_client_id": _text(""),
+    "oidc_client_secret_file": _file,
 }

@@ -237,7 +237,7 @@ def _env_file() -> dict[str, str]:
 def _environment() -> dict[str, str]:
     """With the reference gateway, packs go to it unless another address is given."""
     gateway = "panel" in _profiles() and not _env_file().get("PANEL_URL")
-    panel = {"PANEL_URL": "http://panel:8080"} if gateway else {}
+    panel = {"PANEL_URL": "http://panel:8080", "REHEARSAL": "true"} if gateway else {}
     return {**panel, **os.environ, "DOCKER_BUILDKIT": "1"}
 
 

@@ -10,24 +10,28 @@ from services.intake import api, inner_api, pages
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
-from services.intake.handlers import checking, naming, projections, uploads
+from services.intake.handlers import checking, naming, projections, register_people, uploads
 from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.desk import Desk, Partnership, Viewers
+from services.intake.handlers.register_people import labels_of
 from services.intake.inspection.client import inspect
 from services.intake.people.desk import front_desk
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import case_records, clockwork
+from services.intake.review.handlers import case_records, clockwork, marks
+from services.intake.review.handlers.panel import on_pack_sent
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
 from shared.contracts.envelope import Event
 from shared.domain.access_tokens import Verify
 from shared.domain.calendar import Calendar
 from shared.ports.clock import Clock
+from shared.ports.identity_provider import IdentityProvider
 from shared.ports.sandbox import Sandbox
 from shared.ports.scanner import Scanner, SkippingScanner
 from shared.ports.source import Source
+from shared.ports.texts import CodeTexter
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
@@ -58,6 +62,8 @@ def build(
     serve_inner: bool = False,
     passwords: Passwords | None = None,
     partnership: Partnership | None = None,
+    texter: CodeTexter | None = None,
+    identity_provider: IdentityProvider | None = None,
 ) -> Service:
     """The service, ready to be run.
 
@@ -74,6 +80,8 @@ def build(
         key=DirectoryKey(directory_secret),
         passwords=passwords or Passwords(),
         https=web.https,
+        labels=labels_of,
+        texter=texter,
     )
     staff = PeopleStaff(vault, clock)
     max_upload = min(MAX_SIZE, scanner.max_bytes or MAX_SIZE)
@@ -81,7 +89,7 @@ def build(
         vault, clock, calendar, staff, signing_key, max_upload, partnership or Partnership()
     )
     front = Front(units, desk, staff, people, viewers)
-    entrance = front_desk(people)
+    entrance = front_desk(people, identity_provider)
     inner = [inner_api.blueprint(people)] if serve_inner else []
     application = create_app(
         NAME,
@@ -127,6 +135,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
 
     return {
         "upload.received": check,
+        "register.people-listed": register_people.on_people_listed,
         "document.progress": projections.document_progress,
         "document.quarantined": projections.document_quarantined,
         "document.proposed": projections.document_proposed,
@@ -141,6 +150,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "delivery.settled": projections.delivery_settled,
         "decision.cleared": partial(projections.on_decision_cleared, desk=desk),
         "decision.blocked": partial(projections.on_decision_blocked, desk=desk),
+        "decision.marked": marks.on_text_checked,
+        "panel.pack-sent": partial(on_pack_sent, desk=desk),
         "panel.receipt-recorded": partial(projections.on_panel_receipt, desk=desk),
     }
 
@@ -177,5 +188,6 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         Tick("intake.sweep-parts", SWEEP_SECONDS, sweep),
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),
         Tick("intake.reminders", CLOCK_SECONDS, remind),
+        Tick("intake.check-texts", CLOCK_SECONDS, lambda: marks.check_the_rest(units, desk)),
         Tick("intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units)),
     )

@@ -39,19 +39,19 @@ class Front:
         """The case and the agency of a request; raises Invalid ``request-missing``."""
         with self.units() as uow:
             found = uow.get(AgencyRequest, args["request_id"])
-        return Target(case=found.case, agency=found.agency)
+        return Target(case=found.case, agency=found.agency, request=found.id)
 
     def of_upload(self, args: Mapping[str, Any]) -> Target:
         """The case and the agency of an upload; raises Invalid ``upload-missing``."""
         with self.units() as uow:
             found = uow.get(Upload, args["upload"])
-        return Target(case=found.case, agency=found.agency)
+        return Target(case=found.case, agency=found.agency, request=found.request)
 
     def of_document(self, args: Mapping[str, Any]) -> Target:
         """The case and the agency of a document; raises Invalid ``document-missing``."""
         with self.units() as uow:
             found = uow.get(Document, args["document"])
-        return Target(case=found.case, agency=found.agency)
+        return Target(case=found.case, agency=found.agency, request=found.request)
 
     def of_decision(self, args: Mapping[str, Any]) -> Target:
         """The case of a decision; raises Invalid ``decision-missing``."""

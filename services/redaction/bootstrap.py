@@ -15,6 +15,8 @@ from services.redaction.disputed import DETECT
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers import (
+    authorship,
+    case_reading,
     decision_texts,
     editions,
     readings,
@@ -31,14 +33,14 @@ from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.service import Consumer, Service
-from shared.web import projection
+from shared.service import Consumer, Service, Tick
+from shared.web import projection, titles
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 
 NAME = "redaction"
 MOUNT = "/redaction"
-RECORDS = (*OWN_RECORDS, *projection.RECORDS)
+RECORDS = (*OWN_RECORDS, *projection.RECORDS, *titles.RECORDS)
 
 
 def build(
@@ -80,6 +82,9 @@ def build(
         mount=MOUNT,
         web=application,
         uow=units,
+        ticks=(
+            Tick("redaction.list-people", 60.0, partial(registers.list_the_rest, units, vault)),
+        ),
         consumers=_consumers(units, vault, sandbox, workshop, detect),
     )
 
@@ -104,7 +109,10 @@ def _consumers(
         "document.accepted": partial(
             readings.on_document_accepted, units=units, vault=vault, read=read, detect=detect
         ),
+        "document.named": titles.on_document_named,
+        "reading.chosen": case_reading.on_reading_chosen,
         "document.withdrawn": reviews.on_document_withdrawn,
+        "document.written": authorship.on_document_written,
         "register.changed": partial(
             registers.on_register_changed,
             documents=partial(rereading.read_again, units=units, vault=vault, detect=detect),
@@ -117,11 +125,14 @@ def _consumers(
             ),
         ),
         "edition.approved": partial(editions.on_edition_approved, workshop=workshop),
-        "decision.prepared": partial(
-            decision_texts.on_decision_prepared,
-            units=units,
-            vault=vault,
-            detect=detect,
-            prove=workshop.prove,
+        **dict.fromkeys(
+            ("decision.prepared", "decision.passed"),
+            partial(
+                decision_texts.on_decision_prepared,
+                units=units,
+                vault=vault,
+                detect=detect,
+                prove=workshop.prove,
+            ),
         ),
     }

@@ -34,6 +34,7 @@ from services.redaction.handlers import (
     registers,
     strangers,
 )
+from services.redaction.handlers.authorship import addressee_of, writers_of
 from services.redaction.handlers.reviews import (
     current_items,
     current_proposals,
@@ -143,7 +144,12 @@ class Desk:
     def authors(self, document: str) -> set[str]:
         """Whose work a document is: none of them may approve it."""
         with self.units() as uow:
-            return document_authors(uow.get(Review, document), uow)
+            return document_authors(uow.get(Review, document), uow) | writers_of(document, uow)
+
+    def addressee(self, document: str) -> str:
+        """The one audience that a letter was written to; empty for any other document."""
+        with self.units() as uow:
+            return addressee_of(document, uow)
 
     def item(self, item: str) -> Item:
         """One file of a document."""

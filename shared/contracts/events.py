@@ -150,6 +150,7 @@ _event(
     due_on=_day(),
     people=_ids(),
 )
+_event("reading.chosen", "intake", ("redaction.facts",), names=_flag(), number=_count())
 _event("upload.received", "intake", ("intake.work",), upload=_id())
 _event(
     "document.accepted",
@@ -172,6 +173,14 @@ _event(
     document=_id(),
     reference=_id(),
     purpose=_code(),
+    audience=_audience(),
+)
+_event(
+    "document.written",
+    "intake",
+    ("redaction.facts",),
+    document=_id(),
+    people=_ids(),
     audience=_audience(),
 )
 _event(
@@ -237,16 +246,37 @@ _event(
     person=_id(),
 )
 _event(
-    "decision.completed",
+    "decision.passed",
+    "intake",
+    ("redaction.work",),
+    decision=_id(),
+    version=_count(),
+    object=_id(),
+    content_hash=_hash(),
+    person=_id(),
+    marks=_ids(),
+)
+for _of_a_pack in ("pack.drafted", "decision.completed"):
+    _event(
+        _of_a_pack,
+        "intake",
+        ("notification.work",),
+        decision=_id(),
+        version=_count(),
+        object=_id(),
+        signatures=_id(),
+        content_hash=_hash(),
+        sin_reference=_id(),
+        annexes=_ids(),
+    )
+_event(
+    "panel.pack-noted",
     "intake",
     ("notification.work",),
     decision=_id(),
     version=_count(),
-    object=_id(),
-    signatures=_id(),
-    content_hash=_hash(),
-    sin_reference=_id(),
-    annexes=_ids(),
+    acknowledged=_flag(),
+    at=_instant(),
 )
 # --- redaction --------------------------------------------------------------------------------
 _event(
@@ -283,6 +313,19 @@ _event(
 )
 _event("review.waiting", "redaction", ("notification.work",), membership=_id(), person=_id())
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+_event(
+    "register.people-listed",
+    "redaction",
+    ("intake.facts",),
+    version=_count(),
+    object=_id(),
+    changed_at=_instant(),
+    labels=fields.List(
+        fields.String(validate=validate.Length(1, 40)),
+        required=True,
+        validate=validate.Length(max=300),
+    ),
+)
 _event(
     "edition.approved",
     "redaction",
@@ -350,6 +393,9 @@ _event(
     version=_count(),
     places=_count(),
 )
+_event(
+    "decision.marked", "redaction", ("intake.work",), decision=_id(), version=_count(), marks=_ids()
+)
 # --- storage ----------------------------------------------------------------------------------
 _event(
     "release.opened",
@@ -399,6 +445,14 @@ _event(
     attempts=_count(),
 )
 _event("delivery.settled", "notification", ("intake.facts",), delivery=_id())
+_event(
+    "panel.pack-sent",
+    "notification",
+    ("intake.work",),
+    decision=_id(),
+    pack=_id(),
+    sent_at=_instant(),
+)
 
 
 def specs() -> tuple[EventSpec, ...]:

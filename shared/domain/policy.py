@@ -60,6 +60,7 @@ class Action(StrEnum):
     UPLOAD_SEE = "upload.see"
     DOCUMENT_WITHDRAW = "document.withdraw"
     NIL_RETURN_SIGN = "nil-return.sign"
+    REQUEST_QUESTION = "request.question"
     DECISION_EDIT = "decision.edit"
     DECISION_SEE = "decision.see"
     DECISION_SIGN = "decision.sign"
@@ -84,8 +85,11 @@ class Action(StrEnum):
     DEAD_LETTERS_REPLAY = "dead-letters.replay"
     SERVICE_CALL = "service.call"  # another service, by its own key
     LINK_AGREE = "link.agree"  # or stop it: the link of somebody on the case
+    OWN_SESSION = "own-session"  # anybody who is in, a guest too: their first page, staying in
+    OWN_BUNDLES = "own-bundles"  # the list of what was released to oneself
     REVIEW_WRITE = "review.write"  # the rapid review, and what goes with it
     RETURN_READ = "return.read"
+    REFERRAL_MAKE = "referral.make"  # and see what became of the agency's own
 
 
 _R, _S, _A = Role, Scope, Action
@@ -117,10 +121,12 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.CLOCK_RECORD: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.REQUEST_ISSUE: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.REQUEST_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
+    _A.REQUEST_QUESTION: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.UPLOAD_MAKE: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.UPLOAD_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.DOCUMENT_WITHDRAW: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.NIL_RETURN_SIGN: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY)}),
+    _A.REFERRAL_MAKE: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.DECISION_EDIT: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.DECISION_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
     _A.REVIEW_WRITE: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
@@ -156,7 +162,25 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.DEAD_LETTERS_SEE: frozenset({(_R.ADMINISTRATOR, _S.ANY)}),
     _A.DEAD_LETTERS_REPLAY: frozenset({(_R.ADMINISTRATOR, _S.ANY)}),
 }
-"""PUBLIC, OWN_ACCOUNT and SERVICE_CALL are decided without a role, in :func:`allows`."""
+"""PUBLIC, SERVICE_CALL and the actions of ``OWN`` are decided without a role, in :func:`allows`."""
+
+OWN = frozenset({_A.OWN_ACCOUNT, _A.OWN_SESSION, _A.OWN_BUNDLES})
+
+GUEST_TABLE: dict[Role, frozenset[Action]] = {
+    _R.FAMILY: frozenset({_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ}),
+    _R.AGENCY_OFFICER: frozenset(
+        {
+            _A.OWN_SESSION,
+            _A.REQUEST_SEE,
+            _A.UPLOAD_MAKE,
+            _A.UPLOAD_SEE,
+            _A.DOCUMENT_WITHDRAW,
+            _A.NIL_RETURN_SIGN,
+            _A.REQUEST_QUESTION,
+        }
+    ),
+}
+"""What is left of a role for a guest, who came by a link: on the one thing that they are bound to."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,6 +201,8 @@ class Subject:
     agency: str = ""
     memberships: frozenset[Membership] = frozenset()
     service: str = ""
+    bound_to: str = ""
+    """For a guest: the id of their one request, or of the case of their one bundle."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,6 +215,7 @@ class Target:
     case: str = ""
     agency: str = ""
     people: frozenset[str] = field(default_factory=frozenset)
+    request: str = ""
 
 
 NOWHERE = Target()
@@ -203,15 +230,20 @@ def _reaches(subject: Subject, role: Role, scope: Scope, target: Target) -> bool
     return holds and subject.person in target.people
 
 
+def _left_to_guest(subject: Subject, action: Action, target: Target) -> bool:
+    left = any(action in GUEST_TABLE.get(role, ()) for role in subject.roles)
+    return left and (action in OWN or subject.bound_to in {target.request, target.case})
+
+
 def allows(subject: Subject, action: Action, target: Target = NOWHERE) -> bool:
     """Whether the table lets ``subject`` do ``action`` to ``target``. Unknown means no."""
     if action is Action.PUBLIC:
         return True
     if action is Action.SERVICE_CALL:
         return bool(subject.service)
-    if not subject.person:
+    if not subject.person or (subject.bound_to and not _left_to_guest(subject, action, target)):
         return False
-    if action is Action.OWN_ACCOUNT:
+    if action in OWN:
         return not target.people or subject.person in target.people
     held = subject.memberships if target.case else ()
     on_case = [one.role for one in held if one.case == target.case]

@@ -64,6 +64,7 @@ def create_app(
     guard.install(app, Door(service, access, verify, clock, api_tokens), csrf)
     admission.install(app)
     layout.install(app)
+    app.jinja_env.globals["rehearsal"] = settings.rehearsal
     _register(app, blueprints)
     problems.install(app)  # after flask-smorest, which brings handlers of its own
     if not settings.mount:

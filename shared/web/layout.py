@@ -16,7 +16,7 @@ from jinja2 import BytecodeCache, ChoiceLoader, PackageLoader, PrefixLoader
 from jinja2.bccache import Bucket
 from jinja2.runtime import Macro
 
-from shared.domain.policy import Role
+from shared.domain.policy import Action, Role
 from shared.web.assets import asset
 from shared.web.forms import error_list, form_query, form_token
 from shared.web.guard import identity, may
@@ -32,18 +32,22 @@ class Item:
     text: str
     href: str
     roles: frozenset[Role]
+    action: Action = Action.OWN_ACCOUNT
 
 
 NAVIGATION: tuple[Item, ...] = (
     Item("Decisions", "/decisions", frozenset({_R.SIGNATORY})),
     Item("Cases", "/cases", frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR})),
     Item("Requests", "/requests", frozenset({_R.AGENCY_OFFICER})),
+    Item("Refer a case", "/refer", frozenset({_R.AGENCY_OFFICER})),
     Item("Redaction", "/redaction/", frozenset({_R.REDACTION_OFFICER, _R.REDACTION_APPROVER})),
     Item("Your bundles", "/library/", frozenset({_R.REVIEWER, _R.FAMILY})),
     Item("Releases", "/library/releases", frozenset({_R.MANAGER})),
     Item("Retention", "/library/retention", frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR})),
     Item("People", "/people", frozenset({_R.ADMINISTRATOR})),
-    Item("Agencies", "/agencies", frozenset({_R.ADMINISTRATOR, _R.MANAGER})),
+    Item(
+        "Agencies", "/agencies", frozenset({_R.ADMINISTRATOR, _R.MANAGER}), Action.AGENCIES_MANAGE
+    ),
     Item("API tokens", "/api-tokens", frozenset({_R.ADMINISTRATOR, _R.AGENCY_OFFICER})),
     Item("Deliveries", "/deliveries/", frozenset({_R.MANAGER, _R.ADMINISTRATOR})),
     Item("Dead letters", "/deliveries/dead-letters", frozenset({_R.ADMINISTRATOR})),
@@ -99,9 +103,9 @@ def navigation() -> list[dict[str, Any]]:
     items = [item for item in NAVIGATION if item.roles & who.all_roles]
     own = (
         Item("Your account", "/account", frozenset()),
-        Item("Sign out", "/sign-out", frozenset()),
+        Item("Sign out", "/sign-out", frozenset(), Action.OWN_SESSION),
     )
-    shown = (*items, *own)
+    shown = [item for item in (*items, *own) if may(item.action)]
     present = max((i.href for i in shown if _within(here, i.href)), key=len, default="")
     return [{"text": i.text, "href": i.href, "active": i.href == present} for i in shown]
 

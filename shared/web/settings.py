@@ -24,6 +24,8 @@ class WebSettings:
     proxies: int = 0
     max_body: int = 1 << 20
     rate_limit: str = "1200 per minute"
+    rehearsal: bool = False
+    """Whether something stands in for the Panel; every page then says so."""
 
     def __post_init__(self) -> None:
         if len(self.secret_key) < 32:  # noqa: PLR2004 - 256 bits

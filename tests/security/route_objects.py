@@ -23,6 +23,7 @@ from services.intake import bootstrap as intake_bootstrap
 from services.intake.domain.documents import Document
 from services.intake.domain.requests import AgencyRequest
 from services.intake.domain.uploads import Upload
+from services.intake.people.guest import Guest
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import (
     Agency,
@@ -153,10 +154,18 @@ def intake(world: World) -> Tested:
             filled(CaseMembership, now, id=f"mem-{name}", case=case, person=person, role="family"),
             filled(ApiToken, now, id=f"tok-{name}", agency=agency, digest=name),
             filled(Invitation, now, id=f"inv-{name}", person=person, digest=name),
+            filled(Guest, now, id=f"gst-{name}", case=case, digest=name),
             filled(Case, now, id=case, reference=name),
             filled(AgencyRequest, now, id=f"req-{name}", **of_both),
             filled(Upload, now, id=f"upl-{name}", request=f"req-{name}", **of_both),
-            filled(Document, now, id=f"doc-{name}", upload=f"upl-{name}", **of_both),
+            filled(
+                Document,
+                now,
+                id=f"doc-{name}",
+                upload=f"upl-{name}",
+                request=f"req-{name}",
+                **of_both,
+            ),
             filled(Decision, now, id=f"dec-{name}", case=case),
         )
     things = {
@@ -168,6 +177,7 @@ def intake(world: World) -> Tested:
         "session": _of_people("ses-{}"),
         "membership": _pair("mem"),
         "link": _pair("inv"),
+        "guest": _pair("gst"),
         "token": thing_set(
             Thing("tok-own", Target(agency=AGENCY)), Thing("tok-other", Target(agency=OTHER_AGENCY))
         ),
@@ -176,7 +186,9 @@ def intake(world: World) -> Tested:
         "document": _of_both("doc"),
         "decision": _pair("dec"),
     }
-    tested = _tested(world, service, things, {"kind": "aware", "holiday": "hol-1"})
+    tested = _tested(
+        world, service, things, {"section": "equality", "kind": "aware", "holiday": "hol-1"}
+    )
     return replace(tested, enrol=_enrol_directly(units, vault, now))
 
 
@@ -305,7 +317,10 @@ def storage(world: World) -> Tested:
         Thing("rel-other", Target(case=OTHER_CASE, people=frozenset({STRANGER}))),
     )
     return _tested(
-        world, service, {**COMMON, "release": release}, {"item": "itm-1", "place": "0/000"}
+        world,
+        service,
+        {**COMMON, "release": release},
+        {"item": "itm-1", "place": "0/000", "page": "1"},
     )
 
 
@@ -381,11 +396,12 @@ def notification(world: World) -> Tested:
         )
     nobodys = Target(case="directory")
     things = {
+        **COMMON,
         "delivery": _pair("del"),
         "pack": _pair("pack"),
         "message": thing_set(Thing("evt-1", nobodys), Thing("evt-2", nobodys)),
     }
-    return _tested(world, service, things, {"queue": "intake.work"})
+    return _tested(world, service, things, {"queue": "intake.work", "number": "1"})
 
 
 def _tested(world: World, service: Service, things: Mapping, details: Mapping) -> Tested:

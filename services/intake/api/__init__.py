@@ -4,17 +4,19 @@ from __future__ import annotations
 
 from flask_smorest import Blueprint
 
-from services.intake.api import requests, uploads
+from services.intake.api import guests, requests, uploads
 from services.intake.front import Front
-from services.intake.review.api import case_records, cases, decisions
+from services.intake.review.api import case_records, cases, decisions, start
 
 
 def blueprint(front: Front) -> Blueprint:
     """Every API route of the service but those of the front desk."""
     api = Blueprint("intake_api", __name__, url_prefix="/api/v1")
     cases.add(api, front)
+    start.add(api, front)
     case_records.add(api, front)
     requests.add(api, front)
     uploads.add(api, front)
+    guests.add(api, front)
     decisions.add(api, front)
     return api

@@ -75,7 +75,7 @@ class ThresholdSchema(Input):
     met = fields.Boolean(required=True)
     abuse_or_neglect = text(required=True)
     death_or_harm = text(required=True)
-    partners_views = text(required=True)
+    partners_views = text(load_default="")
     reasons = text(required=True)
 
 
@@ -97,6 +97,8 @@ class IssueSchema(Input):
     )
     period_from = fields.Date(load_default=None)
     period_to = fields.Date(load_default=None)
+    people = fields.List(fields.String(), load_default=list)
+    contact = fields.String(load_default="")
 
 
 class ExtendSchema(Input):
@@ -148,7 +150,8 @@ class ContentSchema(Input):
     """A decision's content; ``based_on`` is the version that was edited, 0 for none."""
 
     based_on = fields.Integer(required=True, strict=True, validate=validate.Range(min=0))
-    rapid_review = text(required=True)
+    rapid_review = text(load_default="")
+    review_document = identifier()
     outcome = fields.Enum(Outcome, by_value=True, required=True)
     rationale = text(required=True)
     national_view = fields.Enum(NationalView, by_value=True, required=True)
@@ -180,6 +183,8 @@ class AppointSchema(Input):
     seat = fields.Enum(Seat, by_value=True, required=True)
     delegate = fields.Boolean(load_default=False)
     valid_until = fields.Date(load_default=None)
+    number = fields.Integer(strict=True, load_default=1)
+    post = fields.String(load_default="")
 
 
 class CaseSchema(Schema):
@@ -252,6 +257,18 @@ class RequestLetterSchema(RequestSchema):
 
     asked = fields.String()
     legal_basis = fields.String()
+    case_reference = fields.String()
+    contact = fields.String()
+
+
+class AskedAboutSchema(Schema):
+    """One person of an identity sheet. ``numbers`` are pairs: the kind of number, the number."""
+
+    label = fields.String()
+    role = fields.String()
+    names = fields.List(fields.String())
+    born = fields.Date(allow_none=True)
+    numbers = fields.List(fields.List(fields.String()))
 
 
 class StepSchema(Schema):
@@ -338,7 +355,7 @@ class SignatureSchema(Schema):
     """One seat's signature."""
 
     id = fields.String()
-    seat = fields.String()
+    seat = fields.String(attribute="seat_code")
     person = fields.String()
     signed_at = fields.AwareDateTime()
     dissents = fields.Boolean()
@@ -361,3 +378,4 @@ class DecisionSchema(Schema):
     signatures = fields.List(fields.Nested(SignatureSchema))
     missing = fields.List(fields.String())
     content = fields.Dict()
+    marks = fields.List(fields.Dict())

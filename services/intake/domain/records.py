@@ -12,17 +12,21 @@ from services.intake.domain.documents import (
     Receipt,
     ReleaseNote,
 )
-from services.intake.domain.requests import AgencyRequest, Extension, NilReturn
+from services.intake.domain.register_people import RegisterNote
+from services.intake.domain.requests import AgencyRequest, Extension, NilReturn, RequestDetails
 from services.intake.domain.uploads import Upload, UploadPart
 from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
 from services.intake.review.domain.clocks import ClockFact
 from services.intake.review.domain.decisions import (
     Appointment,
+    CaseSeat,
     Decision,
     DecisionVersion,
     Signature,
 )
+from services.intake.review.domain.drafts import Draft, SentDraft
+from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.review.domain.standing import DueChange, Standing
 from shared.ports.records import Record
 
@@ -40,6 +44,8 @@ RECORDS: tuple[Record, ...] = (
     Record(Standing, "standing", indexed=(("case",),)),
     Record(DueChange, "due_change", indexed=(("case",), ("clock",))),
     Record(AgencyRequest, "request", indexed=(("case",), ("agency",))),
+    Record(RequestDetails, "request_details", indexed=(("case",),)),
+    Record(RegisterNote, "register_note"),
     Record(Extension, "extension", indexed=(("request",),)),
     Record(NilReturn, "nil_return", indexed=(("request",), ("case",))),
     Record(
@@ -57,6 +63,8 @@ RECORDS: tuple[Record, ...] = (
     ),
     Record(DocumentName, "document_name", indexed=(("case", "letter"),)),
     Record(OwnDocument, "own_document", indexed=(("case",),)),
+    Record(Draft, "draft", unique=(("case", "part", "aside"),)),
+    Record(SentDraft, "sent_draft", indexed=(("case",),)),
     Record(
         CaseRecord, "case_record", indexed=(("case", "record_kind"), ("record_kind", "reminded"))
     ),
@@ -69,4 +77,8 @@ RECORDS: tuple[Record, ...] = (
     Record(DecisionVersion, "decision_version", indexed=(("decision",),)),
     Record(Signature, "signature", indexed=(("decision",), ("case",))),
     Record(Appointment, "appointment", indexed=(("case",), ("person",))),
+    Record(CaseSeat, "case_seat", indexed=(("case",),)),
+    Record(DecisionDraft, "decision_draft"),
+    Record(TextMarks, "text_marks"),
+    Record(PanelCopy, "panel_copy"),
 )

@@ -6,6 +6,7 @@ from collections.abc import Collection
 
 from services.intake.domain.documents import Document, DocumentName, OwnDocument
 from services.intake.people.records import Agency
+from services.intake.review.domain.drafts import SentDraft
 from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
@@ -30,6 +31,8 @@ def name_document(document: Document, uow: UnitOfWork) -> None:
         number = last[0].number + 1 if last else 1
     name = DocumentName(document.id, document.case, letter, number, purpose)
     uow.add(name)
+    if own:
+        _say_who_wrote(document, own[0], uow)
     uow.emit(
         "document.named",
         case=document.case,
@@ -41,6 +44,13 @@ def name_document(document: Document, uow: UnitOfWork) -> None:
             "audience": own[0].audience if own else "",
         },
     )
+
+
+def _say_who_wrote(document: Document, own: OwnDocument, uow: UnitOfWork) -> None:
+    authors = {person for one in uow.find(SentDraft, id=own.id) for person in one.authors}
+    people = sorted({document.person, *authors})
+    body = {"document": own.id, "people": people, "audience": own.audience}
+    uow.emit("document.written", case=own.case, aggregate=f"{own.id}.authors", body=body)
 
 
 def name_the_rest(units: UnitOfWorkFactory) -> None:

@@ -20,19 +20,33 @@ from services.intake.review.domain.cases import NOTHING_DUE, Case, CaseState
 from services.intake.review.domain.clocks import ClockFact, FactKind
 from services.intake.review.domain.decisions import Decision
 from services.intake.review.handlers.clockwork import keep_fact
-from services.intake.review.handlers.decisions import decision_blocked, decision_cleared
+from services.intake.review.handlers.decisions import (
+    decision_blocked,
+    decision_cleared,
+    on_document_proved,
+)
+from services.intake.review.handlers.marks import on_text_checked
 from services.intake.review.handlers.signing import dissent_blocked, dissent_cleared
 from shared.contracts.envelope import Event
 from shared.domain.errors import Unavailable
 from shared.ports.unit_of_work import UnitOfWork
 
 SIGNATURE_PREFIX = "sig-"
-_PEOPLE_DONE = (WorkStage.PROPOSED, WorkStage.PROVED)  # or will be, by a report that is late
+_HANDED_ON = {
+    "submitted": WorkStage.SUBMITTED,
+    "sent-back": WorkStage.PROPOSED,
+    "approved": WorkStage.APPROVED,
+}
+# or will be, by a report that is late
+_PEOPLE_DONE = (WorkStage.PROPOSED, WorkStage.APPROVED, WorkStage.PROVED)
 
 
 def document_progress(event: Event, uow: UnitOfWork) -> None:
-    """``document.progress``: being read, so many parts of so many."""
+    """``document.progress``: being read, so many parts of so many, or handed on by a person."""
     body = event.body
+    if body["stage"] in _HANDED_ON:
+        _tell(event, uow, stage=_HANDED_ON[body["stage"]], reason="")
+        return
     _tell(event, uow, stage=WorkStage.READING, done=body["done"], total=body["total"])
 
 
@@ -49,6 +63,7 @@ def document_proposed(event: Event, uow: UnitOfWork) -> None:
 def document_proved(event: Event, uow: UnitOfWork) -> None:
     """``document.proved``: every edition of it for one audience is proved."""
     _tell(event, uow, stage=WorkStage.PROVED, reason="")
+    on_document_proved(event, uow)
 
 
 def _tell(event: Event, uow: UnitOfWork, **changes: Any) -> None:
@@ -179,6 +194,7 @@ def _note_delivery(event: Event, reason: str, attempts: int, uow: UnitOfWork) ->
 
 def on_decision_cleared(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     """``decision.cleared``: the text, or a dissent's reasons, holds no identifier."""
+    on_text_checked(event, uow)
     body = event.body
     if body["decision"].startswith(SIGNATURE_PREFIX):
         dissent_cleared(body["decision"], uow=uow, desk=desk)

@@ -7,7 +7,7 @@ from typing import Any
 from flask import Blueprint
 
 from services.intake.front import Front
-from services.intake.pages import documents, issuing, requests
+from services.intake.pages import agency_forms, documents, issuing, officer_links, requests, sending
 from services.intake.pages.shown import clock_tag, drawn, file_size
 from services.intake.review.pages import (
     board,
@@ -15,7 +15,11 @@ from services.intake.review.pages import (
     case_records,
     decision,
     facts,
+    family,
     holidays,
+    notification_pack,
+    rapid_review,
+    referrals,
     signatories,
     threshold,
 )
@@ -23,6 +27,11 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    officer_links,
+    notification_pack,
+    referrals,
+    rapid_review,
+    family,
     board,
     case,
     case_records,
@@ -31,6 +40,8 @@ ROOMS = (
     threshold,
     issuing,
     requests,
+    sending,
+    agency_forms,
     decision,
     signatories,
     holidays,

@@ -9,8 +9,19 @@ import flask
 from services.intake.people import api
 from services.intake.people.access import DirectoryAccess, DirectoryApiTokens
 from services.intake.people.handlers import throttle
-from services.intake.people.pages import account, admin, links, members, session, sign_in
+from services.intake.people.pages import (
+    account,
+    admin,
+    guest_entry,
+    guests,
+    links,
+    members,
+    session,
+    sign_in,
+    work_account,
+)
 from services.intake.people.ports import Desk
+from shared.ports.identity_provider import IdentityProvider
 from shared.service import Tick
 
 
@@ -24,7 +35,7 @@ class FrontDesk:
     ticks: tuple[Tick, ...]
 
 
-def front_desk(desk: Desk) -> FrontDesk:
+def front_desk(desk: Desk, provider: IdentityProvider | None = None) -> FrontDesk:
     """Blueprints, access reader, API tokens and timers over one set of ports."""
 
     def forget_old_counts() -> None:
@@ -39,8 +50,11 @@ def front_desk(desk: Desk) -> FrontDesk:
             account.blueprint(desk),
             admin.blueprint(desk),
             members.blueprint(desk),
+            guests.blueprint(desk),
+            guest_entry.blueprint(desk),
             links.blueprint(desk),
             api.blueprint(desk),
+            *([work_account.blueprint(desk, provider)] if provider else []),
         ),
         access=DirectoryAccess(desk.uow_factory),
         api_tokens=DirectoryApiTokens(desk.uow_factory, desk.key, desk.clock),

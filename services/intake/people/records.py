@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from services.intake.people.guest import Guest
 from shared.ports.records import Record
 
 
@@ -106,7 +107,10 @@ class KnownDevice:
 
 @dataclass(frozen=True, slots=True)
 class Invitation:
-    """A link by which one person sets a password, once."""
+    """A link by which one person sets a password, once.
+
+    With a ``case`` it was made by a manager of that case, and emailed without being shown.
+    """
 
     id: str
     person: str
@@ -115,6 +119,7 @@ class Invitation:
     made_by: str
     used_at: datetime | None = None
     revision: int = 0
+    case: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +131,21 @@ class LinkAgreement:
     case: str
     agreed_by: str
     agreed_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class WorkAccount:
+    """A person's account at the identity provider; ``id`` is a keyed digest of issuer and subject.
+
+    It counts while their account was reset ``resets`` times and no more. ``only`` says that they
+    know no password and have no app.
+    """
+
+    id: str
+    person: str
+    connected_at: datetime
+    resets: int
+    only: bool
 
 
 class Change(StrEnum):
@@ -141,6 +161,8 @@ class Change(StrEnum):
     LET_IN = "let-in"
     OFFICER_ADDED = "officer-added"
     CASE_TAKEN_ON = "case-taken-on"
+    WORK_ACCOUNT = "work-account"
+    GUEST_ADDED = "guest-added"
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,6 +211,8 @@ RECORDS: tuple[Record, ...] = (
     Record(Invitation, "invitation", unique=(("digest",),), indexed=(("person",),)),
     Record(LinkAgreement, "link_agreement", indexed=(("link",),)),
     Record(AccountChange, "account_change", indexed=(("person",),)),
+    Record(WorkAccount, "work_account", unique=(("person",),)),
     Record(ApiToken, "api_token", unique=(("digest",),), indexed=(("agency",),)),
     Record(Throttle, "throttle", indexed=(("touched_at",),)),
+    Record(Guest, "guest", unique=(("digest",),), indexed=(("case",), ("request",))),
 )

@@ -13,6 +13,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from services.redaction.domain.authorship import Authorship
+from services.redaction.domain.case_reading import CaseReading
+from services.redaction.domain.passed_words import PassedWords
 from shared.ports.records import Record
 
 
@@ -79,6 +82,8 @@ class CaseRegister:
     changed_at: datetime
     revision: int = 0
     reference: str = ""
+    listed: bool | None = None
+    """None until intake was told the people of a register that an earlier release kept."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -285,6 +290,8 @@ class Edition:
 
 RECORDS = (
     Record(CaseRegister, "case_register"),
+    Record(Authorship, "authorship", indexed=(("case",),)),
+    Record(CaseReading, "case_reading"),
     Record(Review, "review", indexed=(("case", "state"),)),
     Record(Item, "item", unique=(("document", "version", "path"),), indexed=(("case",),)),
     Record(
@@ -296,6 +303,7 @@ RECORDS = (
     Record(Spot, "spot", indexed=(("item",), ("document",))),
     Record(RiskAnswer, "risk_answer", indexed=(("document", "version"),)),
     Record(CheckedText, "checked_text", indexed=(("case",),)),
+    Record(PassedWords, "passed_words", indexed=(("case",),)),
     Record(
         Edition,
         "edition",

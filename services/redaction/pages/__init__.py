@@ -5,7 +5,7 @@ from __future__ import annotations
 from flask import Blueprint
 
 from services.redaction.desk import Desk
-from services.redaction.pages import people, queue, register, release, review
+from services.redaction.pages import people, queue, read, register, release, review
 
 
 def blueprint(desk: Desk) -> Blueprint:
@@ -16,4 +16,5 @@ def blueprint(desk: Desk) -> Blueprint:
     people.add(pages, desk)
     review.add(pages, desk)
     release.add(pages, desk)
+    read.add(pages, desk)
     return pages
