@@ -92,7 +92,12 @@ def _bound(parts: Sequence[tuple[str, bytes]], mark: bytes) -> bytes:
 def _stamp(page: pikepdf.Page, form: pikepdf.Object) -> None:
     name = page.add_resource(form, Name.XObject, Name("/DraftMark"))
     placed = page.calc_form_xobject_placement(
-        form, name, pikepdf.Rectangle(page.mediabox), allow_expand=True
+        form,
+        name,
+        pikepdf.Rectangle(page.mediabox),
+        invert_transformations=True,
+        allow_shrink=True,
+        allow_expand=True,
     )
     page.contents_add(b"q\n", prepend=True)
     page.contents_add(b"Q\n" + placed)
@@ -100,15 +105,15 @@ def _stamp(page: pikepdf.Page, form: pikepdf.Object) -> None:
 
 def _bookmark(title: str, source: Pdf, first: int) -> OutlineItem:
     """A part's bookmark, with those below the part's own title under it."""
-    numbers = {page.objgen: first + number for number, page in enumerate(source.pages)}
+    numbers = {page.obj.objgen: first + number for number, page in enumerate(source.pages)}
 
     def moved(items: Sequence[OutlineItem]) -> list[OutlineItem]:
         found = []
         for item in items:
             if isinstance(item.destination, Array):
                 page, *view = item.destination.as_list()
-                top = {"top": float(view[2])} if view[0] == Name.XYZ and view[2] else {}
-                found.append(OutlineItem(item.title, numbers[page.objgen], "XYZ", **top))
+                top = float(view[2]) if view[0] == Name.XYZ and view[2] else None
+                found.append(OutlineItem(item.title, numbers[page.objgen], "XYZ", top=top))
                 found[-1].children += moved(item.children)
         return found
 

@@ -22,13 +22,15 @@ _TEMPLATE = rb"""
   #d.part, page #counter(page).display() of #counter(page).final().first()
 ]))
 #show heading: set block(above: 1.3em, below: 0.7em)
+#show heading.where(level: 1): set text(size: 20pt)
+#show heading.where(level: 1): set block(below: 1em)
 #let lines(words) = words.split("\n").map(line => [#line]).join(linebreak())
 #heading(level: 1, d.title)
 #for section in d.sections {
   if section.heading != "" { heading(level: 2, section.heading) }
   if section.rows.len() > 0 {
     grid(
-      columns: (62mm, 1fr), column-gutter: 4mm, row-gutter: 0.85em,
+      columns: (62mm, 1fr), column-gutter: 4mm, row-gutter: 1.1em,
       ..section.rows.map(row => (strong(lines(row.at(0))), lines(row.at(1)))).flatten(),
     )
   }

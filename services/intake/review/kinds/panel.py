@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from services.intake.review.domain.case_records import Field, FieldType
+from datetime import datetime
+
+from services.intake.review.domain.case_records import Field, FieldType, Values, WrongFields
 from services.intake.review.domain.clocks import FactKind
 from services.intake.review.handlers.case_records import Kind, Recording
 from services.intake.review.handlers.clockwork import timeline
@@ -20,6 +22,13 @@ def _not_sent(at: Recording) -> str:
     if timeline(at.case, at.uow).first((FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)):
         return ""
     return "The pack has not been sent yet. If it went another way, record that first."
+
+
+def _after_sending(values: Values, at: Recording) -> None:
+    sent = timeline(at.case, at.uow).fact(FactKind.PANEL_SENT)
+    acknowledged = datetime.fromisoformat(values["acknowledged_at"])
+    if sent and acknowledged < sent.happened_at.replace(second=0, microsecond=0):
+        raise WrongFields({"acknowledged_at": "The time must be after the pack was sent"})
 
 
 KINDS = (
@@ -74,6 +83,7 @@ KINDS = (
         happened="acknowledged_at",
         facts={"": FactKind.PANEL_RECEIVED},
         barred=_not_sent,
+        check=_after_sending,
         then=lambda record, values, at: note_pack(
             at.case, values["acknowledged_at"], at.uow, acknowledgement=record.id
         ),
