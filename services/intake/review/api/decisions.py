@@ -173,7 +173,7 @@ def _seats(api: Blueprint, front: Front) -> None:
             handler(case, *given, by=actor(), uow=uow, desk=front.desk)
             found = seats.seats_of(case, uow)
             uow.commit()
-        return found
+        return list(found)
 
     @api.get("/cases/<case>/seats")
     @guarded(Action.DECISION_SEE, target=front.of_case)
@@ -181,7 +181,7 @@ def _seats(api: Blueprint, front: Front) -> None:
     def see_seats(case: str) -> Any:
         """Every seat that must sign."""
         with front.units() as uow:
-            return seats.seats_of(case, uow)
+            return list(seats.seats_of(case, uow))
 
     @api.post("/cases/<case>/seats")
     @guarded(Action.CASE_MANAGE, target=front.of_case)

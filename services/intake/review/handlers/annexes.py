@@ -68,15 +68,15 @@ def check_annexes(case: str, annexes: tuple[str, ...], uow: UnitOfWork) -> None:
 
     And ``annex-not-for-panel`` for a form for agencies or a letter to the family.
     """
+    if not _own(case, (AGENCY_FORM, FAMILY_LETTER), uow).isdisjoint(annexes):
+        raise Invalid(
+            "annex-not-for-panel", "Forms for agencies and letters to the family are no annexes."
+        )
     if not set(_accepted(case, uow)).issuperset(annexes):
         raise Invalid(
             "annex-unknown",
             "An annex was taken back or replaced. Choose the annexes again among the accepted "
             "documents of this case.",
-        )
-    if not _own(case, (AGENCY_FORM, FAMILY_LETTER), uow).isdisjoint(annexes):
-        raise Invalid(
-            "annex-not-for-panel", "Forms for agencies and letters to the family are no annexes."
         )
 
 

@@ -6,6 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from services.intake.handlers.desk import Desk, service_actor
+from services.intake.people.handlers import directory
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.decisions import (
     Decision,
@@ -64,9 +65,23 @@ def on_text_checked(event: Event, uow: UnitOfWork) -> None:
         return
     (uow.save if known else uow.add)(heard)
     decision = uow.get(Decision, dissents[0].decision if dissents else body["decision"])
-    if decision.state is DecisionState.COMPLETE and (heard.marks or (known and known[0].marks)):
+    if decision.version != body["version"] or not (heard.marks or (known and known[0].marks)):
+        return
+    if decision.state is DecisionState.COMPLETE:
         places = sum(map(len, marks_on(decision, uow).values()))
         uow.save(replace(decision, blocked_places=places))
+    elif not heard.marks and (not dissents or key in _dissents(decision, uow)):
+        # Of two passes in a row, the answer to the first has blocked the text again.
+        _await_answer(decision, dissents[0] if dissents else None, uow)
+
+
+def _await_answer(decision: Decision, dissent: Signature | None, uow: UnitOfWork) -> None:
+    """Let a blocked text be cleared by redaction's next answer."""
+    if dissent is None and decision.state is DecisionState.BLOCKED:
+        decision = replace(decision, state=DecisionState.CHECKING, blocked_places=0)
+    if dissent and dissent.state is SignatureState.BLOCKED:
+        uow.save(replace(dissent, state=SignatureState.CHECKING))
+    uow.save(decision)  # an edit or a signature at the same time is told to try again
 
 
 def marks_on(decision: Decision, uow: UnitOfWork) -> dict[str, list[Mark]]:
@@ -108,11 +123,16 @@ def doubts_of(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> list[Doubt]
 
 
 def ask_second_reader(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
-    """Tell the case's redaction approvers; raises Conflict ``nothing-to-pass``."""
+    """Tell the case's redaction approvers; raises Conflict ``nothing-to-pass``, ``no-approver``."""
     open_case_record(case, uow)
     decision = current_decision(case, uow)
     if decision is None or not has_doubts(case, uow):
         raise Conflict("nothing-to-pass", "No marked words wait for a second reader.")
+    approvers = directory.members_of(case, uow=uow, role=Role.REDACTION_APPROVER)
+    if all(one.person == by for one in approvers):
+        raise Conflict(
+            "no-approver", "The manager must first add another redaction approver to this case."
+        )
     facts = {"actor": by, "decision": decision.id}
     desk.vault.log(LogEntry(new_id("fact"), "second-reader-asked", case, facts))
     send_notice("words-to-read", case, decision.id, uow, roles=(Role.REDACTION_APPROVER,))
@@ -153,14 +173,10 @@ def _pass(
     facts = {"actor": by, "marks": ",".join(marks), **text}
     desk.vault.log(LogEntry(new_id("fact"), "decision-words-passed", decision.case, facts))
     head = uow.get(Decision, decision.id)
-    if dissent is None and head.state is DecisionState.BLOCKED:
-        head = replace(head, state=DecisionState.CHECKING, blocked_places=0)
-    if dissent and dissent.state is SignatureState.BLOCKED:
-        uow.save(replace(dissent, state=SignatureState.CHECKING))
     kept = uow.get(TextMarks, dissent.id if dissent else version_id(head.id, head.version))
     if head.state is not DecisionState.COMPLETE:  # whose count follows redaction's answer
         uow.save(replace(kept, marks=tuple(one for one in kept.marks if one not in marks)))
-    uow.save(head)  # an edit or a signature at the same time is told to try again
+    _await_answer(head, dissent, uow)
     body = {**text, "person": by, "marks": list(marks)}
     uow.emit("decision.passed", case=decision.case, aggregate=str(text["decision"]), body=body)
 

@@ -127,8 +127,7 @@ def _ask(front: Front, case: str) -> Any:
 
 
 def _version() -> int:
-    sent = request.form.get("version", "")
-    return int(sent) if sent.isdecimal() else 0
+    return request.form.get("version", 0, type=int)
 
 
 def _prepare(front: Front, decision: str) -> Any:
@@ -140,13 +139,13 @@ def _prepare(front: Front, decision: str) -> Any:
             head = uow.get(Decision, decision)
             version = decisions.current_version(head, uow)
             content = decisions.content_of(version, by=by, purpose="prepare-decision", desk=desk)
-            as_it_is = head.state is DecisionState.COMPLETE or head.version != _version()
-            if as_it_is or content.rapid_review:
+            current = head.state is not DecisionState.COMPLETE and head.version == _version()
+            # The rapid review may have a newer version by now, which the decision then takes.
+            sent = current and decisions.send_for_checking(
+                case, content, based_on=head.version, by=by, uow=uow, desk=desk
+            )
+            if not sent:  # refused, with the reason
                 decisions.prepare_decision(decision, _version(), by=by, uow=uow, desk=desk)
-            else:  # the rapid review may have a newer version by now
-                decisions.send_for_checking(
-                    case, content, based_on=head.version, by=by, uow=uow, desk=desk
-                )
             uow.commit()
     except (Invalid, Conflict) as error:
         return _page(front, case, Form(errors={"": error.message}), 422)

@@ -235,8 +235,7 @@ def _save(front: Front, case: str, *, check: bool) -> Any:
 
 
 def _make_version(front: Front, case: str, content: Content, *, check: bool) -> str:
-    sent = request.form.get("based_on", "")
-    based_on, by, desk = int(sent) if sent.isdecimal() else 0, actor(), front.desk
+    based_on, by, desk = request.form.get("based_on", 0, type=int), actor(), front.desk
     with front.units() as uow:
         if not check:
             decisions.save_decision(case, content, based_on=based_on, by=by, uow=uow, desk=desk)
