@@ -313,6 +313,15 @@ def test_mail_is_held_against_what_arrived(world: World, tmp_path: Path):
     assert reasons == {"mail-arrived-twice", "mail-of-nobody"}
 
 
+def test_a_pack_that_was_emailed_is_neither_missed_nor_mail_of_nobody(world: World, tmp_path: Path):
+    """No receiver has it, and its message goes by the pack's id."""
+    world.sql("notification", "UPDATE pack SET state='sent'")
+    for name in ("del-1", "pack-1.0123.files"):
+        (tmp_path / f"{name}.eml").write_text(f"Message-ID: <{name}@lockgate>\n\n")
+    receivers = Receivers(mail_folder(tmp_path), *panel_folder(tmp_path / "panel"))
+    assert world.account(receivers).findings == ()
+
+
 def test_a_pack_that_is_held_back_is_not_missed(world: World):
     """Neither it nor what was to bring it is to arrive."""
     world.sql("notification", "UPDATE pack SET state='held'")
