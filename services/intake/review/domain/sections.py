@@ -92,12 +92,14 @@ def read_sections(untrusted: bytes) -> tuple[Section, ...]:
     try:
         tables = tomllib.loads(untrusted.decode("utf-8-sig"))["section"]
         found = [Section(**table) for table in tables]
+    except tomllib.TOMLDecodeError as error:
+        raise _wrong(f"is not TOML: {error}") from error
     except (ValueError, KeyError, TypeError) as error:
         raise _wrong("must be TOML in UTF-8: [[section]] with key, heading and hint") from error
-    for one in found:
+    for number, one in enumerate(found, start=1):
         words = all(isinstance(value, str) for value in (one.key, one.heading, one.hint))
         if not (words and _KEY.fullmatch(one.key) and one.heading.strip()):
-            raise _wrong("needs a heading, and a key of small letters and hyphens, for each")
+            raise _wrong(f"needs a heading and a key of small letters in section {number}")
     keys = {one.key for one in found}
     if len(keys) < len(found):
         raise _wrong("has a key twice")

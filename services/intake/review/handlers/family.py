@@ -92,10 +92,14 @@ def reasons_of(at: Recording) -> dict[str, tuple[CaseRecord, Values]]:
 
 def tellings_of(at: Recording) -> list[Telling]:
     """One for each relative."""
+    return _tellings(relatives_of(at), at)
+
+
+def _tellings(relatives: list[Relative], at: Recording) -> list[Telling]:
     parts, reasons = parts_of(at.case, uow=at.uow, desk=at.desk), reasons_of(at)
     releases = at.uow.find(ReleaseNote, case=at.case)
     found = []
-    for relative in relatives_of(at):
+    for relative in relatives:
         sent = sent_of(at.case, FAMILY_LETTER, at.uow, relative.audience)
         ready = next((one.ready_at for one in sent if one.stands), None)
         own = [
@@ -118,9 +122,9 @@ def tellings_of(at: Recording) -> list[Telling]:
 
 def telling_of(membership: str, at: Recording) -> Telling:
     """Raises Invalid ``relative-missing``."""
-    for one in tellings_of(at):
-        if one.relative.membership == membership:
-            return one
+    for one in relatives_of(at):
+        if one.membership == membership:
+            return _tellings([one], at)[0]
     raise Invalid("relative-missing", "This person is not a relative on this case.")
 
 
