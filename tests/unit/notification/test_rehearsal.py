@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import shutil
 from dataclasses import replace
 
 import pytest
 from werkzeug.test import Client
 
+from services.apart import compose_apart
 from services.composition import compose_site, read_panel, system_clock
 from services.embedded import panel_receiver
+from services.identity import issue
 from services.notification.bootstrap import Panel, build
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Invalid
@@ -73,3 +76,14 @@ def test_nothing_says_that_the_panel_has_the_pack(room: Room, way):
     later = MailSite(room, room.mail)
     assert "stayed on this machine" in later.client("per-manager").get(f"/cases/{CASE}/pack").text
     assert "kept on this machine" in later.client("per-other", Role.PANEL).get("/packs").text
+
+
+def test_apart_a_mailbox_needs_no_key_of_the_panel(tmp_path):
+    """Without either it does not start; with the mail folder its pages say what that is."""
+    issue(tmp_path / "issued")
+    shutil.copytree(tmp_path / "issued" / "notification", tmp_path / "own" / "keys")
+    settings = replace(load_settings(), data_dir=tmp_path / "own", vault_url="http://127.0.0.1")
+    with pytest.raises(Invalid, match="LOCKGATE_PANEL_MAILBOX"):
+        compose_apart("notification", settings)
+    apart = compose_apart("notification", replace(settings, panel_mailbox=ADDRESS))
+    assert SAYS in Client(apart.wsgi()).get("/deliveries/not-there").text
