@@ -177,7 +177,7 @@ def test_codes_are_refused_alike(scene, how):
         while scene.read_out() == code:
             pass
     else:
-        phone = scene.invite()
+        phone = scene.invite(name="Her advocate")
     answer = phone.enter(code)
     assert (answer.status_code, REFUSAL in answer.text, phone.is_in) == (403, True, False)
     assert len(scene.site.vault.logged("guest-code-refused")) == (6 if how == "guessed" else 1)
@@ -356,6 +356,14 @@ def test_bad_input_about_a_relative_is_shown_and_kept(scene, wrong):
         assert not uow.count(Guest) + uow.count(CaseMembership, role="family")
 
 
+def test_a_form_sent_twice_makes_one_link(scene):
+    """After it was stopped, the person can be invited again."""
+    scene.invite()
+    assert scene.manager.send(f"{scene.people}/family", MOTHER).status_code == 422
+    scene.press("revoke")
+    assert scene.let_in().is_in
+
+
 def test_mobile_numbers_are_taken_as_people_write_them():
     """At home and abroad."""
     for typed in ("07700 900123", "+44 (0)7700-900123", "0044 7700900123"):
@@ -395,4 +403,4 @@ def test_the_signatories_page_lists_only_people_of_her_own_cases(scene):
     scene.invite()
     page = scene.manager.get(f"/cases/{scene.case}/signatories").text
     with scene.site.units() as uow:
-        assert {one.id for one in uow.find(Person) if one.id in page} <= {MANAGER}
+        assert {one.id for one in uow.find(Person) if one.id in page} == {MANAGER}

@@ -50,6 +50,7 @@ def for_relative(
     """
     if label not in desk.labels(case, uow):
         raise Invalid("label", "Choose who they are on the register")
+    _refuse_twin(who, case, "", uow, desk)
     person, mobile = _add_person(who, "", uow, desk)
     membership = directory.grant(
         case,
@@ -73,6 +74,7 @@ def for_officer(
     Raises Invalid ``name``, ``email`` or ``mobile``.
     """
     case, request, agency = asked.case, asked.id, asked.agency
+    _refuse_twin(who, case, request, uow, desk)
     person, mobile = _add_person(who, agency, uow, desk)
     now = desk.clock.now()
     made = _add(Guest(person, case, "", request, "", mobile, by, now, now), uow, desk)
@@ -112,6 +114,14 @@ def mobile_of(guest: Guest, vault: Vault) -> str:
     """The number that texts go to; empty where codes are read out."""
     sealed = guest.sealed_mobile
     return vault.open_value(DIRECTORY, _MOBILE, sealed).decode() if sealed else ""
+
+
+def _refuse_twin(who: Details, case: str, request: str, uow: UnitOfWork, desk: Desk) -> None:
+    """A form sent twice must not leave a second link that stopping the first would miss."""
+    present = [one.id for one in uow.find(Guest, case=case, request=request, revoked_at=None)]
+    typed = (domain.clean_name(who.name), who.email)
+    if typed in {(p.name, p.email) for p in directory.see_some(present, uow=uow, vault=desk.vault)}:
+        raise Invalid("name", "This person has a link already. See People on this case")
 
 
 def _add_person(who: Details, agency: str, uow: UnitOfWork, desk: Desk) -> tuple[str, bytes]:

@@ -1,0 +1,38 @@
+"""Emails to those who have a link of their own and no password."""
+
+from __future__ import annotations
+
+import json
+
+from services.notification.domain.records import DeliveryState
+from shared.ports.vault import Actor, ObjectContext
+from tests.unit.notification.room import Room
+
+REQUEST = {"request": "req-1", "agency": "agy-1", "due_on": "2026-03-16", "people": ["per-1"]}
+
+
+def tell_guest(room: Room, address: str) -> None:
+    """Something happens that a guest with this address is told of."""
+    body = json.dumps({"email": address, "name": "Somebody", "link": "/link/secret"}).encode()
+    place = ObjectContext("directory", "per-1", 1, "contact")
+    room.vault.seal("contact-1", place, [body], Actor("intake", "contact"))
+    room.hear("person.contact-changed", person="per-1", contact="contact-1", revision=1)
+    room.hear("request.issued", **REQUEST)
+    room.turn()
+
+
+def test_a_guests_email_holds_their_link_and_does_not_ask_them_to_sign_in(room: Room):
+    """The link is in the message alone, not in what is kept of the delivery."""
+    tell_guest(room, "guest@example.org")
+    [mail] = room.mail.sent
+    assert "Open your link: https://lockgate.example/link/secret\n" in mail.body
+    assert "sign in" not in mail.body.lower()
+    assert "secret" not in str(room.deliveries())
+
+
+def test_a_guest_who_is_to_get_no_emails_raises_no_alarm(room: Room):
+    """Nothing is sent, and nothing is parked for a person to mend."""
+    tell_guest(room, "")
+    [delivery] = room.deliveries()
+    assert (delivery.state, delivery.reason) == (DeliveryState.STOPPED, "guest-without-email")
+    assert (room.mail.sent, room.sent("delivery.failed")) == ([], [])
