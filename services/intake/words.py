@@ -5,7 +5,6 @@ from __future__ import annotations
 from types import MappingProxyType
 
 from services.intake.inspection.reasons import REASONS
-from shared.ports.vault import RELEASE_READ
 
 _OWN = MappingProxyType(
     {
@@ -38,16 +37,6 @@ _NUMBERS = MappingProxyType(
         "nino": "National Insurance number",
     }
 )
-_OPENED = MappingProxyType(
-    {
-        RELEASE_READ: "To read what was shared with them",
-        "read": "To find what must be redacted",
-        "review": "To redact it",
-        "approve": "To approve the redaction",
-        "build-edition": "To make a redacted copy",
-        "assemble-pack": "To put it in the pack for the Panel",
-    }
-)
 
 
 def role_called(role: str) -> str:
@@ -58,11 +47,6 @@ def role_called(role: str) -> str:
 def number_called(kind: str) -> str:
     """A kind of number of the register for people."""
     return _NUMBERS.get(kind.casefold(), f"Number ({kind})")
-
-
-def opened_for(purpose: str) -> str:
-    """The purpose of an opening on the log, for people."""
-    return _OPENED.get(purpose, f"To {purpose.replace('-', ' ')}")
 
 
 def refusal_help(code: str) -> str:

@@ -78,14 +78,6 @@ class ShownDocument:
             return f"Shared with {' and '.join(self.shared)}"
         return self.stage.called
 
-    @property
-    def annex_words(self) -> str:
-        """How far the Panel's edition is, whatever was made for others."""
-        if self.document.state is not DocumentState.ACCEPTED or self.stage is not WorkStage.PROVED:
-            return self.stage_words
-        ready = Audience(AudienceKind.PANEL).called in self.audiences
-        return "Redacted for the Panel" if ready else "Not yet redacted for the Panel"
-
 
 def shown_uploads(uploads: Sequence[Upload], desk: Desk) -> list[ShownUpload]:
     """Uploads of one case, without those that were given up."""

@@ -22,6 +22,7 @@ from services.intake.domain.requests import (
     check_systems,
 )
 from services.intake.domain.uploads import Upload, UploadState
+from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.request_details import Details, check_details, keep_details
 from services.intake.log_entries import log_made_again
@@ -114,7 +115,7 @@ def change_details(
     request = open_request(request_id, uow)
     check_details(request.case, given, uow)
     keep_details(request, given, by=by, uow=uow, desk=desk)
-    officers = desk.staff.officers(request.agency, uow)
+    officers = officers_for(request, uow, desk)
     send_notice("request-changed", request.case, request_id, uow, people=officers)
 
 
@@ -304,7 +305,7 @@ def complete_return(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) ->
     desk.vault.log(LogEntry(new_id("log"), "return-completed", request.case, facts))
     uow.save(replace(request, completed_at=desk.clock.now()))
     settle_request(request_id, uow=uow, desk=desk)
-    officers = desk.staff.officers(request.agency, uow)
+    officers = officers_for(request, uow, desk)
     send_notice("return-recorded", request.case, request_id, uow, people=officers)
     if by not in desk.staff.managers(request.case, uow):
         send_notice("return-complete", request.case, request_id, uow, roles=[Role.MANAGER])

@@ -27,6 +27,7 @@ from services.intake.domain.uploads import (
     too_large,
     wrong_offset,
 )
+from services.intake.handlers.answering import check_guest_replaces
 from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.lasting import lasting
 from services.intake.inspection.names import known_ending
@@ -67,6 +68,7 @@ def start_upload(
     name = check_name(given.name)
     check_size(given.size, desk.max_upload)
     check_key(given.idempotency_key)
+    check_guest_replaces(person, given.replaces, uow)
     known = _known(given, agency, uow)
     if known:
         return _same(known, given, name, desk)

@@ -14,9 +14,9 @@ from services.intake.front import Front, actor
 from services.intake.handlers import documents, listing, requests
 from services.intake.handlers.receipts import receipt_of
 from services.intake.review.domain.cases import Case
-from services.intake.words import opened_for
 from shared.domain.audience import Audience
 from shared.domain.policy import Action, Target
+from shared.domain.purposes import purpose_called
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 
@@ -109,7 +109,7 @@ def _viewings(front: Front, document: str) -> str:
         "intake/viewings.html",
         document=found,
         name=_name(shown),
-        opened_for=opened_for,
+        purpose_called=purpose_called,
         audiences={one.id: Audience.parse(one.audience) for one in seen.releases} if seen else {},
         seen=seen,
         recipients=recipients,

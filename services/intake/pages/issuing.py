@@ -31,7 +31,7 @@ from shared.web.guard import guarded
 RETURNS = tuple((kind.value, kind.called) for kind in ReturnType)
 _NOBODY = (
     "Nobody there will be told: this agency has no records officer on Lockgate. "
-    "Invite somebody under People on this case."
+    "Once it is asked, send somebody there a link from the page of the request."
 )
 _LISTS = ("agencies", "return_types", "people", "forms")
 _FIELDS = {

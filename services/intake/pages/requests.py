@@ -120,8 +120,14 @@ def request_page(front: Front, request_id: str, errors: Mapping[str, str]) -> st
             **_correspondence(front, found, uow),
             largest=desk.max_upload,
             errors=errors,
-            back="/requests" if subject().agency == found.agency else f"/cases/{found.case}",
+            back=_back(found),
         )
+
+
+def _back(found: AgencyRequest) -> str | None:
+    if subject().bound_to:  # came by a link to this request, and has no list
+        return None
+    return "/requests" if subject().agency == found.agency else f"/cases/{found.case}"
 
 
 def _sheet(front: Front, found: AgencyRequest, uow: UnitOfWork) -> IdentitySheet:

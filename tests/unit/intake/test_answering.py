@@ -405,7 +405,8 @@ def test_chasing_and_escalation_are_on_the_record(site, manager, case, page):
     shown = manager.get(page).text
     for words in ("chased Agency 1 by telephone", "by an email from Lockgate", "escalated to"):
         assert words in shown
-    assert len(site.vault.logged("record-added")) == 3
+    logged = [one.facts["record"] for one in site.vault.logged("record-added")]
+    assert (logged.count("chase"), logged.count("escalation")) == (2, 1)
     assert "chased" not in site.officer().get(page).text
     assert site.officer().get(f"{page}/chase").status_code == 404
     site.document(asked(site).id)
@@ -421,7 +422,7 @@ def test_emails_say_that_the_date_is_the_partnerships(template):
 
 
 def test_lists_give_the_true_stage(site, case, page):
-    """From handing over to sharing; an annex goes by the Panel's edition, and no relative is named."""
+    """From handing over to sharing; no relative is named, and a release that ended shares nothing."""
     document = site.document(asked(site).id)
 
     def shown():
@@ -444,9 +445,5 @@ def test_lists_give_the_true_stage(site, case, page):
         uow.add(ReleaseNote("rel-1", case, "per-father", father, 1, START, end))
         uow.add(ReleaseNote("rel-2", case, "per-reviewer", "REVIEWER", 1, START, end))
     assert shown().stage_words == "Shared with the family"
-    assert shown().annex_words == "Not yet redacted for the Panel"
     site.clock.move(days=2)
-    with site.unit() as uow:
-        uow.add(EditionNote("edition-2", case, document.id, "PANEL", EditionState.PROVED, START))
     assert shown().stage_words == "Redacted and checked"
-    assert shown().annex_words == "Redacted for the Panel"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.handlers.answering import officers_for
 from services.intake.review.domain.case_records import (
     CaseRecord,
     Field,
@@ -30,7 +31,7 @@ def _no_partners(at: Recording) -> str:
 
 
 def _officers(at: Recording) -> tuple[str, ...]:
-    return at.desk.staff.officers(at.uow.get(AgencyRequest, at.request).agency, at.uow)
+    return officers_for(at.uow.get(AgencyRequest, at.request), at.uow, at.desk)
 
 
 def _check(values: Values, at: Recording) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.handlers.answering import officers_for
 from services.intake.people.records import CaseMembership
 from services.intake.review.domain.case_records import (
     CaseRecord,
@@ -56,7 +57,7 @@ def _tell_the_other_side(record: CaseRecord, _: Values, at: Recording) -> None:
     if side_of(record, at.uow) == AGENCY:
         send_notice("question-for-manager", at.case, record.id, at.uow, roles=[Role.MANAGER])
         return
-    officers = at.desk.staff.officers(at.uow.get(AgencyRequest, at.request).agency, at.uow)
+    officers = officers_for(at.uow.get(AgencyRequest, at.request), at.uow, at.desk)
     send_notice("question-for-agency", at.case, record.id, at.uow, people=officers)
 
 
