@@ -7,8 +7,9 @@ annexed or released. It stays an accepted upload with a sealed object.
 from __future__ import annotations
 
 from services.intake.domain.documents import OwnDocument
-from services.intake.domain.requests import AgencyRequest, RequestDetails, RequestState
+from services.intake.domain.requests import AgencyRequest, RequestDetails
 from services.intake.domain.uploads import Upload, UploadState
+from services.intake.handlers.awaited import is_awaited
 from services.intake.handlers.desk import Desk
 from shared.domain.document_names import AGENCY_FORM
 from shared.domain.errors import Conflict, Invalid
@@ -54,7 +55,7 @@ def open_form(
     Raises Conflict ``request-closed``, for a form may have names filled in; Invalid
     ``form-missing``.
     """
-    if request.state is not RequestState.OPEN:
+    if not is_awaited(request, uow):
         raise Conflict("request-closed", "The form can be had only while the request is open.")
     forms = attached_forms(request, uow)
     if not 0 < number <= len(forms):

@@ -6,8 +6,9 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.intake.domain.register_people import RegisteredPerson, RegisterNote
-from services.intake.domain.requests import AgencyRequest, RequestDetails, RequestState
+from services.intake.domain.requests import AgencyRequest, RequestDetails
 from services.intake.handlers.agency_forms import accepted_forms
+from services.intake.handlers.awaited import is_awaited
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.register_people import labels_of, people_of
 from services.intake.review.domain.case_records import MAX_LINE
@@ -84,9 +85,9 @@ def open_identity_sheet(
 ) -> IdentitySheet:
     """Who is asked about, as the register has them now. Every opening is on the log.
 
-    Raises Conflict ``request-closed`` once the request is answered or taken back.
+    Raises Conflict ``request-closed`` once nobody waits for the answer.
     """
-    if request.state is not RequestState.OPEN:
+    if not is_awaited(request, uow):
         raise Conflict("request-closed", "Who was asked about is shown only while it is open.")
     asked = [label for kept in uow.find(RequestDetails, id=request.id) for label in kept.people]
     if not asked:

@@ -13,12 +13,12 @@ from services.intake.domain.requests import (
     NIL_STATEMENT,
     AgencyRequest,
     NilReturn,
-    RequestState,
     ReturnType,
 )
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.front import Front, actor, own_agency
 from services.intake.handlers import agency_forms, listing, requests
+from services.intake.handlers.awaited import is_awaited
 from services.intake.handlers.request_details import IdentitySheet, details_of, open_identity_sheet
 from services.intake.review.domain.cases import Case
 from services.intake.review.handlers import board
@@ -131,7 +131,7 @@ def _back(found: AgencyRequest) -> str | None:
 
 
 def _sheet(front: Front, found: AgencyRequest, uow: UnitOfWork) -> IdentitySheet:
-    if found.state is not RequestState.OPEN:
+    if not is_awaited(found, uow):
         return IdentitySheet()
     return open_identity_sheet(found, by=actor(), uow=uow, desk=front.desk)
 
@@ -157,6 +157,7 @@ def _files(front: Front, request_id: str) -> dict[str, Any]:
         found = uow.get(AgencyRequest, request_id)
         documents = listing.documents_of(request=request_id, uow=uow, desk=front.desk)
         begun = uow.find(Upload, request=request_id, order_by="started_at")
+        awaited = is_awaited(found, uow)
     moving = [one for one in begun if one.state is not UploadState.ACCEPTED]
     pending = listing.shown_uploads(moving, front.desk)
     return {
@@ -166,6 +167,7 @@ def _files(front: Front, request_id: str) -> dict[str, Any]:
         "pending": pending,
         "busy": any(not one.is_settled for one in pending),
         "checking": any(one.state in requests.IN_THE_CHECKS for one in moving),
+        "awaited": awaited,
         "target": front.of_request({"request_id": request_id}),
     }
 

@@ -24,6 +24,8 @@ from services.intake.domain.requests import AgencyRequest, RequestDetails, Reque
 from services.intake.domain.uploads import Channel, Upload, UploadState
 from services.intake.handlers import listing, projections, register_people, uploads
 from services.intake.review.domain.case_records import CaseRecord
+from services.intake.review.domain.clocks import FactKind
+from services.intake.review.handlers.clockwork import NewFact, record_fact
 from services.intake.review.kinds.questions import waited_for
 from services.notification.domain.templates import render
 from shared.domain.document_names import OTHER_PAPER
@@ -151,7 +153,7 @@ def test_the_agency_sees_what_it_searches_by_and_no_more(site, page):
     assert CONTACT.encode() not in site.database()
 
 
-@pytest.mark.parametrize("end", ["nil", "taken-back", "answered"])
+@pytest.mark.parametrize("end", ["nil", "taken-back", "closed", "answered"])
 def test_the_details_go_when_the_request_ends(site, manager, page, end):
     """On no page and not by the API."""
     officer = site.officer()
@@ -159,6 +161,11 @@ def test_the_details_go_when_the_request_ends(site, manager, page, end):
         officer.send(f"{page}/nil-return", {"systems": "EMIS", "confirmed": "yes"})
     elif end == "taken-back":
         manager.send(f"{page}/cancel", {}, of=page)
+    elif end == "closed":
+        with site.unit() as uow:
+            closed = NewFact(FactKind.CASE_CLOSED, START, reason="No review")
+            record_fact(asked(site).case, closed, by=MANAGER, **site.ports(uow))
+        assert "Nothing needs to be sent" in officer.get(page).text
     else:
         site.document(asked(site).id, name="notes.pdf")
     for path in (page, f"{page}/nil-return", f"{page}/receipt"):

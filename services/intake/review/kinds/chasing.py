@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.domain.requests import AgencyRequest
 from services.intake.handlers.answering import officers_for
+from services.intake.handlers.awaited import is_awaited
 from services.intake.review.domain.case_records import (
     CaseRecord,
     Field,
@@ -20,7 +21,7 @@ from shared.domain.policy import Action, Role
 
 
 def _closed(at: Recording) -> str:
-    waits = at.uow.get(AgencyRequest, at.request).state is RequestState.OPEN
+    waits = is_awaited(at.uow.get(AgencyRequest, at.request), at.uow)
     return "" if waits else "This request does not wait for an answer."
 
 
