@@ -45,11 +45,11 @@ def blueprint(desk: Desk, seen: SeenDesk) -> Blueprint:
 
 def _reading_routes(api: Any, desk: Desk) -> None:
     @api.get("/releases")
-    @guarded(Action.OWN_ACCOUNT)
+    @guarded(Action.OWN_BUNDLES)
     @api.response(200, ReleaseSchema(many=True))
     def list_releases() -> list[ReleaseView]:
         """What was released to you, newest first."""
-        return desk.releases_of(identity().actor)
+        return desk.releases_of(identity().actor, subject().bound_to)
 
     @api.get("/releases/<release>/files/<item>")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))

@@ -52,9 +52,10 @@ class Desk:
         release = self._read(lambda uow: uow.get(Release, release_id))
         return Target(case=release.case, people=frozenset({release.person}))
 
-    def releases_of(self, person: str) -> list[ReleaseView]:
-        """Everything released to a person, newest first."""
-        return self._read(lambda uow: reading.releases_of_person(person, uow=uow, clock=self.clock))
+    def releases_of(self, person: str, case: str = "") -> list[ReleaseView]:
+        """Everything released to a person, newest first; for a guest, in their one ``case``."""
+        own = self._read(lambda uow: reading.releases_of_person(person, uow=uow, clock=self.clock))
+        return [view for view in own if case in {"", view.release.case}]
 
     def releases_of_cases(self, may: Callable[[str], bool]) -> list[ReleaseView]:
         """Every release of the cases that ``may`` allows, by case, newest first."""

@@ -56,9 +56,9 @@ def blueprint(
 
 def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/")
-    @guarded(Action.OWN_ACCOUNT)
+    @guarded(Action.OWN_BUNDLES)
     def bundles() -> str:
-        found = desk.releases_of(identity().actor)
+        found = desk.releases_of(identity().actor, subject().bound_to)
         return render_template("library/bundles.html", bundles=found, shows=desk.shows)
 
     @pages.get("/bundles/<release>")

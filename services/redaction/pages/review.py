@@ -374,6 +374,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         warning_words=_warning,
         answered=any(one.answers for one in sight.editions),
         audiences=recipients_of(desk, sight.review) if approving else (),
+        is_letter=bool(desk.addressee(sight.review.id)),
         ticked=Form(typed={"audience": _ticked(desk, sight)}, errors=form.errors),
         called=documents_named(desk, sight.review.case),
         how_found=how_found,

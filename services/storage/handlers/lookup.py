@@ -35,7 +35,8 @@ def documents_meant(question: Question, *, uow: UnitOfWork) -> tuple[str, ...]:
     in_case: dict[str, Any] = {"case": question.case} if question.case else {}
     reference = typed.split()[0].upper()
     titled = uow.find(DocumentTitle, reference=reference, **in_case)
-    cases = {one.case for one in titled or uow.find(LogLeaf, document=typed, limit=1, **in_case)}
+    by_id = uow.find(LogLeaf, document=typed, limit=1, **in_case)
+    cases = {one.case for one in titled} | {one.case for one in by_id}
     roots = {typed, *(one.id for one in titled)}
     logged = uow.tally(LogLeaf, ("document",), case=tuple(cases)) if cases else {}
     meant = {one for (one,) in logged if one == typed or root_of(one) in roots}

@@ -11,11 +11,13 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.text_edition import build_text_edition
 from services.storage.domain.records import Release
 from shared.adapters.sandbox_process import ProcessSandbox
+from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.plain_words import jargon_in, said
+from tests.platform_kit import fake_sign
 from tests.unit.redaction.service.room import paragraphs
 from tests.unit.storage.builders import Room
 from tests.unit.storage.test_web import Site, items_of, openings, release_of
@@ -94,6 +96,27 @@ def test_only_the_recipient_reads_and_only_while_the_release_is_open(site: Site)
     address, _ = first_link(mother.get("/").text)
     site.room.clock.move(days=29)
     assert site.client("per-mother").get(address).status_code == 403
+
+
+def test_who_came_by_a_link_sees_the_bundle_of_that_case_only(site: Site):
+    """Not even the titles of what they were given in another case."""
+    room = site.room
+    room.vault.create_case("case-2")
+    room.hear("case.opened", "case-2", reference="CSPR-2026-002")
+    room.grant("mem-3", "per-mother", "FAMILY:Mother", "case-2")
+    room.hear("edition.proved", "case-2", **room.edition("ed-4", "FAMILY:Mother", case="case-2"))
+    assert "CSPR-2026-002" in site.client("per-mother").get("/").text
+    now = int(room.clock.now().timestamp())
+    claims = AccessClaims(
+        TokenKind.GUEST, "intake", "per-mother", "lockgate", now, now + 300, session="ses-1",
+        roles=(Role.FAMILY.value,), scopes=("case-1",),
+    )  # fmt: skip
+    guest = site.client()
+    guest.set_cookie("lockgate-access", mint(claims, fake_sign("intake")))
+    for path in ("/", "/api/v1/releases"):
+        listed = guest.get(path).text
+        assert ("CSPR-2026-001" in listed, "CSPR-2026-002" in listed) == (True, False)
+    assert "mattered" in guest.get(first_link(guest.get("/").text)[0]).text
 
 
 def test_what_is_sealed_to_a_key_is_never_shown_in_the_clear(site: Site):

@@ -62,7 +62,7 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     assert "Your answers are on the record" in text
     assert text.count("It is public already</strong>. Said by Becky") == 2
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
-    assert "2 editions are being built" in done
+    assert "2 copies are being built" in done
     assert "Answers of the approver" in done
     assert "Nothing was asked" in done
     assert "Said by Becky" in approver.get(f"{PATH}/release?audience=FAMILY:Mother")
