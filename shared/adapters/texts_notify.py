@@ -5,12 +5,11 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 from http import HTTPStatus
+from typing import Any
 from urllib.parse import urlsplit
 
-from notifications_python_client.errors import APIError  # type: ignore[import-untyped]
-from notifications_python_client.notifications import (  # type: ignore[import-untyped]
-    NotificationsAPIClient,
-)
+from notifications_python_client.errors import APIError
+from notifications_python_client.notifications import NotificationsAPIClient
 
 from shared.adapters.http_client import open_session
 from shared.domain.errors import Invalid, LockgateError, Refused, Unavailable
@@ -32,7 +31,9 @@ class NotifyTexter:
 
     def send_code(self, number: str, code: str, *, reference: str) -> None:
         """See the port. Notify's own words are dropped: they may quote the number."""
-        client = NotificationsAPIClient(self.api_key, base_url=self.url, timeout=TIMEOUT)
+        client: Any = NotificationsAPIClient(  # type: ignore[no-untyped-call]
+            self.api_key, base_url=self.url, timeout=TIMEOUT
+        )
         with open_session(direct=urlsplit(self.url).hostname in _LOOPBACK) as session:
             session.max_redirects = 0  # a code goes to the address that was set, or nowhere
             client.request_session = session
