@@ -50,6 +50,7 @@ def test_golden_6_split_decision(at):
     signed = at.for_the_pack()["signatures"]
     assert [(one["seat"], one["reason"]) for one in signed if one["dissents"]] == [("icb", DISSENT)]
     assert DISSENT in said(at.reads(POLICE))
+    assert "1 of 3 partners dissents" in at.reads(POLICE)
     receive(at, "first")
     assert "done on time" in manager.clocks()["C5"]["headline"]
     assert manager.clocks().get("C10", {"due_on": None}).get("due_on") is None

@@ -75,7 +75,7 @@ def _finding(field: str, text: str, span: Span) -> Finding:
     registered = span.entry and span.confidence >= _LIKELY
     category = REGISTERED if registered else span.category.value
     mark = Mark(field, span.start, span.end, category)
-    return Finding(mark, canonical([*mark.in_context(text), category, span.label]))
+    return Finding(mark, canonical({"words": mark.in_context(text), "as": [category, span.label]}))
 
 
 def without(texts: Iterable[tuple[str, str]], marks: Iterable[Mark]) -> str:

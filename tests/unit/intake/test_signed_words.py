@@ -17,6 +17,9 @@ from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
 pytestmark = pytest.mark.slow
 
 STRANGERS = "Priya Raman of 14 Alder Road, Batley WF17 5QT rang Tom Whitlock on 07700 900123."
+_MORE_FIELDS = [
+    pytest.param(one, marks=pytest.mark.long) for one in ("national_reason", "themes-reason")
+]
 FALSE_ALARM = "The partners met on 14 December 2026."
 ORDINARY = (
     "The criteria in Working Together to Safeguard Children 2023 and section 16C of the Children "
@@ -52,7 +55,7 @@ def test_the_ordinary_prose_of_a_decision_clears(at):
     assert (at.decision.state, marked(at.reads())) == (DecisionState.OPEN, set())
 
 
-@pytest.mark.parametrize("field", ["rapid_review", "rationale", "national_reason", "themes-reason"])
+@pytest.mark.parametrize("field", ["rapid_review", "rationale", *_MORE_FIELDS])
 def test_what_nobody_registered_blocks_every_text(at, field):
     """The words are marked on the page and at their field, and no event or log entry holds them."""
     at.send(**{field: STRANGERS})
@@ -138,6 +141,7 @@ def test_passed_words_that_are_registered_later_block_again(at):
     assert at.approver.api("GET", f"{at.page}/second-reading").json == []
 
 
+@pytest.mark.long
 def test_asking_says_so_when_there_is_no_second_reader(at):
     """Else the author would wait for nobody."""
     at.send(rationale=FALSE_ALARM)
@@ -148,6 +152,7 @@ def test_asking_says_so_when_there_is_no_second_reader(at):
     assert (asked.status_code, "add another redaction approver" in asked.text) == (422, True)
 
 
+@pytest.mark.long
 def test_a_surname_that_is_an_everyday_word_can_be_passed(at):
     """Else a family called Small would forbid the word; the verifier is told what was passed."""
     at.prove = pipeline.prove

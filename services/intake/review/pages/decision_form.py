@@ -136,9 +136,9 @@ def _form(front: Front, case: str, form: Form | None) -> str:
         reference = uow.get(Case, case).reference
         decision = decisions.current_decision(case, uow)
         version = decisions.current_version(decision, uow) if decision else None
-        content = version and decisions.content_of(
-            version, by=actor(), purpose="edit-decision", desk=desk
-        )
+        content = None
+        if version:
+            content = decisions.content_of(version, by=actor(), purpose="edit-decision", desk=desk)
         marked = _marked(decision, content, uow) if decision and content else {}
         draft = decision_drafts.draft_of(case, actor(), uow)
         review = annexes.current_review(case, uow)
