@@ -13,6 +13,7 @@ from pathlib import Path
 
 from services.demo import cast
 from services.demo.files import CUSTODY, POLICE
+from services.demo.pack import arrivals
 from services.demo.story import READERS, UPLOADS, Story
 from services.redaction.proof.verify import verify_files
 from shared.runtime.compose import database_url
@@ -155,6 +156,7 @@ def _second_person(story: Story) -> Verdict:
 
 
 def _account(settings: Settings) -> tuple[int, bytes]:
+    folders = {"mail": settings.under_data("mail"), "panel": settings.under_data("panel-gateway")}
     command = [
         sys.executable,
         "-m",
@@ -163,10 +165,7 @@ def _account(settings: Settings) -> tuple[int, bytes]:
         database_url(settings),
         "--blobs",
         str(settings.under_data("blobs")),
-        "--mail",
-        str(settings.under_data("mail")),
-        "--panel",
-        str(settings.under_data("panel-gateway")),
+        *(f"--{name}={folder}" for name, folder in folders.items() if folder.exists()),
         "--log-key",
         _log_key(settings),
         "--deep",
@@ -205,14 +204,13 @@ def _log_key(settings: Settings) -> str:
 
 
 def _panel(settings: Settings, story: Story) -> Verdict:
-    packs = settings.under_data("panel-gateway").glob("packs/*/content.zip")
-    mine = [path for path in packs if story.case.encode() in path.read_bytes()]
-    receipts = [path.with_name("receipt.json").exists() for path in mine]
-    return Verdict(
-        "P6 the Panel pack leaves by itself and arrives once",
-        receipts == [True],
-        f"{len(receipts)} pack received, receipt on record",
-    )
+    promise = "P6 the Panel pack leaves by itself and arrives once"
+    copies = len(arrivals(settings, story.case))
+    if story.mailed and not story.rehearsed:
+        said = f"{story.mailed} message taken by the mail server; the mailbox is not seen from here"
+        return Verdict(promise, story.mailed == 1, said)
+    where = "message in the mail folder" if story.mailed else "pack received, receipt on record"
+    return Verdict(promise, copies == 1, f"{copies} {where}")
 
 
 def _unreadable(story: Story) -> Verdict:

@@ -7,14 +7,12 @@ when any promise was broken.
 
 from __future__ import annotations
 
-import io
 import os
 import shutil
 import subprocess
 import sys
 import tempfile
 import time
-import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -27,6 +25,7 @@ from rich.table import Table
 from services.demo.checks import Verdict, check_promises
 from services.demo.client import Player, StoryError
 from services.demo.free_port import free_port
+from services.demo.pack import arrivals, unzipped
 from services.demo.people import PLAYERS, sign_ins
 from services.demo.story import Story
 from shared.settings import Settings, load_settings
@@ -103,7 +102,7 @@ def answers(base: str) -> bool:
         return False
 
 
-def start(settings: Settings) -> subprocess.Popen[bytes]:
+def start(settings: Settings, **variables: str) -> subprocess.Popen[bytes]:
     """A Lockgate in a process of its own on these settings' folder and address."""
     port = settings.base_url.rpartition(":")[2]
     environment = {
@@ -112,6 +111,8 @@ def start(settings: Settings) -> subprocess.Popen[bytes]:
         "LOCKGATE_BASE_URL": settings.base_url,
         "LOCKGATE_PORT": port,
         "LOCKGATE_DATABASE_URL": settings.database_url,
+        "LOCKGATE_PANEL_MAILBOX": settings.panel_mailbox,  # with the mail folder: nothing leaves
+        **variables,
     }
     if settings.database_password_file is not None:
         environment["LOCKGATE_DATABASE_PASSWORD_FILE"] = str(settings.database_password_file)
@@ -136,26 +137,15 @@ def wait_until_up(settings: Settings, process: subprocess.Popen[bytes]) -> None:
 def write_received(story: Story, settings: Settings, out: Path) -> None:
     """Lay out what each recipient received, one folder each."""
     out.mkdir(parents=True, exist_ok=True)
-    for key, bundle in story.bundles.items():
-        folder = out / key
-        shutil.rmtree(folder, ignore_errors=True)
-        with zipfile.ZipFile(io.BytesIO(bundle)) as archive:
-            archive.extractall(folder)
-    for pack in _packs(settings, story):
-        folder = out / "panel"
-        shutil.rmtree(folder, ignore_errors=True)
-        with zipfile.ZipFile(pack) as archive:
-            archive.extractall(folder)
-
-
-def _packs(settings: Settings, story: Story) -> list[Path]:
-    """The packs that the reference receiver opened for this story's case."""
-    found = []
-    for path in settings.under_data("panel-gateway").glob("packs/*/content.zip"):
-        with zipfile.ZipFile(path) as archive:
-            if story.case.encode() in archive.read("manifest.json"):
-                found.append(path)
-    return found
+    received = {key: unzipped(bundle) for key, bundle in story.bundles.items()}
+    for pack in arrivals(settings, story.case) or ([unzipped(story.pack)] if story.pack else []):
+        received["panel"] = pack
+    for key, files in received.items():
+        shutil.rmtree(out / key, ignore_errors=True)
+        for name, content in files.items():
+            path = out.joinpath(key, *(part for part in name.split("/") if part != ".."))
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content)
 
 
 def _print(console: Console, verdicts: list[Verdict], out: Path) -> None:

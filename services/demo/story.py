@@ -76,6 +76,9 @@ class Story:
     early_items: int = 0
     bundles: dict[str, bytes] = field(default_factory=dict)
     audiences: tuple[str, ...] = AUDIENCES
+    mailed: int = 0
+    rehearsed: bool = False
+    pack: bytes = b""
 
     def play(self) -> None:
         """The whole story."""
@@ -455,11 +458,17 @@ class Story:
             self.told(f"Signed for {seat.upper()}")
 
     def wait_for_receipt(self) -> None:
-        """The pack leaves by itself, and the Panel's signed receipt stops the clock."""
-        manager, path = self.players["manager"], f"/api/v1/cases/{self.case}/decision"
-        wait_for("the Panel's receipt", lambda: manager.api("GET", path)["receipt"])
+        """The pack leaves by itself; the mail server's answer, or a receipt, stops the clock."""
+        manager = self.players["manager"]
         clock = wait_for("the clock to stop", lambda: self._stopped("C5"))
-        self.told(f"The Panel has the pack; {clock['headline']}")
+        facts = manager.api("GET", f"/api/v1/cases/{self.case}/facts")
+        self.mailed = sum(one["kind"] == "panel-sent" for one in facts)
+        if self.mailed:
+            state = manager.api("GET", f"/deliveries/api/v1/cases/{self.case}/pack")["pack"]
+            self.rehearsed = state["rehearsed"]
+            self.pack = manager.call("GET", f"/deliveries/cases/{self.case}/pack/download").content
+        left = "was emailed to the mailbox" if self.mailed else "has left, and its receipt is in"
+        self.told(f"The pack {left}; {clock['headline']}")
 
     def _stopped(self, code: str) -> Any:
         clock = self._clock(code)
