@@ -317,4 +317,4 @@ def test_clocks_are_told_by_the_timer(site):
         for tick in site.service.ticks:
             tick.run()
     late = [one for one in site.events("clock.changed") if one.body["state"] == "late"]
-    assert len(late) == 1
+    assert [one.body["code"] for one in late if one.body["owners"]] == ["C1"]

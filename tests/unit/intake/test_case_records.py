@@ -63,10 +63,10 @@ def test_a_form_makes_a_sealed_record_a_fact_a_log_entry_and_an_email(site) -> N
     assert "Home; School" in shown
     assert "29 November 2026 at 2:30pm" in shown
     with site.units() as uow:
-        (record,), (fact,) = uow.find(CaseRecord), uow.find(ClockFact)
+        (record,), (fact,) = uow.find(CaseRecord, record_kind="visit"), uow.find(ClockFact)
     assert (fact.kind, fact.evidence) == (FactKind.PARTNERS_TOLD, record.id)
     assert CHILD not in repr(record)
-    (entry,) = [one.entry for one in site.vault.entries if one.entry.kind == "record-added"]
+    (entry,) = [one.entry for one in site.vault.entries if one.entry.id == record.id]
     assert (entry.facts["record"], entry.facts["outcome"]) == ("visit", "yes")
     assert [one["roles"] for one in notices(site)] == [[Role.SIGNATORY]]
 
@@ -80,7 +80,7 @@ def test_every_wrong_answer_is_named_and_what_was_typed_stays(site) -> None:
     for said in ("Choose from the answers", "must be in the past", "Enter a real date", CHILD):
         assert said in answer.text
     with site.units() as uow:
-        assert not uow.count(CaseRecord)
+        assert not uow.count(CaseRecord, record_kind="visit")
 
 
 def test_a_correction_replaces_a_record_once_and_both_stay(site) -> None:

@@ -5,6 +5,7 @@ from itertools import count
 
 import pytest
 
+from services.intake.review.domain.cases import Threshold
 from services.intake.review.domain.clocks import (
     ClockCode,
     ClockState,
@@ -158,3 +159,20 @@ def test_the_partners_are_reminded_to_sign_and_nobody_of_a_closed_case(room):
         closed = clockwork.NewFact(F.CASE_CLOSED, room.clock.now())
         clockwork.record_fact(case, closed, by=MANAGER, **room.ports(uow))
     assert {one.state for one in room.find(Standing, case=case)} == {ClockState.STOPPED}
+
+
+@pytest.mark.parametrize("notified", [False, True])
+def test_a_threshold_that_an_earlier_release_kept_as_not_met_ends_the_clocks(room, notified):
+    """Unless the Panel was notified after it all the same: then the rapid review is owed."""
+    case = room.open_case(aware_at=START)
+    room.clock.move(hours=1)
+    with room.unit() as uow:
+        uow.add(Threshold("thr-1", case, room.clock.now(), MANAGER, met=False, sealed=b""))
+    room.clock.move(hours=1)
+    if notified:
+        room.notify(case)
+    for _ in range(2):
+        room.clock.move(days=1)
+        clockwork.refresh_all(room.units, room.desk)
+    running = {one.code for one in room.find(Standing, case=case) if one.state != "stopped"}
+    assert running == ({"C2", "C4", "C5", "C7"} if notified else set())

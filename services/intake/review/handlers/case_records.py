@@ -17,7 +17,12 @@ from services.intake.handlers.desk import Desk
 from services.intake.review.domain.case_records import CaseRecord, Field, Values, check_values
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import FactKind
-from services.intake.review.handlers.clockwork import NewFact, open_case_record, record_fact
+from services.intake.review.handlers.clockwork import (
+    NewFact,
+    open_case_record,
+    record_fact,
+    timeline,
+)
 from services.intake.review.handlers.notices import send_notice
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict
@@ -208,5 +213,6 @@ def remind(kinds: Sequence[Kind], *, uow: UnitOfWork, desk: Desk) -> None:
     for record in uow.find(CaseRecord, record_kind=tuple(notices), holds=True, reminded=False):
         if record.due_on and record.due_on <= desk.today():
             uow.save(replace(record, reminded=True))
-            if uow.get(Case, record.case).state is CaseState.OPEN:
+            closed = timeline(record.case, uow).fact(FactKind.CASE_CLOSED)
+            if not closed and uow.get(Case, record.case).state is CaseState.OPEN:
                 _tell(notices[record.record_kind], record, uow, desk)

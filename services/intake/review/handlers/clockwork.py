@@ -20,6 +20,7 @@ from services.intake.review.domain.cases import (
     Case,
     CaseState,
     ProclaimedHoliday,
+    Threshold,
     check_text,
 )
 from services.intake.review.domain.clocks import (
@@ -247,8 +248,20 @@ def refresh_all(units: UnitOfWorkFactory, desk: Desk) -> None:
     while waiting := _of_other_days(units, desk.today()):
         for case in waiting:
             with units() as uow:
+                _learn_threshold(case.id, uow, desk)
                 refresh(case.id, "timer", uow=uow, desk=desk)
                 uow.commit()
+
+
+def _learn_threshold(case: str, uow: UnitOfWork, desk: Desk) -> None:
+    """Give the clocks a last threshold decision of "not met" that 0.1.0 kept without a fact."""
+    for last in uow.find(Threshold, case=case, order_by="recorded_at", descending=True, limit=1):
+        if not last.met and not uow.count(ClockFact, case=case, evidence=last.id):
+            at, kind = last.recorded_at, FactKind.THRESHOLD_NOT_MET
+            fact = ClockFact(
+                f"fact-{last.id}", case, kind, at, at, last.recorded_by, evidence=last.id
+            )
+            keep_fact(fact, uow=uow, desk=desk)
 
 
 def _of_other_days(units: UnitOfWorkFactory, today: date) -> list[Case]:
