@@ -14,7 +14,7 @@ from services.intake.front import Front, actor, own_agency
 from services.intake.handlers import documents, listing, requests
 from services.intake.handlers.receipts import receipt_of
 from services.intake.handlers.request_details import Details, details_of, open_identity_sheet
-from services.intake.pages.requests import visible_requests
+from services.intake.own_requests import visible_requests
 from services.intake.review.domain.cases import Case
 from services.intake.review.handlers import board
 from shared.domain.errors import Unavailable

@@ -20,6 +20,7 @@ from services.intake.front import Front, actor, own_agency
 from services.intake.handlers import agency_forms, listing, requests
 from services.intake.handlers.awaited import is_awaited
 from services.intake.handlers.request_details import IdentitySheet, details_of, open_identity_sheet
+from services.intake.own_requests import visible_requests
 from services.intake.review.domain.cases import Case
 from services.intake.review.handlers import board
 from services.intake.review.handlers.case_records import holding, values_of
@@ -80,17 +81,6 @@ def add(pages: Blueprint, front: Front) -> None:
     @guarded(Action.NIL_RETURN_SIGN, target=front.of_request)
     def sign_nil(request_id: str) -> Any:
         return _sign_nil(front, request_id)
-
-
-def visible_requests(front: Front) -> list[board.ShownRequest]:
-    """The requests to the agency of whoever asks, as far as they may see them."""
-    with front.units() as uow:
-        found = board.agency_requests(subject().agency, uow=uow, desk=front.desk)
-    return [
-        one
-        for one in found
-        if may(Action.REQUEST_SEE, front.of_request({"request_id": one.request.id}))
-    ]
 
 
 def _reads_returns(case: str) -> bool:

@@ -96,6 +96,7 @@ CHASE = Kind(
     many=True,
     button="Chase the agency",
     done="The chase is on the record.",
+    again="Chase again",
     outcome="how",
     barred=_closed,
     check=_check,
@@ -121,6 +122,7 @@ ESCALATION = Kind(
     many=True,
     button="Escalate",
     done="The safeguarding partners are told.",
+    again="Escalate again",
     barred=_no_partners,
     then=_escalate,
 )

@@ -88,6 +88,7 @@ QUESTION = Kind(
     many=True,
     button="Send the message",
     done="Your message was sent.",
+    again="Write a message",
     outcome="what",
     barred=_barred,
     check=_check,
