@@ -104,7 +104,6 @@ class Glewlwyd:
             _PAGES,
             folder,
             ignore=shutil.ignore_patterns("config.json", "fonts", "admin.js", "profile.js"),
-            ignore_dangling_symlinks=True,
         )
         given = _PAGES / "config.json"
         shutil.copy(next(given.glob("*.json")) if given.is_dir() else given, folder / "config.json")

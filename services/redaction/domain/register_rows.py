@@ -149,7 +149,8 @@ def with_rows(
 
     The register is only of use when nothing is wrong. Empty rows count for nothing.
     """
-    entries, wrong = list(register.entries), {}
+    entries = list(register.entries)
+    wrong: dict[tuple[int, str], str] = {}
     places = {entry.label: place for place, entry in enumerate(entries)}
     rows_at: dict[int, int] = {}
     for number, row in enumerate(rows, 1):

@@ -14,6 +14,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from typing import Any
 
 from services.intake.handlers.lasting import lasting
 from services.intake.people.domain import index_form
@@ -121,7 +122,7 @@ def _resets(person_id: str, uow: UnitOfWork) -> int:
     return uow.count(AccountChange, person=person_id, change=Change.RESET)
 
 
-def _standing(uow: UnitOfWork, **equals: str) -> WorkAccount | None:
+def _standing(uow: UnitOfWork, **equals: Any) -> WorkAccount | None:
     found = uow.find(WorkAccount, **equals)
     return found[0] if found and found[0].resets == _resets(found[0].person, uow) else None
 
@@ -136,7 +137,7 @@ def _by_address(who: Authenticated, uow: UnitOfWork, desk: Desk) -> Person:
     return _staff(uow, email_index=desk.key.digest("email", index_form(who.email)))
 
 
-def _staff(uow: UnitOfWork, **equals: str) -> Person:
+def _staff(uow: UnitOfWork, **equals: Any) -> Person:
     """The person; somebody unknown, shut out or of a family gets one and the same refusal."""
     for person in uow.find(Person, active=True, **equals):
         family = Role.FAMILY.value
