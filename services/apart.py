@@ -237,7 +237,7 @@ def work(name: str, settings: Settings, lanes: Lanes, ready: Callable[[], None])
 
 def _begin_log(name: str, kind: str, settings: Settings) -> None:
     configure(f"{name}.{kind}", json=settings.log_json)
-    if name in {intake.NAME, redaction.NAME}:
+    if name in {intake.NAME, redaction.NAME, storage.NAME}:
         composition.warn_without_landlock(settings)
 
 

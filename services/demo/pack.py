@@ -34,6 +34,6 @@ def _mailed(settings: Settings) -> Iterator[Files]:
     for path in settings.under_data("mail").glob("*.eml"):
         message = email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
         yield {
-            str(part.get_filename()): bytes(part.get_payload(decode=True))  # type: ignore[arg-type]
+            str(part.get_filename()): bytes(part.get_payload(decode=True))
             for part in message.iter_attachments()
         }

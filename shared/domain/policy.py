@@ -180,7 +180,7 @@ GUEST_TABLE: dict[Role, frozenset[Action]] = {
         }
     ),
 }
-"""What is left of a role for a guest, who came by a link: on the one thing that they are bound to."""
+"""What is left of a role for a guest, who came by a link, on the one thing they are bound to."""
 
 
 @dataclass(frozen=True, slots=True)

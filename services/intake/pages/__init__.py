@@ -7,7 +7,15 @@ from typing import Any
 from flask import Blueprint
 
 from services.intake.front import Front
-from services.intake.pages import agency_forms, documents, issuing, officer_links, requests, sending
+from services.intake.pages import (
+    agency_forms,
+    documents,
+    help_page,
+    issuing,
+    officer_links,
+    requests,
+    sending,
+)
 from services.intake.pages.shown import clock_tag, drawn, file_size
 from services.intake.review.pages import (
     board,
@@ -27,6 +35,7 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    help_page,
     officer_links,
     notification_pack,
     referrals,

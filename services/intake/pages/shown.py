@@ -21,6 +21,7 @@ _TAGS = {
 }
 
 _WITHDRAWN = _TAG.format("grey", "Withdrawn")
+_NEEDLESS = _TAG.format("grey", "Not needed")
 _DONE_LATE = _TAG.format("orange", "Done late")
 
 _STEP = 1024
@@ -32,6 +33,8 @@ def clock_tag(clock: ClockView) -> Markup:
     """Where a clock stands, as the design system's tag; its macro takes many times as long."""
     if clock.state is ClockState.STOPPED and clock.ended == FactKind.SIN_WITHDRAWN:
         return _WITHDRAWN
+    if clock.needless:
+        return _NEEDLESS
     if clock.state is ClockState.STOPPED and not clock.on_time:
         return _DONE_LATE
     return _TAGS[clock.state]

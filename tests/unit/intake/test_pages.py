@@ -293,7 +293,7 @@ def test_an_agency_reads_its_request_and_sends_files_without_scripts(site, reque
     assert (answer.status_code, answer.headers["Location"]) == (303, f"/requests/{request_id}")
     assert "It is being checked" in officer.get(f"/requests/{request_id}/files").text
     site.work()
-    shown = officer.get(f"/requests/{request_id}").text
+    shown = officer.get(f"/requests/{request_id}/receipt").text
     assert shown.count("Download the signed receipt") == 2
     assert "Records received" in officer.get("/requests").text
     document = site.find(Document)[0]
@@ -409,7 +409,7 @@ def test_an_agency_does_not_learn_who_was_given_a_release(site, manager, request
     shown = site.officer().get(path).text
     assert "Nobody who works on the case has opened it" in shown
     assert "Ask the manager of the case" in shown
-    for words in ("per-father", "Father B", "release read"):
+    for words in ("per-father", "Father B", "To read what was shared"):
         assert words not in shown
         assert words in manager.get(path).text
 
@@ -657,7 +657,7 @@ def test_blocked_and_annexes_are_shown(site, manager, case, request_id):
         uow.save(replace(head, state=DecisionState.BLOCKED, blocked_places=2))
     page = manager.get(f"/cases/{case}/decision").text
     assert "found in 2 places" in page
-    assert "Waiting to be read" in page
+    assert "copy is not approved yet" in page
     assert "checked" in manager.get(f"/cases/{case}/decision/edit").text
 
 
@@ -726,7 +726,7 @@ def test_the_case_page_says_which_reference_is_which_file(site, manager, case, r
     """Redaction and the log know documents by reference; who opened one is a click away."""
     document = site.document(request_id)
     page, seen = manager.get(f"/cases/{case}").text, f"/documents/{document.id}/viewings"
-    assert f">{document.id}</span>" in page
+    assert ">A-01 Agency return</a>" in page
     assert f'href="{seen}"' in page
     assert manager.get(seen).status_code == 200
     site.appoint_all(case)
@@ -741,7 +741,8 @@ def test_the_documents_of_a_case_refresh_by_themselves(site, manager, case, requ
     assert "1 file is on the way in" in manager.get(path).text
     site.check(upload)
     shown = manager.get(path).text
-    assert f"{CHILD} notes.pdf" in shown
+    assert "A-01 Agency return" in shown
+    assert CHILD not in shown
     assert "Waiting to be read" in shown
 
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from services.intake.domain.documents import DocumentProgress, EditionNote, EditionState, WorkStage
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers import requests
 from services.intake.review.domain.decisions import Outcome
@@ -66,9 +67,31 @@ def test_the_next_duty_leads_through_register_partners_and_team(site):
     with site.unit() as uow:
         for person, role in ((LA, Role.REDACTION_OFFICER), (ICB, Role.REDACTION_APPROVER)):
             site.desk.staff.grant(case, person, role, "", by=MANAGER, uow=uow)
+    assert upcoming(site, case) == "Record what is done for immediate safety"
+    due = START.date().isoformat()
+    record(site, case, "safety-action", what="Visit", owner="Team manager", due=due, done="yes")
     assert upcoming(site, case) == "Waiting for 1 return from agencies"
     site.document(request)
-    assert upcoming(site, case) == "Record what is done for immediate safety"
+    assert upcoming(site, case) == "Write the rapid review"
+
+
+def test_a_signed_pack_that_waits_for_an_approval_says_so(site):
+    """A copy for the reviewer is none for the Panel, so nobody is told to wait for a receipt."""
+    case = site.open_case(aware_at=START)
+    site.notify(case)
+    site.appoint_all(case)
+    annex = site.document(site.ask(case)[0]).id
+    version = site.open_for_signature(case, annexes=(annex,))
+    for person in (LA, ICB, POLICE):
+        site.sign(version, person)
+    for audience, said in (
+        ("REVIEWER", "The signed pack cannot leave: have 1 document approved for the Panel"),
+        ("PANEL", "Waiting for the Panel&#39;s receipt"),
+    ):
+        with site.unit() as uow:
+            uow.save(DocumentProgress(annex, case, WorkStage.PROVED, START))
+            uow.add(EditionNote(audience, case, annex, audience, EditionState.PROVED, START))
+        assert upcoming(site, case) == said
 
 
 def test_a_duty_is_named_while_a_local_review_runs_and_returns_are_owed(site):
@@ -83,7 +106,9 @@ def test_a_duty_is_named_while_a_local_review_runs_and_returns_are_owed(site):
     happen(site, case, FactKind.PANEL_RECEIVED)
     assert upcoming(site, case) == "Tell the family why, or record why not yet"
     again = (START + timedelta(days=60)).date().isoformat()
-    record(site, case, "family-not-told", who="family", reason="The police ask for time", again=again)
+    record(
+        site, case, "family-not-told", who="family", reason="The police ask for time", again=again
+    )
     assert upcoming(site, case) == "Waiting for 1 return from agencies"
     site.clock.move(days=20)
     assert upcoming(site, case) == "Chase 1 overdue return"
@@ -113,3 +138,11 @@ def test_every_link_of_the_list_opens_for_who_is_given_it(site, person, role):
     assert len(links) > 5
     browser = site.browser(person, role)
     assert {link: code for link in links if (code := browser.get(link).status_code) != 200} == {}
+
+
+def test_every_page_leads_to_help_that_needs_no_sign_in(site):
+    """And the deadline stands above the tasks."""
+    shown = page(site, site.open_case(aware_at=START))
+    assert shown.index("Due Monday 7 December 2026") < shown.index("govuk-task-list")
+    assert 'href="/help"' in shown
+    assert "If you cannot get in" in site.app.test_client().get("/help").text

@@ -37,7 +37,8 @@ class CaseNow:
     """What the tasks depend on. ``lacks`` names those that are either done or not, and are not.
 
     ``in_hand`` counts documents that are being read or wait for approval, ``review`` is how far
-    redaction is with the rapid review, ``over`` why the case has ended.
+    redaction is with the rapid review, ``over`` why the case has ended. ``unapproved`` counts the
+    documents of a signed pack whose copy for the Panel waits for a person.
     """
 
     clocks: tuple[ClockView, ...]
@@ -57,6 +58,7 @@ class CaseNow:
     review: WorkStage | None = None
     parked: int = 0
     over: str = ""
+    unapproved: int = 0
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -192,7 +194,7 @@ def _gathering(now: CaseNow) -> Iterator[Task]:
         "redact",
         Place.DOCUMENTS,
         (now.troubled, Status.URGENT, f"Look at {_count(now.troubled, 'document')} in trouble"),
-        (now.to_redact, redact, f"Redact {_count(now.to_redact, 'document')}"),
+        (now.to_redact, redact, f"Redact {_count(now.to_redact, 'document')} (redaction officer)"),
         (now.in_hand, Status.OPTIONAL if past else Status.WAITING, checked),
         (now.documents, Status.DONE, ""),
     )
@@ -207,13 +209,15 @@ def _first(name: str, place: Place, *rows: tuple[object, Status, str]) -> Task:
 
 
 _ANEW = {DecisionState.OPEN: "Edit the decision", DecisionState.COMPLETE: "Write a new decision"}
+_UNACKNOWLEDGED = "The pack is sent: record the acknowledgement when it comes"
 _CHECKED = "The rapid review is with the redaction officer and the second reader"
 
 
 def _review(now: CaseNow) -> Iterator[Task]:
     state, past, sent = now.decision, _settled(now), now.done(ClockCode.C5)
     ripe = _notified(now) and now.requests > 0 and not now.waiting
-    yield _lacked(now, "safety", "Record what is done for immediate safety", due=ripe, past=past)
+    safety = "Record what is done for immediate safety"
+    yield _lacked(now, "safety", safety, due=_notified(now), past=past)
     yield _first(
         "review",
         Place.DECISION,
@@ -261,11 +265,13 @@ def _review(now: CaseNow) -> Iterator[Task]:
 def _afterwards(now: CaseNow) -> Iterator[Task]:
     review, complete = now.clock(ClockCode.C5), now.decision is DecisionState.COMPLETE
     sent = now.done(ClockCode.C5) and not review.needless
+    held = f"The signed pack cannot leave: have {_count(now.unapproved, 'document')} approved"
     yield _first(
         "pack",
         Place.DECISION,
         (complete and now.parked and not sent, Status.URGENT, "Look at what was not delivered"),
-        (sent and "acknowledged" in now.lacks, Status.WAITING, "Waiting for the Panel's receipt"),
+        (now.unapproved and not sent, Status.URGENT, f"{held} for the Panel"),
+        (sent and "acknowledged" in now.lacks, Status.WAITING, _UNACKNOWLEDGED),
         (sent, Status.DONE, ""),
         (review.needless, Status.OPTIONAL, ""),
         (complete, Status.WAITING, "Waiting for the Panel's receipt"),

@@ -120,3 +120,11 @@ def _stage(
 def is_approved(document: str, uow: UnitOfWork) -> bool:
     """Whether the Panel's copy of a document is approved, built and proved."""
     return annexes_of([document], uow)[0].stage is PanelStage.APPROVED
+
+
+def waiting_for_people(ids: Sequence[str], uow: UnitOfWork) -> set[str]:
+    """Of these documents, those that the Panel cannot get until somebody redacts or approves."""
+    in_work = (WorkStage.WAITING, WorkStage.READING, WorkStage.APPROVED)
+    busy = {one.id for one in uow.find(DocumentProgress, id=tuple(ids), stage=in_work)}
+    unapproved = (PanelStage.WAITING, PanelStage.STOPPED)
+    return {one.id for one in annexes_of(ids, uow) if one.stage in unapproved} - busy

@@ -48,6 +48,7 @@ from services.intake.review.domain.decisions import (
     version_id,
 )
 from services.intake.review.domain.next_step import CaseNow, Step, next_step
+from services.intake.review.handlers.annexes import waiting_for_people
 from services.intake.review.handlers.clockwork import implied_facts, return_clock
 from services.intake.review.handlers.progress import Progress, by
 from services.intake.review.handlers.seats import seats_by_case
@@ -224,6 +225,7 @@ class _Gathered:
     managed: frozenset[str]
     seats: Mapping[str, Sequence[CaseSeat]]
     progress: Progress
+    unapproved: Mapping[str, int]
 
     def in_stage(self, case: str, *stages: WorkStage) -> int:
         """How many standing documents of the case are at one of these stages."""
@@ -237,10 +239,11 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
     signed = [one.id for one in decisions]
     current = [version_id(one.id, one.version) for one in decisions]
     aside = [one.id for one in uow.find(Document, case=ids, state=_SET_ASIDE)]
+    facts, versions = uow.find(ClockFact, case=ids), uow.find(DecisionVersion, id=current)
     return _Gathered(
         today,
         calendar,
-        facts=by("case", uow.find(ClockFact, case=ids)),
+        facts=by("case", facts),
         requests=by("case", requests),
         names=desk.staff.agency_names({one.agency for one in requests}, uow),
         stages=_stages(ids, aside, uow),
@@ -248,14 +251,27 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
         decisions=by("case", decisions),
         signatures=by("decision", uow.find(Signature, decision=signed, order_by="signed_at")),
         annexes_gone=frozenset(
-            one.decision
-            for one in uow.find(DecisionVersion, id=current)
-            if not set(aside).isdisjoint(one.annexes)
+            one.decision for one in versions if not set(aside).isdisjoint(one.annexes)
         ),
         managed=desk.staff.managed(ids, uow),
         seats=seats_by_case(ids, uow),
         progress=Progress.of(ids, set(aside), uow),
+        unapproved=_unapproved(decisions, versions, facts, uow),
     )
+
+
+def _unapproved(
+    decisions: Iterable[Decision],
+    versions: Iterable[DecisionVersion],
+    facts: Iterable[ClockFact],
+    uow: UnitOfWork,
+) -> Mapping[str, int]:
+    """For each signed decision of a case that has sent nothing, how many annexes hold it up."""
+    sent = {one.case for one in facts if one.kind in {FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED}}
+    signed = {d.id for d in decisions if d.state is DecisionState.COMPLETE and d.case not in sent}
+    annexes = {one.decision: one.annexes for one in versions if one.decision in signed}
+    waiting = waiting_for_people([one for ids in annexes.values() for one in ids], uow)
+    return {decision: len(waiting.intersection(ids)) for decision, ids in annexes.items()}
 
 
 def _stages(
@@ -310,6 +326,7 @@ def _row(case: Case, gathered: _Gathered) -> BoardRow:
         review=gathered.progress.review(case.id),
         parked=gathered.deliveries.get(case.id, 0),
         over=over,
+        unapproved=gathered.unapproved.get(decision.id, 0) if decision else 0,
     )
     return BoardRow(
         case=case,

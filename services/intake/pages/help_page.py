@@ -1,0 +1,18 @@
+"""The help page that every page's footer leads to."""
+
+from __future__ import annotations
+
+from flask import Blueprint, render_template
+
+from services.intake.front import Front
+from shared.domain.policy import Action
+from shared.web.guard import guarded
+
+
+def add(pages: Blueprint, front: Front) -> None:
+    """The one route; it is for those who cannot sign in, too."""
+
+    @pages.get("/help")
+    @guarded(Action.PUBLIC)
+    def help_page() -> str:
+        return render_template("intake/help.html", partnership=front.desk.partnership)
