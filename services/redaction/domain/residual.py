@@ -335,6 +335,6 @@ def require_answered(risks: Iterable[str], answered: Iterable[str]) -> None:
     if missing:
         raise Conflict(
             "risks-unanswered",
-            "Answer every residual risk before you approve, or send the document back.",
+            "Say why what remains visible may stand before you approve, or send the document back.",
             risks=len(missing),
         )

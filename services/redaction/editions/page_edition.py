@@ -196,7 +196,7 @@ def _check_page(
             if not placed[at - page.start] and not reading.text[at].isspace():
                 raise Invalid(
                     "text-without-place",
-                    "A word to be taken out has no place on its page: use the text edition.",
+                    "A word to be taken out has no place on its page.",
                     page=page.number,
                 )
 

@@ -27,8 +27,9 @@ from shared.heap import give_back
 _WHOLE = 400_000  # characters of layout: up to here there is memory to typeset all at once
 _FIRST = ("ua-1", "a-2a")
 _LATER = ("a-2a",)  # a section by itself begins in the middle: the whole has the headings in order
+_COPY = "This copy was made from the original."
 _NOTICE = (
-    "This edition was rebuilt from the original. Labels in grey boxes, such as [Child A], stand "
+    f"{_COPY} Labels in grey boxes, such as [Child A], stand "
     "for names and details that were taken out. A label means the same everywhere in this review."
 )
 _UNDRAWN = "Some characters could not be shown and are marked in angle brackets."
@@ -36,7 +37,7 @@ _REMARKS = {
     "tracked-changes": "The original holds tracked changes. They are shown as accepted: what was "
     "inserted is in the text, what was deleted is not.",
     "crossed-out-text": "Words that the original crosses out stand in brackets that say so.",
-    "images-left-out": "Pictures in the original are not part of this edition.",
+    "images-left-out": "Pictures in the original are not part of this copy.",
     "formulas-without-values": "Some formulas of the original have no stored result; their cells "
     "are empty.",
     "html-version-differs": "The original message says more in its web version than in its plain "
@@ -62,7 +63,8 @@ def build_text_edition(
         sections = [f"[{','.join(section[1:-1] for section in sections)}]"]
     else:
         give_back()  # what detection held: the typesetter asks for as much
-    notice = [_NOTICE, *remarks(reading), *([_UNDRAWN] if content.scripts else []), *notes]
+    first = _NOTICE if replacements else _COPY
+    notice = [first, *remarks(reading), *([_UNDRAWN] if content.scripts else []), *notes]
     head: dict[str, object] = {
         "title": drawable(title)[0],
         "notice": [drawable(note)[0] for note in notice],

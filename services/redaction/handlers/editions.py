@@ -34,6 +34,7 @@ from services.redaction.editions.kept import KeptMention
 from services.redaction.editions.page_edition import Region as Box
 from services.redaction.figures import measured
 from services.redaction.handlers.approvals import item_decisions, retire_earlier
+from services.redaction.handlers.authorship import addressee_of
 from services.redaction.handlers.registers import LABELS, open_register
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.withdrawals import announce_end
@@ -43,11 +44,13 @@ from services.redaction.readers.client import RenderedPage, render_pages
 from services.redaction.signing import SignPdf
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience
+from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.errors import Invalid
 from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
+from shared.web.titles import titles_of
 
 _BUILDER = Actor("redaction", "build-edition")
 _MOST_PLACES = 50
@@ -163,13 +166,16 @@ def _job(edition: Edition, workshop: Workshop) -> _Job:
         proposals = uow.find(Proposal, item=item.id)
         regions = uow.find(Region, item=item.id)
         checks = uow.find(PageCheck, item=item.id)
+        title = "A letter for you" if addressee_of(review.id, uow) else "Redacted document"
+        if (named := titles_of([review.id], uow)[review.id]).purpose == RAPID_REVIEW:
+            title = named.title
     secrets = open_register(record, vault, _BUILDER)
     wanted = pipeline.Wanted(
         audience=Audience.parse(edition.audience),
         register=secrets.register,
         spans=accepted_spans(proposals),
         # Its recipients know it by its number in their own bundle; ours would only mislead them.
-        title="Redacted document" if item.path == "0" else "Redacted attachment",
+        title=title if item.path == "0" else "Redacted attachment",
         regions=[Box(r.page, r.x0, r.y0, r.x1, r.y1, r.label) for r in regions],
         reviewed=[check.page for check in checks],
         kept=[(p.start, p.end) for p in proposals if p.state is ProposalState.REJECTED],

@@ -21,7 +21,7 @@ WARNINGS = MappingProxyType(
         "extractors-disagree": "Two programs read different text from a page. Compare the text "
         "with the picture of the page.",
         "faint-marks": "A scanned page has very faint marks, such as pencil or the back of the "
-        "sheet showing through. Outside the marked regions they are left out of every edition. If "
+        "sheet showing through. Outside the marked places they are left out of every copy. If "
         "they matter, ask for a better scan.",
         "form-fields": "The document is a form; its answers are read together with its pages.",
         "formulas-without-values": "Some formulas have no stored result and show as empty cells.",
@@ -34,7 +34,7 @@ WARNINGS = MappingProxyType(
         "picture was read again where possible.",
         "html-version-differs": "The message's web version says more than its plain text; both "
         "follow.",
-        "images-left-out": "Pictures in the document are not part of the text edition.",
+        "images-left-out": "Pictures in the document are not part of the redacted copy.",
         "images-not-read": "There are small pictures, such as logos or signatures, that no machine "
         "has read.",
         "invisible-text": "Some text is drawn invisibly. It is listed as hidden text.",

@@ -92,6 +92,13 @@ def test_edition_shows_labels_in_brackets_and_says_what_they_are():
     assert "Page 1 of 1" in text
 
 
+def test_a_copy_without_labels_explains_none():
+    """A letter from which nothing was taken does not begin with talk of grey boxes."""
+    text = text_of(built(ReadingBuilder().add(K.PARAGRAPH, "We are very sorry.")))
+    assert "This copy was made from the original." in text
+    assert "Labels" not in text
+
+
 def test_edition_does_not_depend_on_what_a_label_hides():
     """Names of different lengths and letters behind one label give the same bytes."""
     names = ["Jo", "Wilhelmina Featherstonehaugh", "Żółć", "O'Brien-Smith", "李"]
@@ -157,7 +164,7 @@ def test_edition_sets_a_row_of_one_cell_across_the_table():
 
 def test_edition_of_an_empty_reading_is_a_page_with_the_notice():
     """Nothing to show is still a valid file."""
-    assert "This edition was rebuilt" in text_of(built(ReadingBuilder().add(K.PARAGRAPH, "")))
+    assert "This copy was made" in text_of(built(ReadingBuilder().add(K.PARAGRAPH, "")))
 
 
 def test_edition_failure_quotes_nothing(monkeypatch):
