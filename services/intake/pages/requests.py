@@ -19,8 +19,10 @@ from services.intake.domain.uploads import Upload, UploadState
 from services.intake.front import Front, actor, own_agency
 from services.intake.handlers import agency_forms, listing, requests
 from services.intake.handlers.awaited import is_awaited
+from services.intake.handlers.listing import ShownUpload  # noqa: F401 - a name of 0.1.0
 from services.intake.handlers.request_details import IdentitySheet, details_of, open_identity_sheet
 from services.intake.own_requests import visible_requests
+from services.intake.pages.documents import REASONS  # noqa: F401 - a name of 0.1.0
 from services.intake.review.domain.cases import Case
 from services.intake.review.handlers import board
 from services.intake.review.handlers.case_records import holding, values_of

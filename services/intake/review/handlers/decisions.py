@@ -239,7 +239,9 @@ def on_document_proved(event: Event, uow: UnitOfWork) -> None:
     body = event.body
     if body["audience"] != AudienceKind.PANEL:
         return
-    copy = PanelCopy(body["document"], event.case, tuple(body["editions"]), event.occurred_at)
+    copy = PanelCopy(
+        body["document"], event.case, tuple(body.get("editions", ())), event.occurred_at
+    )
     known = uow.find(PanelCopy, id=copy.id)
     if not known:
         uow.add(copy)

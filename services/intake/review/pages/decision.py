@@ -16,6 +16,11 @@ from services.intake.review.handlers.annexes import current_review
 from services.intake.review.handlers.clockwork import timeline
 from services.intake.review.handlers.decision_page import ShownDecision, listed, shown_decision
 from services.intake.review.pages import decision_form, second_reading
+from services.intake.review.pages.decision_form import (  # noqa: F401 - names of 0.1.0
+    CRITERIA,
+    NATIONAL,
+    OUTCOMES,
+)
 from services.intake.review.pages.decision_words import STAGES, STATES, paragraphs, why
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Role, Target
