@@ -51,12 +51,16 @@ class OnThisMachine:
 
 @dataclass
 class Lockgate(OnThisMachine):
-    """All services in one process, which can be killed and started again on the same data."""
+    """All services in one process, which can be killed and started again on the same data.
+
+    ``extra`` are further variables.
+    """
 
     settings: Settings
+    extra: Mapping[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.process = start(self.settings)
+        self.restart()
         wait_until_up(self.settings, self.process)
 
     def players(self) -> dict[str, Player]:
@@ -70,7 +74,7 @@ class Lockgate(OnThisMachine):
 
     def restart(self) -> None:
         """Start it again on the same data and address, without waiting for it."""
-        self.process = start(self.settings)
+        self.process = start(self.settings, **self.extra)
 
     def stop(self) -> None:
         """End it in order."""

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
 
 from services.demo import cast
-from services.demo.people import PLAYERS
-from services.demo.story import DECISION
+from services.demo.people import AGENCIES, PLAYERS
+from shared.domain.calendar import LONDON
+from tests.browser.task_steps import do_task
 from tests.browser.visitor import Visitor
 
-LONDON = ZoneInfo("Europe/London")
 PEOPLE = {one.key: f"{one.job} ({one.email})" for one in PLAYERS}
 NEW_OFFICER = "Tenancy records officer"
 CHILD, *REST = cast.REGISTER["entries"]
@@ -55,8 +55,7 @@ def give_role(admin: Visitor) -> None:
 
 
 def open_case(manager: Visitor) -> str:
-    """Open a case and record the notification; the answer is the case's reference."""
-    manager.follow("Bank holidays")
+    """Open a case of which the local authority knows since yesterday; gives its reference."""
     manager.navigate("Cases")
     manager.follow("Open a case")
     manager.fill(aware__day="99", aware__month="1", aware__year="2026", aware__time="10:00")
@@ -67,52 +66,34 @@ def open_case(manager: Visitor) -> str:
     manager.press("Open case")
     manager.page.wait_for_selector("h2#clocks")
     manager.look("new case")
-    reference = manager.page.locator("h1").inner_text()
-    manager.follow("Record the notification")
-    manager.press("Record")
-    manager.refuses("happened", says="Enter the date")
-    manager.fill(reference=f"SIN-{reference}")
-    manager.day("happened", datetime.now(LONDON))
-    manager.press("Record")
-    manager.reads("The clocks were counted again")
-    manager.look("case with clocks")
-    return reference
+    return manager.page.inner_text("h1")
 
 
-def weigh_threshold(manager: Visitor) -> None:
-    """Write the threshold decision in words."""
-    manager.follow("Threshold decision")
-    manager.press("Record")
-    manager.refuses("abuse_or_neglect", says="Enter whether abuse or neglect")
-    manager.fill(
-        abuse_or_neglect="A head injury that the account given does not explain.",
-        death_or_harm="Serious harm: the child is in intensive care.",
-        partners_views="All three agree.",
-        reasons="Both limbs are met on what is known today.",
-    )
-    manager.page.get_by_label("Yes", exact=True).check()
-    manager.press("Record")
-    manager.reads("The threshold decision is on the record")
+def add_colleague(manager: Visitor, key: str, role: str, name: str = "", label: str = "") -> None:
+    """Give somebody a role by their address: with a name if they are new, a label if family."""
+    manager.fill(email=f"{key}@example.org", name=name)
+    manager.page.select_option("#role", label=role)
+    if label:
+        manager.page.select_option("#audience", label)
+    manager.press("Give role")
+    manager.reads("We are emailing them a link" if name else "The role was given")
 
 
 def add_people(manager: Visitor) -> None:
-    """Find people by name and put them on the case, each with a role."""
-    manager.follow("People on this case")
+    """Put those on the case who redact and who read."""
     manager.press("Give role")
     manager.refuses("person", says="Choose a person")
     for key, role, relative in ON_THE_CASE:
-        manager.page.select_option("#person", label=PEOPLE[key])
-        manager.page.select_option("#role", label=role)
-        manager.fill(audience=relative)
-        manager.press("Give role")
-        manager.reads("The role was given")
+        add_colleague(manager, key, role, label=relative)
     manager.look("people on the case")
-    manager.back()
 
 
 def appoint_partners(manager: Visitor) -> None:
-    """Say who signs for each of the three partners."""
-    manager.follow("Who signs")
+    """Put the three partners on the case, and say for whom each signs."""
+    manager.follow("add them to the case")
+    for key, _ in SEATS:
+        add_colleague(manager, key, "Delegated safeguarding partner")
+    do_task(manager, "Who signs")
     manager.press("Appoint")
     manager.refuses("person", says="Choose a person")
     for key, seat in SEATS:
@@ -121,12 +102,20 @@ def appoint_partners(manager: Visitor) -> None:
         manager.press("Appoint")
         manager.reads("The signatory was appointed")
     manager.look("signatories")
-    manager.back()
+
+
+def list_people(manager: Visitor, rows: Iterable[tuple[str, str, str]]) -> None:
+    """Enter label, role and name of each person in the register's table."""
+    manager.press("Add or change people")
+    for number, (label, role, name) in enumerate(rows, start=1):
+        manager.fill(**{f"label-{number}": label, f"names-{number}": name})
+        manager.page.select_option(f"#role-{number}", role)
+    manager.press("Save")
+    manager.reads("The register was saved")
 
 
 def fill_register(manager: Visitor) -> None:
     """One entry by its form, then the whole register by import."""
-    manager.follow("Identity register")
     manager.follow("Add an entry")
     manager.press("Save")
     manager.refuses("label", says="label")
@@ -156,53 +145,26 @@ def fill_register(manager: Visitor) -> None:
     manager.look("register imported")
 
 
-def ask_agencies(manager: Visitor, reference: str) -> None:
+def ask(manager: Visitor, *agencies: str) -> None:
+    """Send one letter to these agencies."""
+    for agency in agencies:
+        manager.page.get_by_label(agency).check()
+    manager.fill(
+        asked="Please send your records of contact with the family since January 2026.",
+        contact="The business unit, 01632 960001",
+    )
+    manager.press("Send the requests")
+    manager.reads(f"{len(agencies)} agencies were asked" if agencies[1:] else "1 agency was asked")
+
+
+def ask_agencies(manager: Visitor) -> None:
     """One letter to all four agencies; one is taken back and asked again."""
-    manager.navigate("Cases")
-    manager.follow(reference, "case before asking")
-    manager.follow("Ask agencies for records")
     manager.press("Send the requests")
     manager.refuses("agencies", says="Choose at least one agency")
-    for box in manager.page.locator("main [name=agencies]").all():
-        box.check()
-    manager.fill(asked="Please send your records of contact with the family since January 2026.")
-    manager.press("Send the requests")
-    manager.reads("4 agencies were asked")
+    ask(manager, *(one.name for one in AGENCIES))
     manager.look("case with requests")
     manager.follow("Calder Homes", "a request as the manager sees it")
     manager.press("Take the request back")
     manager.reads("The request was taken back")
-    manager.follow("Ask agencies for records")
-    manager.page.get_by_label("Calder Homes").check()
-    manager.fill(asked="Please send your tenancy records since January 2026.")
-    manager.press("Send the requests")
-    manager.reads("1 agency was asked")
-
-
-def write_decision(manager: Visitor, reference: str) -> None:
-    """Write the decision, with every accepted document annexed, and send it for checking."""
-    manager.navigate("Cases")
-    manager.follow(reference, "case with documents")
-    manager.follow("Write the decision", "decision before writing")
-    manager.follow("Write the decision", "write the decision")
-    manager.press("Save")
-    manager.refuses("outcome", says="Choose what the partners decide")
-    manager.fill(
-        rapid_review=DECISION["rapid_review"],
-        rationale=DECISION["rationale"],
-        national_reason=DECISION["national_reason"],
-    )
-    manager.page.locator(f"[name=outcome][value={DECISION['outcome']}]").check()
-    manager.page.locator(f"[name=national_view][value={DECISION['national_view']}]").check()
-    for one in DECISION["answers"]:
-        yes = "yes" if one["met"] else "no"
-        manager.page.locator(f"[name={one['criterion']}-met][value={yes}]").check()
-        manager.page.locator(f"[name={one['criterion']}-reason]").fill(one["reason"])
-    for box in manager.page.locator("main [name=annexes]").all():
-        box.check()
-    manager.press("Save")
-    manager.reads("Saved as a new version")
-    manager.look("decision saved")
-    manager.press("Send for checking")
-    manager.reload_until("Open for signature")
-    manager.look("decision open for signature")
+    do_task(manager, "Ask agencies for records")
+    ask(manager, "Calder Homes")

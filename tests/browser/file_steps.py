@@ -54,10 +54,20 @@ def send(officer: Visitor, *paths: Path) -> None:
 
 
 def keep_receipt(officer: Visitor) -> bytes:
-    """Download the receipt of the newest file."""
+    """Open the receipt, and download the signed one of the first file."""
+    officer.follow("View and print the receipt")
+    officer.page.get_by_text("For your IT service").first.click()
     with officer.page.expect_download() as waiting:
-        officer.page.get_by_role("link", name="eceipt").first.click()
+        officer.page.get_by_role("link", name="Download the signed receipt").first.click()
+    officer.back()
     return Path(waiting.value.path()).read_bytes()
+
+
+def finish(officer: Visitor) -> None:
+    """Say that everything was sent, and go back from the receipt."""
+    officer.press("That is everything")
+    officer.reads("The return is complete")
+    officer.back()
 
 
 def send_broken(officer: Visitor, path: Path) -> None:
@@ -71,9 +81,11 @@ def send_broken(officer: Visitor, path: Path) -> None:
 
 
 def pull_back(officer: Visitor, name: str) -> None:
-    """The wrong child's file: one press, and it is gone from everywhere."""
-    officer.press(f"Wrong child's file: take it back ({name})")
-    officer.reads("The file is quarantined")
+    """The wrong child's file: one question, and it is gone from everywhere."""
+    officer.follow(f"Wrong file: take it back ({name})", "take a file back")
+    officer.page.get_by_label("It is about the wrong child").check()
+    officer.press("Take the file back")
+    officer.reads("The file is taken back")
     officer.look("wrong child pulled back")
     officer.follow("See who opened it")
 

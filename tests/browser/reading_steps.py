@@ -2,24 +2,22 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
+from tests.browser.task_steps import clocks_are
 from tests.browser.visitor import Visitor
 
 
 def read_bundle(reader: Visitor, reference: str, count: int) -> bytes:
     """Wait for the whole bundle, read one document of it, and download everything."""
-    reader.navigate("Your bundles")
+    reader.navigate("Your documents" if reader.key.startswith("family-") else "Your bundles")
     reader.reload_until(f"{count} documents.")
     reader.look("bundles")
     reader.follow(f"Case {reference}", "a bundle")
-    with reader.page.expect_download() as waiting:
-        reader.page.get_by_role("link", name=re.compile("^Document")).first.click()
-    assert Path(waiting.value.path()).stat().st_size > 0
-    with reader.page.expect_download() as waiting:
-        reader.page.get_by_role("link", name="Download all documents").click()
-    return Path(waiting.value.path()).read_bytes()
+    reader.follow(" return", "a document in the browser")
+    assert reader.download("Download this document")
+    reader.back()
+    return reader.download("Download all documents")
 
 
 def has_nothing_yet(reader: Visitor) -> None:
@@ -46,8 +44,8 @@ def see_clock_stopped(manager: Visitor, reference: str) -> None:
     """The board and the case say that the Panel has the pack."""
     manager.navigate("Cases")
     manager.follow(reference, "case at the end")
-    manager.reload_until("The Panel's receipt is")
-    manager.reads("Panel received the pack")
+    manager.reload_until("Pack acknowledged")
+    clocks_are(manager, C5="done")
     manager.look("case with the clock stopped")
     manager.navigate("Cases")
     manager.look("board at the end")
@@ -61,10 +59,8 @@ def see_clock_stopped(manager: Visitor, reference: str) -> None:
 def collect_pack(secretariat: Visitor) -> bytes:
     """The secretariat sees the pack that arrived, and can fetch it again."""
     secretariat.navigate("Packs")
-    secretariat.reads("Received")
-    with secretariat.page.expect_download() as waiting:
-        secretariat.page.get_by_role("link", name="Download the package").click()
-    return Path(waiting.value.path()).read_bytes()
+    secretariat.reads("Rehearsal: kept on this machine")
+    return secretariat.download("Download the package")
 
 
 def read_log(auditor: Visitor, reference: str) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 
 from tests.browser.visitor import Visitor
 
@@ -97,6 +98,31 @@ def decide_rest(officer: Visitor) -> None:
     while _open_next(officer, "Waits for decisions", f"document in turn {(number := number + 1)}"):
         _finish(officer)
     officer.look("queue decided")
+
+
+def _open_called(person: Visitor, reference: str, state: str) -> None:
+    """Open a document of the queue, as soon as it is in this state."""
+    person.navigate("Redaction")
+    person.reload_until(re.compile(rf"{reference}.*{state}", re.DOTALL))
+    person.follow(reference, f"{reference} {state}")
+
+
+def redact(officer: Visitor, reference: str, keep: Iterable[str] = ()) -> None:
+    """Keep these words where they are proposed, take out all else, and send the document on."""
+    _open_called(officer, reference, "Waits for decisions")
+    for words in keep:
+        if officer.page.locator(".lockgate-proposal mark", has_text=words).count():
+            officer.press(f"Keep : {words}")
+    _finish(officer)
+
+
+def approve(approver: Visitor, reference: str, recipient: str) -> None:
+    """Approve a document for this recipient, and for those that its page has ticked."""
+    _open_called(approver, reference, "Waits for approval")
+    approver.page.locator(f"[name=audience][value='{recipient}']").check()
+    approver.press("Approve")
+    _answer_risks(approver)
+    approver.reads("Approved. ")
 
 
 def try_own_approval(officer: Visitor) -> None:

@@ -8,23 +8,18 @@ from __future__ import annotations
 
 import email
 import email.policy
-import os
 import re
-import subprocess
-import sys
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from services.demo import files
 from services.demo.client import wait_for
-from services.demo.command import wait_until_up
 from services.demo.people import sign_ins
 from services.demo.story import Story
 from tests.browser.visitor import Visitor, arrive
-from tests.installations import PROJECT, Apart, Lockgate, fresh_settings
+from tests.installations import Apart, Lockgate, fresh_settings
 from tests.journeys.test_own_documents import approve, letter_to, sent_letter
 from tests.simulators.notify import NotifySimulator
 
@@ -32,26 +27,6 @@ pytestmark = [pytest.mark.long, pytest.mark.server]
 
 RELATIVE, OFFICER, COLLEAGUE = "joan@example.org", "surgery@example.org", "nadia@example.org"
 NO_ACCOUNT = {"password": "", "totp": ""}
-
-
-@dataclass
-class WithTexts(Lockgate):
-    """One machine with further variables."""
-
-    extra: Mapping[str, str]
-
-    def __post_init__(self) -> None:
-        given = {
-            **{name: value for name, value in os.environ.items() if "LOCKGATE_" not in name},
-            "LOCKGATE_DATA_DIR": str(self.settings.data_dir),
-            "LOCKGATE_PORT": self.settings.base_url.rpartition(":")[2],
-            **self.extra,
-        }
-        command = [sys.executable, "-m", "services.cli", "run"]
-        self.process = subprocess.Popen(
-            command, cwd=PROJECT, env=given, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL
-        )
-        wait_until_up(self.settings, self.process)
 
 
 @pytest.fixture
@@ -74,7 +49,7 @@ def running(request, tmp_path, notify) -> Iterator[Lockgate | Apart]:
         servers = [request.getfixturevalue(name) for name in ("postgres_url", "amqp_url")]
         made: Lockgate | Apart = Apart(tmp_path / "data", *servers, extra)
     else:
-        made = WithTexts(fresh_settings(tmp_path / "data"), extra)
+        made = Lockgate(fresh_settings(tmp_path / "data"), extra)
     try:
         yield made
     finally:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from shared.domain.ids import new_id
 from tests.browser.visitor import PHONE, Visitor
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
@@ -40,6 +41,15 @@ def test_a_good_page_is_left_alone(visitor):
     visitor.page.set_content(GOOD)
     visitor.look()
     assert visitor.faults == []
+
+
+def test_a_strict_visitor_minds_long_ids_and_the_words_of_the_machinery(visitor):
+    """But not a word that holds one, nor what is folded away."""
+    case, visitor.strict = new_id("case"), True
+    folded = f"<details><summary>More</summary>{new_id('doc')}</details>"
+    visitor.page.set_content(GOOD.replace("</main>", f"<p>Approved. Proved: {case}</p>{folded}"))
+    visitor.look()
+    assert [one.partition("not plain: ")[2] for one in visitor.faults] == ["Proved", case]
 
 
 @pytest.mark.parametrize(("part", "instead", "said"), WRONG)

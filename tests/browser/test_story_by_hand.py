@@ -6,48 +6,36 @@ import hashlib
 import io
 import json
 import zipfile
-from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from services.demo import cast, files
 from services.demo.people import sign_ins
+from services.demo.story import DECISION
+from services.intake.review.domain.decisions import Outcome
 from services.redaction.proof.verify import verify_files
-from tests.browser import desk_steps, file_steps, reading_steps, review_steps
-from tests.browser.visitor import Visitor, arrive
+from tests.browser import (
+    desk_steps,
+    file_steps,
+    reading_steps,
+    review_steps,
+    start_steps,
+    writing_steps,
+)
+from tests.browser.cast import Cast
+from tests.browser.task_steps import do_task, open_case
 
-pytestmark = [pytest.mark.server, pytest.mark.slow]
+pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 
 NEW = "new-officer"
 
 
-@dataclass
-class Cast:
-    """Everybody at their browsers, signed in when first needed."""
-
-    browser: object
-    base: str
-    known: dict[str, dict[str, str]]
-    faults: list[str] = field(default_factory=list)
-    here: dict[str, Visitor] = field(default_factory=dict)
-
-    def comes(self, key: str) -> Visitor:
-        """This person at a browser, not signed in."""
-        self.here[key] = arrive(self.browser, self.base, key, self.known, self.faults)
-        return self.here[key]
-
-    def __call__(self, key: str) -> Visitor:
-        """This person, signed in."""
-        return self.here.get(key) or self.comes(key).sign_in()
-
-
 @pytest.fixture
 def people(lockgate, browser) -> Cast:
-    """The people of the story, and one who is yet to be invited."""
-    known = sign_ins(lockgate.settings)
-    known[NEW] = {"password": "kettle-orchard-seven", "totp": ""}
-    return Cast(browser, lockgate.settings.base_url, known)
+    """The people of the story."""
+    return Cast(browser, lockgate.settings.base_url, sign_ins(lockgate.settings))
 
 
 @pytest.fixture
@@ -71,7 +59,6 @@ def test_the_story_by_hand_without_ocr(people, paths, tmp_path):
     test_the_story_by_hand(people, paths, tmp_path)
 
 
-@pytest.mark.long
 def test_the_story_by_hand(people, paths, tmp_path):
     """From the first invitation to the Panel's receipt, nobody needs anything but pages."""
     reference, link = _prepare(people)
@@ -86,7 +73,7 @@ def test_the_story_by_hand(people, paths, tmp_path):
     _is_clean(bundles["family-one"], "Father B", tmp_path / "one")
     assert len(set(bundles.values())) == len(bundles)
     _decide(people, reference)
-    assert people.faults == [], "\n".join(dict.fromkeys(people.faults))
+    people.saw_no_fault()
 
 
 def _prepare(people: Cast) -> tuple[str, str]:
@@ -94,12 +81,18 @@ def _prepare(people: Cast) -> tuple[str, str]:
     administrator, manager = people("administrator"), people("manager")
     link = desk_steps.invite_officer(administrator)
     desk_steps.give_role(administrator)
+    manager.follow("Bank holidays")
     reference = desk_steps.open_case(manager)
-    desk_steps.weigh_threshold(manager)
-    desk_steps.add_people(manager)
-    desk_steps.appoint_partners(manager)
-    desk_steps.fill_register(manager)
-    desk_steps.ask_agencies(manager, reference)
+    for task, step in (
+        ("Record the notification", partial(start_steps.notify, reference=reference)),
+        ("Threshold decision", start_steps.weigh_threshold),
+        ("Identity register", desk_steps.fill_register),
+        ("People on this case", desk_steps.add_people),
+        ("Who signs", desk_steps.appoint_partners),
+        ("Ask agencies for records", desk_steps.ask_agencies),
+    ):
+        do_task(manager, task)
+        step(manager)
     return reference, link
 
 
@@ -121,6 +114,8 @@ def _answer(people: Cast, paths: dict[str, list[Path]], link: str) -> None:
         if agency == "hospital":
             file_steps.send(officer, *paths["wrong"])
             file_steps.pull_back(officer, paths["wrong"][0].name)
+            officer.back()
+        file_steps.finish(officer)
 
 
 def _redact(people: Cast, count: int) -> None:
@@ -137,7 +132,15 @@ def _redact(people: Cast, count: int) -> None:
 def _decide(people: Cast, reference: str) -> None:
     """The partners decide, the pack leaves, and the record shows it all."""
     manager = people("manager")
-    desk_steps.write_decision(manager, reference)
+    open_case(manager, reference)
+    do_task(manager, "Write the rapid review")
+    writing_steps.write_section(manager, "What happened", "Child A was admitted to hospital.")
+    writing_steps.write_section(manager, "Equality and diversity", "The family had little money.")
+    writing_steps.send_review(manager)
+    review_steps.redact(people("redaction-officer"), "R-01")
+    review_steps.approve(people("approver"), "R-01", "PANEL")
+    do_task(manager, "Write the decision")
+    writing_steps.write_decision(manager, Outcome.COMMISSION, DECISION["rationale"])
     for key, _ in desk_steps.SEATS:
         reading_steps.sign(people(key), reference)
     reading_steps.see_clock_stopped(manager, reference)

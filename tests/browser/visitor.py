@@ -20,18 +20,32 @@ HEAVIEST = 100_000
 """Bytes of HTML in one page; the longest of the story is well below."""
 
 _PICTURES = os.environ.get("BROWSER_PICTURES", "")
+_SECONDS = float(os.environ.get("BROWSER_SECONDS", "300"))
+"""How long anything is waited for; the machine may be busy."""
+_UNPLAIN = re.compile(
+    r"\b[a-z]+-[0-9a-z]{26}|\b[0-9a-f]{32,}|\b(?i:proved|editions?|residual risks?|quarantined)\b"
+)
 _EXPECTED = re.compile(r"status of (401|403|404|409|422)")
 _LOOK = (Path(__file__).with_name("look.js")).read_text()
 AXE = Path(__file__).with_name("node_modules") / "axe-core" / "axe.min.js"
 _AXE_RUN = """async () => (await axe.run({resultTypes: ['violations']})).violations
     .map(one => `axe ${one.id}: ${one.nodes[0].target}`)"""
+_SHAPE = """() => [...new Set([...document.querySelectorAll('main *')]
+    .map(one => `${one.tagName} ${one.className} ${one.name}`))].sort().join()"""
 _JUDGED: set[tuple[str, ...]] = set()
-"""Pages that axe has seen in this process, by address without ids, title and name of the look."""
+"""Pages that axe has seen in this process, by address without ids, title and name of the look.
+
+A strict visitor comes by far more often, so there the kinds of element on it stand for the name.
+"""
 
 
 @dataclass
 class Visitor:
-    """One person in a browser profile of their own. ``step`` moves their code on: each works once."""
+    """One person in a browser profile of their own. ``step`` moves their code on: each works once.
+
+    Who is ``strict`` also looks at the page that answers a button or "Back", and minds long ids and
+    the words of the machinery.
+    """
 
     page: Page
     key: str
@@ -40,9 +54,10 @@ class Visitor:
     faults: list[str]
     step: int = 0
     seen: set[str] = field(default_factory=set)
+    strict: bool = False
 
     def __post_init__(self) -> None:
-        self.page.set_default_timeout(300_000)  # the machine may be busy
+        self.page.set_default_timeout(_SECONDS * 1000)
         self.page.on("pageerror", lambda error: self.blame(f"script: {error}"))
         self.page.on("console", self._hear)
 
@@ -82,6 +97,14 @@ class Visitor:
         """Press a button by the words on it, and be on the page that answers."""
         with self.page.expect_navigation():
             self.page.locator("main").get_by_role("button", name=text).first.click()
+        if self.strict:
+            self.look(f"after {text}")
+
+    def download(self, text: str) -> bytes:
+        """The file behind a link."""
+        with self.page.expect_download() as waiting:
+            self.page.locator("main").get_by_role("link", name=text).first.click()
+        return Path(waiting.value.path()).read_bytes()
 
     def follow(self, text: str, look: str = "") -> None:
         """Follow a link by its words, then look at the page it leads to."""
@@ -102,6 +125,8 @@ class Visitor:
         """Follow the link back."""
         with self.page.expect_navigation():
             self.page.get_by_role("link", name="Back", exact=True).click()
+        if self.strict:
+            self.look()
 
     def fill(self, **values: str) -> None:
         """Type into boxes by the names of their fields; ``__`` stands for a hyphen."""
@@ -123,13 +148,14 @@ class Visitor:
         """Wait until the page says this."""
         self.page.locator("main").get_by_text(text).first.wait_for()
 
-    def reload_until(self, text: str, seconds: float = 300) -> None:
+    def reload_until(self, text: str | re.Pattern[str], seconds: float = _SECONDS) -> None:
         """Load the page again, as an impatient person does, until it says this."""
         wanted = self.page.locator("main").get_by_text(text).first
         end = datetime.now(UTC) + timedelta(seconds=seconds)
         while not wanted.is_visible():
             if datetime.now(UTC) > end:
-                raise AssertionError(f"{self.key}: {self.page.url} never said {text!r}")
+                said = self.page.inner_text("main")
+                raise AssertionError(f"{self.key}: {self.page.url} never said {text!r}:\n{said}")
             self.page.wait_for_timeout(500)
             self.page.reload()
 
@@ -137,14 +163,18 @@ class Visitor:
     def look(self, name: str = "") -> None:
         """Judge the present page on a wide and on a narrow screen, and by every rule of axe."""
         kept = self.page.viewport_size
-        for width in (DESKTOP, PHONE):
+        for width in (DESKTOP, PHONE) if kept["width"] == PHONE else (PHONE, DESKTOP):
             self.page.set_viewport_size({"width": width, "height": 800})
             for fault in self.page.evaluate(_LOOK, HEAVIEST):
                 self.blame(f"at {width}: {fault}")
             if _PICTURES and name:
                 self._picture(f"{self.key} {name} {width}")
         self.page.set_viewport_size(kept)
-        page = (re.sub(r"[a-z]+-\w{20,}|^\w+://[^/]*", "", self.page.url), self.page.title(), name)
+        if self.strict:
+            for words in _UNPLAIN.findall(self.page.inner_text("body")):
+                self.blame(f"not plain: {words}")
+        address = re.sub(r"[a-z]+-\w{20,}|^\w+://[^/]*", "", self.page.url)
+        page = (address, self.page.title(), self.page.evaluate(_SHAPE) if self.strict else name)
         if page not in _JUDGED:
             _JUDGED.add(page)
             self.page.evaluate(AXE.read_text())
