@@ -82,7 +82,8 @@ def test_an_upload_outlasts_a_restart_at_each_of_its_steps(site, officer):
 
     def restart(route):
         asked = route.request
-        step = asked.method + (f" {asked.url.rpartition('/')[2]}" if asked.method == "POST" else "")
+        last = urlsplit(asked.url).path.rpartition("/")[2]
+        step = f"POST {last}" if asked.method == "POST" else asked.method
         if len(refused) % 2 == 0 and steps[:1] != [step]:
             return route.continue_()
         if len(refused) % 2 == 0:
