@@ -5,7 +5,7 @@
 
 FILE is JSON lines in the format of the Text Anonymization Benchmark. ``--folds`` measures by
 cross-validation, ``--write`` writes the weights and prints the hash that goes into
-``learned_model``; what is shipped learns from all of the file, so it must not be measured on it:
+``model.weights``; what is shipped learns from all of the file, so it must not be measured on it:
 ``--part train`` leaves ``dev`` for that. For notes the model learns from ``uk_cases/written``, and
 from FILE only what kinds of names there are. The same input always gives the same bytes.
 """
@@ -33,9 +33,8 @@ from benchmarks.uk_cases.gold import Document, Group
 from benchmarks.uk_cases.stock import former_stock, noisy_stock, open_stock
 from benchmarks.uk_cases.written import written_cases
 from services.redaction.detectors.base import DEFAULT, detect
-from services.redaction.detectors.folding import fold
-from services.redaction.detectors.learned import NAME, LearnedDetector
-from services.redaction.detectors.learned_features import (
+from services.redaction.detectors.model.detector import NAME, LearnedDetector
+from services.redaction.detectors.model.features import (
     PIECE,
     REACH,
     bare,
@@ -44,8 +43,9 @@ from services.redaction.detectors.learned_features import (
     of_word,
     plain,
 )
-from services.redaction.detectors.learned_model import JUDGMENTS, KINDS, WIDTH, Model, encode
-from services.redaction.detectors.learned_model import NOTES as WRITTEN
+from services.redaction.detectors.model.weights import JUDGMENTS, KINDS, WIDTH, Model, encode
+from services.redaction.detectors.model.weights import NOTES as WRITTEN
+from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.spans import Span
 

@@ -1,1 +1,5 @@
 """The four services, the panel gateway reference receiver, and the one command that runs them."""
+
+from shared.moved import keep_importable
+
+keep_importable(__name__)

@@ -15,10 +15,10 @@ from typing import Any
 
 import click
 
-from services.backup.cli import backup, restore
-from services.dead_letters import dead_letters
-from services.keys_cli import keys
-from services.packages.cli import open_, recipient_key
+from services.commands.backup.cli import backup, restore
+from services.commands.dead_letters import dead_letters
+from services.commands.keys import keys
+from services.commands.packages.cli import open_, recipient_key
 from shared.domain.errors import Invalid, LockgateError
 from shared.heap import share_heaps
 from shared.version import __version__
@@ -62,10 +62,10 @@ def run(*, no_demo_people: bool) -> None:
     import shutil
     from urllib.parse import urlsplit
 
-    from services.demo.free_port import free_port
-    from services.demo.people import demo_people, sign_in_lines
-    from services.demo.trial_pages import open_trial
-    from services.embedded import serve
+    from services.commands.demo.free_port import free_port
+    from services.commands.demo.people import demo_people, sign_in_lines
+    from services.commands.demo.trial_pages import open_trial
+    from services.hosting.embedded import serve
     from shared.settings import load_settings
 
     settings = load_settings()
@@ -102,11 +102,11 @@ def run(*, no_demo_people: bool) -> None:
 @click.argument("service")
 def serve(service: str) -> None:
     """Answer the pages and the API of one service that runs apart."""
-    from services import apart
+    from services.hosting import standalone
     from shared.settings import load_settings
 
     settings = load_settings()
-    apart.serve(
+    standalone.serve(
         service,
         settings,
         lambda port: click.echo(f"{service} answers on {settings.host}:{port}"),
@@ -119,19 +119,19 @@ def serve(service: str) -> None:
 @click.option("--consumers", default=1, show_default=True, help="Consumers for slow work.")
 def work(service: str, queues: tuple[str, ...], consumers: int) -> None:
     """Send the events of one service that runs apart, handle those it hears, run its timers."""
-    from services import apart
+    from services.hosting import standalone
     from shared.runtime.runner import Lanes
     from shared.settings import load_settings
 
     lanes = Lanes(queues=queues, consumers=consumers)
-    apart.work(service, load_settings(), lanes, lambda: click.echo(f"{service} works"))
+    standalone.work(service, load_settings(), lanes, lambda: click.echo(f"{service} works"))
 
 
 @cli.command()
 @click.argument("folder", type=click.Path(path_type=Path, file_okay=False))
 def issue(folder: Path) -> None:
     """Make the keys folder of each service, for services that run apart."""
-    from services.identity import issue as issue_keys
+    from services.hosting.identity import issue as issue_keys
 
     issue_keys(folder)
     click.echo("One folder was made for each service. Carry each to where its service runs.")
@@ -147,7 +147,7 @@ def prepare(folder: Path, site: tuple[str, ...], group: tuple[str, ...]) -> None
     One folder for each part of the installation. What is there is kept: run it again after an
     upgrade.
     """
-    from services.prepare.folders import prepare as prepare_folders
+    from services.commands.prepare.folders import prepare as prepare_folders
     from shared.adapters.clock_system import SystemClock
 
     groups = {part: int(number) for part, _, number in (one.partition("=") for one in group)}
@@ -176,7 +176,7 @@ def make_buckets() -> None:
 @click.option("--data", type=click.Path(path_type=Path), help="Data folder of the running one.")
 def demo(url: str, out: Path, data: Path | None) -> None:
     """Play a whole review, from an agency's upload to the Panel's receipt."""
-    from services.demo.command import play
+    from services.commands.demo.command import play
 
     sys.exit(play(url, out, data))
 
@@ -185,7 +185,7 @@ def demo(url: str, out: Path, data: Path | None) -> None:
 @click.argument("email")
 def code(email: str) -> None:
     """Print the present sign-in code of a demo person."""
-    from services.demo.people import present_code
+    from services.commands.demo.people import present_code
     from shared.settings import load_settings
 
     click.echo(present_code(load_settings(), email))
@@ -194,8 +194,8 @@ def code(email: str) -> None:
 @cli.command(name="add-demo-people")
 def add_demo_people() -> None:
     """Add the people of the demo story and print how they sign in; never where records are real."""
-    from services.demo.people import demo_people, sign_in_lines
-    from services.first_person import front_desk
+    from services.commands.add_administrator import front_desk
+    from services.commands.demo.people import demo_people, sign_in_lines
     from shared.settings import load_settings
 
     settings = load_settings()
@@ -209,7 +209,7 @@ def add_demo_people() -> None:
 @click.argument("email")
 def add_administrator(name: str, email: str) -> None:
     """Add a system administrator and print the link by which they set a password."""
-    from services.first_person import invite_administrator
+    from services.commands.add_administrator import invite_administrator
     from shared.settings import load_settings
 
     click.echo(invite_administrator(load_settings(), name, email))
@@ -219,10 +219,10 @@ def add_administrator(name: str, email: str) -> None:
 @click.argument("email")
 def reset_link(email: str) -> None:
     """Print a link that resets an account, where nobody on its cases can agree to one."""
-    from services import first_person
+    from services.commands.add_administrator import reset_link as link_for
     from shared.settings import load_settings
 
-    click.echo(first_person.reset_link(load_settings(), email))
+    click.echo(link_for(load_settings(), email))
 
 
 @cli.command()
@@ -249,7 +249,7 @@ def doctor(service: str, *, as_json: bool) -> None:
     """Try this machine and each dependency, and say what to mend; ends with 1 if any is broken."""
     from dataclasses import asdict
 
-    from services.doctor import BROKEN, examine
+    from services.commands.doctor import BROKEN, examine
     from shared.settings import load_settings
 
     checks = examine(load_settings(), service)
@@ -393,8 +393,8 @@ def _key(path: Path) -> bytes:
 @cli.command(name="pdf-certificate")
 def pdf_certificate() -> None:
     """Print the certificate that PDFs are signed with, for whoever wants to trust it."""
-    from services.composition import document_key
-    from services.identity import on_one_machine
+    from services.hosting.composition import document_key
+    from services.hosting.identity import on_one_machine
     from shared.runtime.compose import open_keys
     from shared.settings import load_settings
 
@@ -429,7 +429,7 @@ def log_verify(
 
     Without PLACE, the rows of this installation. The code that verifies did not write the log.
     """
-    from services.record import HeldTo, verify_log
+    from services.commands.audit import HeldTo, verify_log
 
     sys.exit(verify_log(place, log_key, HeldTo(checkpoint, witness, quorum)))
 
@@ -442,7 +442,7 @@ def log_verify(
 @click.option("--log-key", default="", help="The log's public key, or a file of it.")
 def log_receipt(file: Path, signer: Path | None, log_key: str) -> None:
     """Verify a receipt: who signed it, and that what it speaks of is on the log."""
-    from services.record import verify_receipt
+    from services.commands.audit import verify_receipt
 
     sys.exit(verify_receipt(file, log_key, signer))
 
@@ -450,7 +450,7 @@ def log_receipt(file: Path, signer: Path | None, log_key: str) -> None:
 @log.command(name="verifier")
 def log_verifier() -> None:
     """Print the verifier as a program of its own, for whoever does not run Lockgate."""
-    from services.record import verifier
+    from services.commands.audit import verifier
 
     click.echo(verifier(), nl=False)
 
@@ -458,7 +458,7 @@ def log_verifier() -> None:
 @log.command(name="key")
 def log_key() -> None:
     """Print the log's public key."""
-    from services.record import own_log_key
+    from services.commands.audit import own_log_key
     from shared.settings import load_settings
 
     click.echo(own_log_key(load_settings()))
@@ -468,7 +468,7 @@ def log_key() -> None:
 @click.argument("folder", type=click.Path(path_type=Path, file_okay=False))
 def log_export(folder: Path) -> None:
     """Write the log's public files to a folder, or bring an earlier export up to date."""
-    from services.record import export_log
+    from services.commands.audit import export_log
 
     click.echo(f"{export_log(folder)} entries written")
 
@@ -484,7 +484,7 @@ def witness(folder: Path, name: str, logs: tuple[str, ...], host: str, port: int
 
     Prints what to put into LOCKGATE_LOG_WITNESSES there. FOLDER holds its key and what it saw.
     """
-    from services.witness import run
+    from services.commands.witness import run
 
     sys.exit(run(folder, name, logs, host, port))
 
@@ -496,7 +496,7 @@ def witness(folder: Path, name: str, logs: tuple[str, ...], host: str, port: int
 @click.option("--json", "as_json", is_flag=True, help="Print JSON.")
 def fsck(*, deep: bool, running: bool, strict: bool, as_json: bool) -> None:
     """Account for every document: lost, doubled, unexpected, recovered. Changes nothing."""
-    from services.record import account_for
+    from services.commands.audit import account_for
 
     sys.exit(account_for(deep=deep, running=running, strict=strict, as_json=as_json))
 
@@ -505,7 +505,7 @@ def fsck(*, deep: bool, running: bool, strict: bool, as_json: bool) -> None:
 @click.option("--remove-orphans", is_flag=True, help="Remove blobs unclaimed for a week.")
 def scrub(*, remove_orphans: bool) -> None:
     """Read every stored object now and authenticate each byte; list what is lost or altered."""
-    from services.scrub import scrub_store
+    from services.commands.scrub import scrub_store
 
     sys.exit(scrub_store(remove_orphans=remove_orphans))
 

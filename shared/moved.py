@@ -1,32 +1,100 @@
-"""Modules that moved can still be imported under the names that a release gave them."""
+"""Modules and names that moved can still be imported as a release called them.
+
+An old module name gives the very module that has the new one. An old name in a module is looked
+up when it is first asked for, so it costs nothing to those who use the new one.
+"""
 
 from __future__ import annotations
 
 import importlib
 import sys
 from collections.abc import Mapping, Sequence
-from importlib.machinery import ModuleSpec
+from importlib.machinery import ModuleSpec, PathFinder
 from types import ModuleType
+from typing import Any
+
+from shared import _moved
+
+MODULES = {
+    f"{old}.{one.partition('>')[0]}": f"{new}.{one.rpartition('>')[2]}"
+    for (old, new), modules in _moved.MODULES.items()
+    for one in modules.split()
+}
+"""Today's name of each module that moved."""
+_PARENTS = frozenset(old for old, _ in _moved.MODULES)
 
 
-class _Aliases:
-    """A finder and loader: an old name gives the very module that has the new one."""
+def present_name(module: str) -> str:
+    """What a module is called today."""
+    head = module
+    while head and head not in MODULES:
+        head = head.rpartition(".")[0]
+    return MODULES[head] + module[len(head) :] if head else module
 
-    def __init__(self, moved: Mapping[str, str]) -> None:
-        self._moved = moved
 
-    def find_spec(
-        self, name: str, _path: Sequence[str] | None, _target: ModuleType | None = None, /
-    ) -> ModuleSpec | None:
-        return ModuleSpec(name, self) if name in self._moved else None  # type: ignore[arg-type]
+def _forward(module: ModuleType, names: Mapping[str, str]) -> None:
+    """Give a module its old names, and a package the modules that left it."""
+    own = vars(module).get("__getattr__")
+
+    def old_name(name: str) -> Any:
+        if name in names:
+            home, _, now = names[name].rpartition(":")
+            return getattr(importlib.import_module(home) if home else module, now)
+        if f"{module.__name__}.{name}" in MODULES:
+            return importlib.import_module(f"{module.__name__}.{name}")
+        if name == "__all__" and names:  # for `import *`
+            return [*(one for one in vars(module) if not one.startswith("_")), *names]
+        if own:
+            return own(name)
+        raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
+
+    vars(module)["__getattr__"] = old_name
+
+
+class _Alias:
+    """Loads an old name by putting the module of the new one in its place."""
 
     def create_module(self, _spec: ModuleSpec) -> None:
         return None
 
     def exec_module(self, module: ModuleType) -> None:
-        sys.modules[module.__name__] = importlib.import_module(self._moved[module.__name__])
+        sys.modules[module.__name__] = importlib.import_module(present_name(module.__name__))
 
 
-def keep_importable(moved: Mapping[str, str]) -> None:
-    """Let each old name import the module of its new name."""
-    sys.meta_path.append(_Aliases(moved))
+class _Forwarding:
+    """A module's own loader, which adds the old names once the module has run."""
+
+    def __init__(self, loader: Any) -> None:
+        self._loader = loader
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._loader, name)
+
+    def exec_module(self, module: ModuleType) -> None:
+        self._loader.exec_module(module)
+        _forward(module, _moved.NAMES.get(module.__name__, {}))
+
+
+class _Finder:
+    """Stands before the usual finders, which would load a moved package's files a second time."""
+
+    def find_spec(
+        self, name: str, path: Sequence[str] | None, _target: ModuleType | None = None, /
+    ) -> ModuleSpec | None:
+        if (now := present_name(name)) != name:
+            package = sys.modules.get(now.rpartition(".")[0])
+            if name in MODULES or (package and PathFinder.find_spec(now, package.__path__)):
+                return ModuleSpec(name, _Alias())  # type: ignore[arg-type]
+        elif (name in _moved.NAMES or name in _PARENTS) and (
+            spec := PathFinder.find_spec(name, path)
+        ):
+            spec.loader = _Forwarding(spec.loader)  # type: ignore[assignment]
+            return spec
+        return None
+
+
+def keep_importable(package: str) -> None:
+    """Let old names resolve from now on. Both top-level packages call it as they load."""
+    if not any(isinstance(one, _Finder) for one in sys.meta_path):
+        sys.meta_path.insert(0, _Finder())
+    _forward(sys.modules[package], {})

@@ -20,11 +20,11 @@ from urllib.parse import unquote, urlsplit
 
 import requests
 
-from services.demo.client import Player
-from services.demo.command import answers, players, start, wait_until_up
-from services.demo.free_port import free_port
-from services.demo.people import sign_ins
-from services.identity import issue
+from services.commands.demo.client import Player
+from services.commands.demo.command import answers, players, start, wait_until_up
+from services.commands.demo.free_port import free_port
+from services.commands.demo.people import sign_ins
+from services.hosting.identity import issue
 from shared.adapters.blobs_s3 import S3Blobs, S3Place
 from shared.contracts.events import SERVICES
 from shared.settings import Settings, load_settings

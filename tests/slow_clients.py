@@ -11,7 +11,7 @@ from http.client import HTTPResponse
 from pathlib import Path
 from typing import Any, Self
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from shared.web.server import make_server
 from tests.server_processes.nginx import Nginx
 from tests.servers import started

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 
 from benchmarks.load.estate import Estate
 from benchmarks.load.people import as_service
-from services.apart import open_people
+from services.hosting.standalone import open_people
 from services.intake.domain.documents import Document, DocumentProgress, WorkStage
 from services.intake.domain.requests import LEGAL_BASIS_VERSION, AgencyRequest, RequestState
 from services.intake.handlers.uploads import FILE_NAME

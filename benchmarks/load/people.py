@@ -14,8 +14,8 @@ import pyotp
 import requests
 from requests.adapters import HTTPAdapter
 
-from services.apart import open_people
-from services.demo.client import Player
+from services.commands.demo.client import Player
+from services.hosting.standalone import open_people
 from services.intake.people.handlers import directory
 from services.intake.people.seed import SeedPerson, seed_people
 from services.intake.review.domain.cases import Case

@@ -22,11 +22,11 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.storage.domain.records import RECORDS, LogLeaf, LogState
 from services.storage.fsck.public import LogKey, reader, verify_public
-from services.storage.log import Log, index_id
-from services.storage.publishing import publish
-from services.storage.tiles import Folder
-from services.storage.together import Together
-from services.storage.turns import Turns
+from services.storage.sealing.transactions import Turns
+from services.storage.transparency.group_commit import Together
+from services.storage.transparency.log import Log, index_id
+from services.storage.transparency.publishing import publish
+from services.storage.transparency.tiles import Folder
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.db import create_all, open_engine
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work

@@ -19,12 +19,12 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from services.composition import RECORDS, system_clock
+from services.hosting.composition import RECORDS, system_clock
 from services.storage.domain.key_sets import sources_of
 from services.storage.domain.records import CaseKey, Job, JobKind, StoredObject
-from services.storage.key_jobs import KeyJobs
-from services.storage.log import Log
-from services.storage.vault import StorageVault
+from services.storage.maintenance.key_jobs import KeyJobs
+from services.storage.sealing.vault import StorageVault
+from services.storage.transparency.log import Log
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.db import create_all, open_engine
 from shared.adapters.keyring_blobs import BlobKeyring

@@ -19,7 +19,7 @@ from services.intake.people.desk import front_desk
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import case_records, clockwork, marks
+from services.intake.review.handlers import case_records, deadlines, marks
 from services.intake.review.handlers.panel import on_pack_sent
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
@@ -183,7 +183,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
             uow.commit()
 
     return (
-        Tick("intake.clocks", CLOCK_SECONDS, lambda: clockwork.refresh_all(units, desk)),
+        Tick("intake.clocks", CLOCK_SECONDS, lambda: deadlines.refresh_all(units, desk)),
         Tick("intake.ask-scanner-again", SWEEP_SECONDS, ask_again),
         Tick("intake.sweep-parts", SWEEP_SECONDS, sweep),
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),

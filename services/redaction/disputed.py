@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
 from services.redaction.detectors import detect
-from services.redaction.detectors.naming import NAME
+from services.redaction.detectors.registered.naming import NAME
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import Category, Detect, Reason, Span

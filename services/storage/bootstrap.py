@@ -8,7 +8,17 @@ from functools import partial
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask import Blueprint
 
-from services.storage import (
+from services.storage.domain.records import RECORDS as OWN_RECORDS
+from services.storage.domain.retention import Rules
+from services.storage.handlers import facts, viewings
+from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
+from services.storage.maintenance.scrubbing import RATE, Scrubber
+from services.storage.maintenance.scrubbing import SECONDS as SCRUB_SECONDS
+from services.storage.sealing.custody import no_scrub
+from services.storage.sealing.vault import StorageVault
+from services.storage.transparency.log import Log
+from services.storage.transparency.publishing import Publisher, Publishing
+from services.storage.web import (
     api,
     key_pages,
     package_api,
@@ -21,21 +31,11 @@ from services.storage import (
     seen_pages,
     vault_api,
 )
-from services.storage.custody import no_scrub
-from services.storage.desk import Desk
-from services.storage.domain.records import RECORDS as OWN_RECORDS
-from services.storage.domain.retention import Rules
-from services.storage.handlers import facts, viewings
-from services.storage.key_desk import KeyDesk
-from services.storage.key_jobs import KeyJobs, nothing_else
-from services.storage.log import Log
-from services.storage.packaging import Packaging
-from services.storage.publishing import Publisher, Publishing
-from services.storage.retention_desk import RetentionDesk
-from services.storage.scrubbing import RATE, Scrubber
-from services.storage.scrubbing import SECONDS as SCRUB_SECONDS
-from services.storage.seen_desk import SeenDesk
-from services.storage.vault import StorageVault
+from services.storage.web.desk import Desk
+from services.storage.web.key_desk import KeyDesk
+from services.storage.web.packaging import Packaging
+from services.storage.web.retention_desk import RetentionDesk
+from services.storage.web.seen_desk import SeenDesk
 from shared.crypto.notes import NoteSigner
 from shared.domain.access_tokens import Verify
 from shared.ports.blobs import Blobs

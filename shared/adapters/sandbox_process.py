@@ -1,6 +1,6 @@
 """The sandbox on Linux: one confined process per run, spoken to over one socket.
 
-The processes are copies of one that has loaded the code already (``sandbox_mould``).
+The processes are copies of one that has loaded the code already (``sandbox_fork_server``).
 
 Guaranteed on every way out (finished, refused, over a limit, abandoned, caller killed): the whole
 process group is killed and nothing of the file is left on a disk. What the program writes to its
@@ -25,7 +25,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from shared.adapters import sandbox_landlock, sandbox_mould, sandbox_seccomp
+from shared.adapters import sandbox_fork_server, sandbox_landlock, sandbox_seccomp
 from shared.adapters import sandbox_wire as wire
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.refusals import refusal_message
@@ -34,7 +34,8 @@ from shared.ports.source import BytesSource, Source
 
 _ROOT = str(Path(__file__).resolve().parents[2])
 _START = (
-    "import sys; sys.path.insert(0, sys.argv[2]); from shared.adapters.sandbox_mould import main; "
+    "import sys; sys.path.insert(0, sys.argv[2]); "
+    "from shared.adapters.sandbox_fork_server import main; "
     "sys.exit(main(int(sys.argv[1]), sys.argv[2]))"
 )
 _ENVIRONMENT = {"LANG": "C.UTF-8", "PATH": "/usr/local/bin:/usr/bin:/bin"}
@@ -43,7 +44,7 @@ _GRACE_SECONDS = 2.0
 _TOLD_TO_END = frozenset({signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGQUIT})
 """Signals that nothing in a copy can cause: the walls let it send none, and no limit does."""
 
-_COPIES = 100  # of one mould, which all have the same places in memory; then there is a new one
+_COPIES = 100  # of one fork server, all with the same memory layout; then there is a new one
 
 
 def refusal(code: str) -> Invalid:
@@ -81,7 +82,7 @@ class ProcessSandbox:
         self._code_folders = code_folders
         self._require_landlock = require_landlock
         self._lock = threading.Lock()
-        self._mould: _Mould | None = None
+        self._fork_server: _ForkServer | None = None
 
     def run(
         self, program: str, request: Mapping[str, Any], source: Source, limits: Limits = Limits()
@@ -113,16 +114,16 @@ class ProcessSandbox:
     def close(self) -> None:
         """End the process that is copied; the next run begins another."""
         with self._lock:
-            self._mould = None
+            self._fork_server = None
 
     def _copy(self, program: str, channel: int, lifeline: int) -> _Copy:
         """A fresh copy that holds these descriptors."""
         with self._lock:
-            if self._mould is not None and self._mould.usable:
+            if self._fork_server is not None and self._fork_server.usable:
                 with suppress(OSError):  # somebody has killed it
-                    return self._mould.copy(program, channel, lifeline)
-            self._mould = _Mould()
-            return self._mould.copy(program, channel, lifeline)
+                    return self._fork_server.copy(program, channel, lifeline)
+            self._fork_server = _ForkServer()
+            return self._fork_server.copy(program, channel, lifeline)
 
 
 def isolation_report() -> dict[str, int | bool | str]:
@@ -137,7 +138,7 @@ def isolation_report() -> dict[str, int | bool | str]:
         return {**facts, "isolated": False, "step": str(error.facts.get("step", error.code))}
 
 
-class _Mould:
+class _ForkServer:
     """The process that is copied, as its one caller sees it; ends when nobody holds it any more."""
 
     def __init__(self) -> None:
@@ -167,19 +168,23 @@ class _Mould:
         """A copy that is to run this program; raises OSError when there can be none."""
         self._left -= 1
         with self._lock:
-            request = sandbox_mould.COPY + program.encode()
+            request = sandbox_fork_server.COPY + program.encode()
             socket.send_fds(self._control, [request], [channel, lifeline])
-            return _Copy(self, *sandbox_mould.PID.unpack(self._answer(sandbox_mould.PID.size)))
+            return _Copy(
+                self, *sandbox_fork_server.PID.unpack(self._answer(sandbox_fork_server.PID.size))
+            )
 
     def end(self, pid: int) -> tuple[int, int]:
         """Kill a copy and all it started; its exit status and peak memory. May raise OSError."""
         with self._lock:
-            self._control.send(sandbox_mould.END + sandbox_mould.PID.pack(pid))
-            status, peak = sandbox_mould.ENDED.unpack(self._answer(sandbox_mould.ENDED.size))
+            self._control.send(sandbox_fork_server.END + sandbox_fork_server.PID.pack(pid))
+            status, peak = sandbox_fork_server.ENDED.unpack(
+                self._answer(sandbox_fork_server.ENDED.size)
+            )
         return status, peak
 
     def _answer(self, size: int) -> bytes:
-        answer = self._control.recv(sandbox_mould.MOST)
+        answer = self._control.recv(sandbox_fork_server.MOST)
         if len(answer) != size:
             raise ConnectionResetError
         return answer
@@ -193,19 +198,19 @@ def _put_down(process: subprocess.Popen[bytes], control: socket.socket, caller: 
 
 
 class _Copy:
-    """One copy, which keeps its mould alive: its parent alone can say which process it is."""
+    """One copy, which keeps its fork server alive: its parent alone can say which process it is."""
 
-    def __init__(self, mould: _Mould, pid: int) -> None:
-        self._mould = mould
+    def __init__(self, fork_server: _ForkServer, pid: int) -> None:
+        self._fork_server = fork_server
         self.pid = pid
 
     def end(self) -> tuple[int, int]:
         """Kill the copy's whole group; its exit status and peak memory.
 
-        Where the mould is gone the lifeline does it, and the copy counts as told to end like it.
+        Where the fork server is gone the lifeline does it, and the copy counts as told to end.
         """
         try:
-            return self._mould.end(self.pid)
+            return self._fork_server.end(self.pid)
         except OSError:
             return -signal.SIGTERM, 0
 
@@ -379,7 +384,7 @@ class _Child:
         """Whether the child, whose end of the socket is closed, ends within a moment."""
         try:
             handle = os.pidfd_open(self._process.pid)
-        except ProcessLookupError:  # buried already, by whoever inherits from a lost mould
+        except ProcessLookupError:  # buried already, by whoever inherits from a lost fork server
             return True
         try:
             patience = min(max(self._left, 0.0), _GRACE_SECONDS)

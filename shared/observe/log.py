@@ -17,7 +17,7 @@ from typing import Any
 import structlog
 
 from shared.domain.errors import LockgateError
-from shared.observe.steady import LogFile, SteadyFile
+from shared.observe.log_file import LogFile, SteadyFile
 
 FIELDS = frozenset(
     {

@@ -17,7 +17,7 @@ from typing import Any
 from shared.domain.errors import LockgateError
 from shared.observe.log import logger
 from shared.observe.metrics import METRICS
-from shared.runtime.figures import Figures
+from shared.runtime.metrics import Figures
 from shared.web.server import make_server
 
 Part = Callable[[], str]

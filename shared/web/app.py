@@ -21,9 +21,9 @@ from shared.domain.policy import Action
 from shared.ports.clock import Clock
 from shared.web import access_log, admission, assets, guard, headers, layout, problems
 from shared.web.access import AccessReader, ApiTokens, Door
-from shared.web.again import PatientFlask
 from shared.web.counts import COUNTS_URI
 from shared.web.guard import guarded
+from shared.web.retry import PatientFlask
 from shared.web.settings import WebSettings
 
 

@@ -25,10 +25,10 @@ from wtforms.validators import (  # type: ignore[import-untyped]
 from shared.domain.errors import Invalid, Refused
 from shared.domain.policy import NOWHERE, OWN, Action, Subject, Target, allows
 from shared.web.access import ANONYMOUS, Denied, Door, Identity
-from shared.web.again import while_nothing_stands
 from shared.web.origin import SAFE_METHODS, check_origin
 from shared.web.paths import REFRESH, SIGN_IN, with_next
 from shared.web.problems import Problem, is_api, respond
+from shared.web.retry import while_nothing_stands
 from shared.web.tokens import access_cookie
 
 TargetOf = Callable[[Mapping[str, Any]], Target]

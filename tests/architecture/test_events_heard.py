@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.composition import compose_site, read_panel, system_clock
-from services.embedded import panel_receiver
+from services.hosting.composition import compose_site, read_panel, system_clock
+from services.hosting.embedded import panel_receiver
 from shared.contracts.events import QUEUES, SERVICES, specs
 from shared.settings import load_settings
 

@@ -22,7 +22,7 @@ MAY_READ_ENVIRONMENT = {
     "services/redaction/readers/program.py",
     "services/redaction/proof/ocr.py",
     "services/redaction/readers/ocr.py",
-    "services/demo/command.py",
+    "services/commands/demo/command.py",
 }
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 

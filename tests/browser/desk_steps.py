@@ -6,8 +6,8 @@ import json
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from services.demo import cast
-from services.demo.people import AGENCIES, PLAYERS
+from services.commands.demo import cast
+from services.commands.demo.people import AGENCIES, PLAYERS
 from shared.domain.calendar import LONDON
 from tests.browser.task_steps import do_task
 from tests.browser.visitor import Visitor

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from services.demo import files
+from services.commands.demo import files
 from tests.browser.visitor import Visitor
 
 SENT = (

@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.demo.client import wait_for
-from services.demo.people import sign_ins
-from services.demo.story import Story
+from services.commands.demo.client import wait_for
+from services.commands.demo.people import sign_ins
+from services.commands.demo.story import Story
 from services.intake.review.domain.decisions import Criterion
 from services.intake.review.domain.sections import SECTIONS
 from tests.browser.visitor import Visitor, arrive

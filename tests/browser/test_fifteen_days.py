@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from services.demo.client import wait_for
-from services.demo.people import sign_ins
+from services.commands.demo.client import wait_for
+from services.commands.demo.people import sign_ins
 from services.intake.review.domain.decisions import Outcome
 from shared.domain.calendar import LONDON
 from tests.browser import (

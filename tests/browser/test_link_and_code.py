@@ -14,10 +14,10 @@ from pathlib import Path
 
 import pytest
 
-from services.demo import files
-from services.demo.client import wait_for
-from services.demo.people import sign_ins
-from services.demo.story import Story
+from services.commands.demo import files
+from services.commands.demo.client import wait_for
+from services.commands.demo.people import sign_ins
+from services.commands.demo.story import Story
 from tests.browser.visitor import Visitor, arrive
 from tests.installations import Apart, Lockgate, fresh_settings
 from tests.journeys.test_own_documents import approve, letter_to, sent_letter

@@ -4,7 +4,7 @@ from datetime import datetime
 
 import pytest
 
-from services.demo.people import PLAYERS, sign_ins
+from services.commands.demo.people import PLAYERS, sign_ins
 from shared.domain.calendar import LONDON
 from tests.browser.visitor import arrive
 from tests.unit.intake.start_kit import REFERRAL, THRESHOLD

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from services.demo import cast, files
-from services.demo.people import sign_ins
-from services.demo.story import DECISION
+from services.commands.demo import cast, files
+from services.commands.demo.people import sign_ins
+from services.commands.demo.story import DECISION
 from services.intake.review.domain.decisions import Outcome
 from services.redaction.proof.verify import verify_files
 from tests.browser import (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.demo.story import DECISION
+from services.commands.demo.story import DECISION
 from services.intake.review.domain.decisions import Outcome
 from services.intake.review.domain.letters import TELEPHONE
 from shared.domain.calendar import LONDON

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.installations import PROJECT, Compose
 
 

@@ -203,10 +203,6 @@ def _pipeline(given: dict[str, Any]) -> int:
 
 def _import_all() -> None:
     """Import once what every process needs that is forked from here."""
-    import services.apart
-    import services.cli
-    import services.demo.people
-    import services.embedded  # noqa: F401
 
 
 def keep(folder: Path) -> None:

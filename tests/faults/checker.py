@@ -22,18 +22,18 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from services.composition import LOG_ORIGIN, RECORDS
-from services.demo.client import NotNow, Player, StoryError
-from services.identity import LOG_KEY, signing_key
-from services.record import own_log_key
+from services.commands.audit import own_log_key
+from services.commands.demo.client import NotNow, Player, StoryError
+from services.hosting.composition import LOG_ORIGIN, RECORDS
+from services.hosting.identity import LOG_KEY, signing_key
 from services.storage.fsck import layout
 from services.storage.fsck.account import account
 from services.storage.fsck.books import Class
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import Blobs, Receivers, folder_blobs, mail_folder, panel_folder
 from services.storage.fsck.tables import UnreadableError, open_tables
-from services.storage.log import Log
-from services.storage.vault import StorageVault
+from services.storage.sealing.vault import StorageVault
+from services.storage.transparency.log import Log
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.uow_sql import sql_unit_of_work
 from shared.crypto.notes import NoteSigner

@@ -14,9 +14,9 @@ from typing import Any
 
 import requests
 
-from services.composition import write_sender_key
-from services.demo.client import Player
-from services.demo.command import answers, players
+from services.commands.demo.client import Player
+from services.commands.demo.command import answers, players
+from services.hosting.composition import write_sender_key
 from shared.contracts.events import SERVICES
 from shared.settings import Settings
 from tests.installations import PLACES, Apart, fresh_settings

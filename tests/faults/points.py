@@ -24,7 +24,7 @@ import pika.adapters.blocking_connection
 
 import shared.adapters
 import shared.ports
-from services.storage.vault import StorageVault
+from services.storage.sealing.vault import StorageVault
 from shared.adapters.bus_sql import SqlBus
 
 Reach = Callable[[str], None]

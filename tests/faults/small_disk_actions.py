@@ -17,20 +17,20 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from services.backup import command as backups
-from services.composition import LOG_ORIGIN, RECORDS, system_clock
-from services.identity import FORMS_SECRET, LOG_KEY, on_one_machine, signing_key
-from services.key_work import open_vault
-from services.record import own_log_key
-from services.scrub import open_scrubber
+from services.commands.audit import own_log_key
+from services.commands.backup import command as backups
+from services.commands.key_operations import open_vault
+from services.commands.scrub import open_scrubber
+from services.hosting.composition import LOG_ORIGIN, RECORDS, system_clock
+from services.hosting.identity import FORMS_SECRET, LOG_KEY, on_one_machine, signing_key
 from services.storage.domain.records import JobKind
 from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.public import reader, verify_public
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from services.storage.log import Log
-from services.storage.publishing import Publisher, Publishing
+from services.storage.transparency.log import Log
+from services.storage.transparency.publishing import Publisher, Publishing
 from shared.adapters.migrate import migrate
 from shared.adapters.uow_sql import sql_unit_of_work
 from shared.contracts.events import SERVICES

@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 
 from services.storage.domain.records import LogLeaf, StoredObject
-from services.storage.scrubbing import Scrubber
+from services.storage.maintenance.scrubbing import Scrubber
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.sealed_files import open_file, seal_file
 from shared.ports.vault import LogEntry

@@ -21,11 +21,11 @@ from typing import Any
 import requests
 from pyotp import random_base32
 
-from services.demo.client import Player, wait_for
-from services.demo.command import wait_until_up
-from services.first_person import front_desk
+from services.commands.add_administrator import front_desk
+from services.commands.audit import own_log_key
+from services.commands.demo.client import Player, wait_for
+from services.commands.demo.command import wait_until_up
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
-from services.record import own_log_key
 from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from services.identity import signing_key
+from services.hosting.identity import signing_key
 from shared.adapters.bus_sql import ROOM, SqlBus
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.db import open_engine, reading

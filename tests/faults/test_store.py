@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from services.record import _store_blobs
+from services.commands.audit import _store_blobs
 from shared.adapters.blobs_s3 import S3Place
 from shared.runtime import compose
 from tests.faults.checker import Place

@@ -7,10 +7,10 @@ import signal
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
-from services.composition import RECORDS
-from services.demo import client
-from services.demo.client import Player
-from services.identity import signing_key
+from services.commands.demo import client
+from services.commands.demo.client import Player
+from services.hosting.composition import RECORDS
+from services.hosting.identity import signing_key
 from services.storage.fsck import layout
 from services.storage.fsck.tables import open_tables
 from shared.adapters.clock_system import SystemClock

@@ -11,8 +11,8 @@ from typing import Any, Self
 
 import requests
 
-from services.demo.client import NotNow, Player, wait_for
-from services.demo.story import Story
+from services.commands.demo.client import NotNow, Player, wait_for
+from services.commands.demo.story import Story
 
 SETTLED = {"accepted", "refused", "waiting"}
 

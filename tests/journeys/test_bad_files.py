@@ -10,8 +10,8 @@ from dataclasses import dataclass
 
 import pytest
 
-from services.demo.client import wait_for
-from services.demo.story import Story
+from services.commands.demo.client import wait_for
+from services.commands.demo.story import Story
 from services.intake.domain.uploads import MAX_SIZE
 from services.storage.fsck.account import account
 from services.storage.fsck.books import Class

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.demo import cast
+from services.commands.demo import cast
 from services.redaction.proof.verify import verify_files
 from tests.installations import PROJECT, Lockgate, fresh_settings
 from tests.unit.notification.mailbox_kit import ADDRESS, attachments, pages, to_panel

@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from services.intake.review.domain.decisions import Seat, Signature
-from services.intake.review.handlers import clockwork, signing
+from services.intake.review.handlers import deadlines, signing
 from tests.unit.intake.decision_kit import Deciding
 from tests.unit.intake.room import ICB, LA, MANAGER
 from tests.unit.intake.site import Site
@@ -56,7 +56,7 @@ def test_golden_1_christmas_clock(at):
         site.document(request, agency=agency)
 
     site.clock.at = at_noon(2027, 1, 14)
-    clockwork.refresh_all(site.units, site.desk)
+    deadlines.refresh_all(site.units, site.desk)
     row = manager.browser.api("GET", "/board").json[0]
     assert (row["answered"], row["requests"]) == (8, 9)
     assert [one["id"] for one in row["late"]] == [late]

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from services.demo import cast
-from services.demo.client import wait_for
-from services.demo.command import players, wait_until_up
-from services.demo.story import Story
+from services.commands.demo import cast
+from services.commands.demo.client import wait_for
+from services.commands.demo.command import players, wait_until_up
+from services.commands.demo.story import Story
 from services.redaction.proof.verify import verify_files
 from tests.installations import PROJECT, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate

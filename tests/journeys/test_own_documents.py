@@ -13,9 +13,9 @@ from typing import Any
 import pypdf
 import pytest
 
-from services.demo import cast
-from services.demo.client import Player, wait_for
-from services.demo.story import Story
+from services.commands.demo import cast
+from services.commands.demo.client import Player, wait_for
+from services.commands.demo.story import Story
 from services.intake.review.domain.letters import TELEPHONE, Letterhead, suggested
 from services.intake.review.domain.sections import SECTIONS
 from tests.installations import Lockgate, fresh_settings

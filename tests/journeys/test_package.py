@@ -17,8 +17,8 @@ import pytest
 import requests
 from packaging.requirements import Requirement
 
-from services.demo import cast, files
-from services.demo.free_port import free_port
+from services.commands.demo import cast, files
+from services.commands.demo.free_port import free_port
 from shared.contracts.events import SERVICES
 from shared.version import __version__
 from shared.web import assets

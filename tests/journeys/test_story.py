@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from services.demo.checks import check_promises, scan
-from services.demo.command import write_received
-from services.demo.story import Story
+from services.commands.demo.checks import check_promises, scan
+from services.commands.demo.command import write_received
+from services.commands.demo.story import Story
 from tests.installations import Apart
 from tests.journeys.recalls import seconds_to_recall
 from tests.journeys.watching import (

@@ -9,7 +9,7 @@ from minio.versioningconfig import VersioningConfig
 from werkzeug import Response
 
 from services.storage.domain.records import JobKind, RetiredBlob, StoredObject
-from services.storage.key_jobs import KeyJobs
+from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs_s3 import S3Blobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_stores import ErasableS3

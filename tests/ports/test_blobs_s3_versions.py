@@ -14,10 +14,10 @@ from minio.helpers import md5sum_hash
 from minio.objectlockconfig import DAYS, ObjectLockConfig
 from minio.versioningconfig import VersioningConfig
 
-from services.doctor import store as checks
-from services.doctor.check import ATTENTION, BROKEN, OK, tried
+from services.commands.doctor import store as checks
+from services.commands.doctor.check import ATTENTION, BROKEN, OK, tried
 from services.storage.domain.records import JobKind
-from services.storage.key_jobs import KeyJobs
+from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters import blobs_s3
 from shared.runtime import compose
 from shared.settings import load_settings

@@ -9,8 +9,8 @@ import psycopg
 import pytest
 from sqlalchemy import URL, make_url
 
-from services.prepare import database
-from services.prepare.database import OPERATOR
+from services.commands.prepare import database
+from services.commands.prepare.database import OPERATOR
 from shared.adapters.db import open_engine
 from shared.adapters.migrate import migrate
 from shared.contracts.events import SERVICES

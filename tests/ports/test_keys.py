@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 
-from services.prepare.certificates import authority, certify
+from services.commands.prepare.certificates import authority, certify
 from shared.adapters.keys_file import FileKeys
 from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
 from shared.adapters.keys_transit import TransitKeys, TransitPlace

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from structlog.testing import capture_logs
 
-from services import doctor
+from services.commands import doctor
 from shared.domain.errors import Unavailable
 from shared.runtime import compose
 from shared.settings import Settings, load_settings

@@ -12,8 +12,8 @@ from minio.error import S3Error
 from minio.objectlockconfig import DAYS, ObjectLockConfig
 from moto.server import ThreadedMotoServer
 
-from services import doctor
-from services.doctor import store as store_checks
+from services.commands import doctor
+from services.commands.doctor import store as store_checks
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.blobs_s3 import S3Blobs, S3Place
 from shared.adapters.locks_s3 import Lock, probe_lock

@@ -11,7 +11,7 @@ from email.policy import default
 import pytest
 from aiosmtpd.controller import Controller
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from shared.adapters.mail_folder import FolderMail
 from shared.adapters.mail_smtp import SmtpMail, SmtpPlace, smtp_place
 from shared.domain.errors import Invalid, Unavailable

@@ -7,8 +7,8 @@ from dataclasses import replace
 
 import pytest
 
-from services.doctor import outside
-from services.doctor.check import ATTENTION, BROKEN, OK, tried
+from services.commands.doctor import outside
+from services.commands.doctor.check import ATTENTION, BROKEN, OK, tried
 from shared.adapters.mail_smtp import SmtpMail, SmtpPlace, smtp_place
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.mail import Mail

@@ -18,9 +18,9 @@ from pathlib import Path
 
 import pytest
 
-from services.demo.story import Story
-from services.prepare import broker
-from services.prepare.database import OPERATOR
+from services.commands.demo.story import Story
+from services.commands.prepare import broker
+from services.commands.prepare.database import OPERATOR
 from shared.contracts.events import SERVICES
 from tests.faults.broker_work import until
 from tests.installations import PROJECT, Apart

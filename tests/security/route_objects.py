@@ -41,7 +41,7 @@ from services.redaction import bootstrap as redaction_bootstrap
 from services.redaction.domain.records import Item, Region, Review
 from services.storage import bootstrap as storage_bootstrap
 from services.storage.domain.records import CaseFact, Release
-from services.storage.publishing import Publishing
+from services.storage.transparency.publishing import Publishing
 from shared.adapters import holidays_govuk
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keys_file import FileKeys

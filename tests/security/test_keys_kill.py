@@ -17,7 +17,7 @@ from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from services.storage.key_jobs import KeyJobs
+from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_stores import ErasableFolder
@@ -41,7 +41,7 @@ CHILD = """
 import os, signal, sys
 from pathlib import Path
 from services.storage.domain.records import JobKind
-from services.storage.key_jobs import KeyJobs
+from services.storage.maintenance.key_jobs import KeyJobs
 from tests.security.test_keys_kill import open_room
 point = sys.argv[2]
 def step(name):

@@ -15,8 +15,8 @@ import psycopg
 import pytest
 from sqlalchemy import create_engine, make_url
 
-from services.prepare import broker, database
-from services.prepare.database import OPERATOR
+from services.commands.prepare import broker, database
+from services.commands.prepare.database import OPERATOR
 from shared.contracts.events import SERVICES
 from tests.compose import cells, probe
 from tests.faults.frame import Outcome

@@ -10,18 +10,18 @@ from pathlib import Path
 import pytest
 
 from services.storage.domain.records import LogLeaf
-from services.storage.export import export_log
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.public import reader, verify_public
 from services.storage.fsck.tables import open_tables
-from services.storage.log import receipt
+from services.storage.transparency.export import export_log
+from services.storage.transparency.log import receipt
 from tests.unit.storage.builders import Room, sqlite_url
 
 ROUNDS, WRITERS = 6, 8
 CHILD = """
 import sys, threading
 from pathlib import Path
-from services.storage.publishing import Publisher, Publishing
+from services.storage.transparency.publishing import Publisher, Publishing
 from shared.ports.vault import LogEntry
 from tests.unit.storage.builders import Room, sqlite_url
 base, turn = Path(sys.argv[1]), sys.argv[2]

@@ -18,9 +18,9 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.storage import tiles
 from services.storage.domain.records import LogLeaf
 from services.storage.fsck.public import LogAccount, LogKey, UnreadableError, verify_public
+from services.storage.transparency import tiles
 from shared.crypto.framing import canonical_json
 from shared.crypto.merkle import Frontier, leaf_hash
 from shared.crypto.notes import (

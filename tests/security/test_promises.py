@@ -32,11 +32,11 @@ from services.redaction.bootstrap import RECORDS as REDACTION
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.handlers import approvals
 from services.redaction.readers.client import ReadResult, read_document
-from services.storage import case_keys, destruction
 from services.storage.domain.records import LogLeaf
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.tables import open_tables
-from services.storage.together import Together
+from services.storage.sealing import case_keys, destruction
+from services.storage.transparency.group_commit import Together
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.sandbox_process import ProcessSandbox
@@ -285,9 +285,10 @@ def test_p4_what_is_stored_is_ciphertext_and_only_as_it_was_sealed(strongroom):
 def test_p4_control_a_store_that_is_written_through_is_seen(strongroom, monkeypatch):
     """Without sealing, the scan reads documents and every tampering is accepted."""
     monkeypatch.setattr(
-        "services.storage.vault.crypto.seal_object", lambda _key, _id, _context, plain: iter(plain)
+        "services.storage.sealing.vault.crypto.seal_object",
+        lambda _key, _id, _context, plain: iter(plain),
     )
-    monkeypatch.setattr("services.storage.vault.OpenedObject", Raw)
+    monkeypatch.setattr("services.storage.sealing.vault.OpenedObject", Raw)
     strongroom.seal_all()
     assert len(strongroom.in_clear()) == 4  # three objects, and their beginnings in the database
     assert strongroom.accepted_tamperings() == {

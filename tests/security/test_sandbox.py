@@ -113,7 +113,7 @@ def test_nothing_can_be_written_even_without_landlock(attempt, monkeypatch, tmp_
         "_START",
         "import sys; sys.path.insert(0, sys.argv[2]); "
         "from shared.adapters import sandbox_landlock; sandbox_landlock.version = lambda: 0; "
-        "from shared.adapters.sandbox_mould import main; "
+        "from shared.adapters.sandbox_fork_server import main; "
         "sys.exit(main(int(sys.argv[1]), sys.argv[2]))",
     )
     target = tmp_path / "probe"
@@ -278,20 +278,20 @@ def test_closing_early_ends_the_process():
 
 
 @pytest.mark.parametrize("by", [signal.SIGTERM, signal.SIGKILL])
-@pytest.mark.parametrize("mould_too", [False, True])
-def test_a_reader_that_is_told_to_end_says_nothing_of_the_file(mould_too, by):
+@pytest.mark.parametrize("fork_server_too", [False, True])
+def test_a_reader_that_is_told_to_end_says_nothing_of_the_file(fork_server_too, by):
     """A service manager, or a kernel short of memory, that ends it condemns no document."""
     frames = _open_run("sleep")
     pid = next(frames)["ready"]
     parent = int(Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[1])
-    for each in (parent, pid) if mould_too else (pid,):
+    for each in (parent, pid) if fork_server_too else (pid,):
         os.kill(each, by)
     with pytest.raises(Unavailable) as caught:
         next(frames)
     assert caught.value.code == "sandbox-stopped"
 
 
-def test_a_reader_buried_with_its_mould_says_nothing_of_the_file(monkeypatch):
+def test_a_reader_buried_with_its_fork_server_says_nothing_of_the_file(monkeypatch):
     """Nobody can be asked any more how it ended."""
     frames = _open_run("sleep")
     pid = next(frames)["ready"]
@@ -355,7 +355,7 @@ def test_without_isolation_nothing_is_read(monkeypatch):
         "_START",
         "import sys; sys.path.insert(0, sys.argv[2]); import platform; "
         "platform.machine = lambda: 'unknown'; "
-        "from shared.adapters.sandbox_mould import main; "
+        "from shared.adapters.sandbox_fork_server import main; "
         "sys.exit(main(int(sys.argv[1]), sys.argv[2]))",
     )
 

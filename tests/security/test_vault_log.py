@@ -11,12 +11,12 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.storage.export import export_log
 from services.storage.fsck.__main__ import main
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.tables import UnreadableError, open_tables
-from services.storage.log import Log
-from services.storage.tiles import bundle_of, split
+from services.storage.transparency.export import export_log
+from services.storage.transparency.log import Log
+from services.storage.transparency.tiles import bundle_of, split
 from shared.crypto.notes import NoteSigner
 from shared.ports.vault import LogEntry
 from tests.unit.storage.builders import ORIGIN, Room, sqlite_url

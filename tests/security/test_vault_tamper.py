@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from services.storage.domain.records import LogLeaf
-from services.storage.streams import HELD_WHOLE
+from services.storage.sealing.streams import HELD_WHOLE
 from shared.adapters.keyring_record import Entry, key_place
 from shared.domain.errors import Corrupt, LockgateError
 from shared.ports.source import Source

@@ -8,7 +8,7 @@ import subprocess
 import uuid
 from pathlib import Path
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import Process, listens, need
 
 _PROGRAMS = (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import Process, listens, need
 from tests.simulators.clamd import EICAR_MARK
 

@@ -13,7 +13,7 @@ from typing import Any
 import requests
 from joserfc.jwk import RSAKey
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import Process, listens, need
 
 PASSWORD = "a password at work"

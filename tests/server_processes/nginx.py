@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import Process, listens, need
 
 _TEMPLATES = Path(__file__).resolve().parents[2] / "deploy/proxy"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from sqlalchemy import make_url
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.postgres import as_owner
 from tests.server_processes.process import Process, listens, need
 

@@ -15,7 +15,7 @@ from pathlib import Path
 
 import psycopg
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import NotInstalled, Process, need
 
 NAME = "lockgate"

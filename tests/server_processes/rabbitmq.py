@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pika
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import NotInstalled, Process, listens, need
 
 _PROGRAMS = Path("/usr/lib/rabbitmq/bin")

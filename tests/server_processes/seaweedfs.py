@@ -7,7 +7,7 @@ import secrets
 import shutil
 from pathlib import Path
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from shared.adapters.blobs_s3 import S3Blobs, S3Place
 from shared.domain.errors import Unavailable
 from tests.server_processes.process import Process, need

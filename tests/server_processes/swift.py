@@ -9,7 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 from tests.server_processes.process import NotInstalled, Process, listens
 
 _KINDS = ("account", "container", "object")

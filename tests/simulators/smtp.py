@@ -17,7 +17,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 
 USER = "lockgate@partnership.example"
 _MECHANISMS = {"LOGIN", "PLAIN", "XOAUTH2"}

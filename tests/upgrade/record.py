@@ -19,8 +19,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from services.backup import rows
-from services.composition import RECORDS
+from services.commands.backup import rows
+from services.hosting.composition import RECORDS
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.db import open_engine, reading
 from shared.adapters.migrate import migrate, state

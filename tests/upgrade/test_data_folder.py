@@ -18,8 +18,8 @@ from pathlib import Path
 
 import pytest
 
-from services.demo.client import Player
-from services.demo.command import players, wait_until_up
+from services.commands.demo.client import Player
+from services.commands.demo.command import players, wait_until_up
 from shared.settings import Settings
 from shared.web import assets
 from tests.installations import PROJECT, Lockgate, fresh_settings

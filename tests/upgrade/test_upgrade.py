@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 from sqlalchemy import MetaData
 
-from services.backup import rows
-from services.composition import RECORDS
+from services.commands.backup import rows
+from services.hosting.composition import RECORDS
 from shared.adapters.db import open_engine, reading, writing
 from shared.adapters.migrate import differences, folder_of, migrate
 from shared.contracts import events

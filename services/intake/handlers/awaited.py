@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.review.domain.clocks import is_over
-from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.deadlines import timeline
 from shared.ports.unit_of_work import UnitOfWork
 
 

@@ -19,7 +19,7 @@ from services.intake.handlers.desk import Desk
 from services.intake.review.domain.cases import NOTHING_DUE, Case, CaseState
 from services.intake.review.domain.clocks import ClockFact, FactKind
 from services.intake.review.domain.decisions import Decision
-from services.intake.review.handlers.clockwork import keep_fact
+from services.intake.review.handlers.deadlines import keep_fact
 from services.intake.review.handlers.decisions import (
     decision_blocked,
     decision_cleared,

@@ -29,7 +29,7 @@ from services.intake.log_entries import log_made_again
 from services.intake.review.domain import due_dates
 from services.intake.review.domain.cases import check_text
 from services.intake.review.domain.clocks import FactKind
-from services.intake.review.handlers.clockwork import open_case_record, refresh, timeline
+from services.intake.review.handlers.deadlines import open_case_record, refresh, timeline
 from services.intake.review.handlers.notices import send_notice
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Invalid

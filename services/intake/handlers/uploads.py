@@ -33,7 +33,7 @@ from services.intake.handlers.lasting import lasting
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
 from services.intake.review.domain.cases import check_key
-from services.intake.review.handlers.clockwork import open_case_record
+from services.intake.review.handlers.deadlines import open_case_record
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id, scattered_id
 from shared.ports.unit_of_work import UnitOfWork

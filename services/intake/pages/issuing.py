@@ -19,7 +19,7 @@ from services.intake.pages.times import TypedWrongError, needed_day, typed_day
 from services.intake.people.handlers import directory
 from services.intake.review.domain import due_dates
 from services.intake.review.domain.clocks import FactKind
-from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.deadlines import timeline
 from services.intake.words import role_called
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action

@@ -15,24 +15,24 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any, Protocol, TypeGuard
 
-from services.redaction.detectors.again import again
-from services.redaction.detectors.codes import CodeDetector
-from services.redaction.detectors.completed import completed
-from services.redaction.detectors.dates import DateDetector
-from services.redaction.detectors.events import EventDetector
-from services.redaction.detectors.folding import fold
-from services.redaction.detectors.identifiers import IdentifierDetector
-from services.redaction.detectors.layout import evened, unwrapped
-from services.redaction.detectors.learned import LearnedDetector
-from services.redaction.detectors.linked import later
-from services.redaction.detectors.lists import parted
-from services.redaction.detectors.note_marks import across_note_marks, without_note_marks
-from services.redaction.detectors.proper import ProperNameDetector
-from services.redaction.detectors.relations import RelationDetector
-from services.redaction.detectors.roster import REGISTERED
-from services.redaction.detectors.torn import torn
-from services.redaction.detectors.unread import UnreadDetector
-from services.redaction.detectors.watched import finished
+from services.redaction.detectors.entities.linked import later
+from services.redaction.detectors.entities.proper import ProperNameDetector
+from services.redaction.detectors.entities.span_extension import completed
+from services.redaction.detectors.model.detector import LearnedDetector
+from services.redaction.detectors.quasi.events import EventDetector
+from services.redaction.detectors.quasi.relations import RelationDetector
+from services.redaction.detectors.registered.lists import parted
+from services.redaction.detectors.registered.matcher import REGISTERED
+from services.redaction.detectors.registered.note_marks import across_note_marks, without_note_marks
+from services.redaction.detectors.registered.soft_hyphens import torn
+from services.redaction.detectors.structured.codes import CodeDetector
+from services.redaction.detectors.structured.dates import DateDetector
+from services.redaction.detectors.structured.identifiers import IdentifierDetector
+from services.redaction.detectors.structured.illegible import UnreadDetector
+from services.redaction.detectors.text.folding import fold
+from services.redaction.detectors.text.keyword_index import finished
+from services.redaction.detectors.text.layout import evened, unwrapped
+from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.overlap import adopt, moved, resolve
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Span

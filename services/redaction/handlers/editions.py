@@ -32,12 +32,12 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.editions.kept import KeptMention
 from services.redaction.editions.page_edition import Region as Box
-from services.redaction.figures import measured
 from services.redaction.handlers.approvals import item_decisions, retire_earlier
 from services.redaction.handlers.authorship import addressee_of
 from services.redaction.handlers.registers import LABELS, open_register
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.withdrawals import announce_end
+from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
 from services.redaction.readers.client import RenderedPage, render_pages

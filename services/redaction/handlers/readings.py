@@ -31,10 +31,10 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.regions import carried_regions, same_pages
 from services.redaction.domain.spans import BY_HAND, Category, Detect, Reason, Span
-from services.redaction.figures import measured
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reviews import open_reading, reading_context, unreadable
 from services.redaction.handlers.withdrawals import withdraw_editions
+from services.redaction.metrics import measured
 from services.redaction.readers.assemble import MAX_BLOCKS, MAX_TEXT
 from services.redaction.readers.client import Attachment, OnAttachment, Progress, ReadResult
 from shared.contracts.envelope import Event

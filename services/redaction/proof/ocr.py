@@ -6,7 +6,7 @@ a start for each page is in the way. What is read of a text file is explained in
 The engine reads a page that lies upside down as other words, of most of which it is unsure. Such a
 page, and one of a few letters, is read in every position, and a name found in any of them is found.
 On any other whole page the same is done with each stretch of a line that the engine is unsure of.
-What it passes over altogether is found by ``astray``, and read by itself.
+What it passes over altogether is found by ``rotated_and_faint``, and read by itself.
 """
 
 from __future__ import annotations
@@ -27,10 +27,10 @@ from typing import Any
 import pypdfium2
 from PIL import Image, ImageOps
 
-from services.redaction.proof.astray import cuts_astray
 from services.redaction.proof.pdf_bytes import PdfBytes, pdf_bytes
 from services.redaction.proof.pdf_pages import own_reader
 from services.redaction.proof.pdf_raw import names
+from services.redaction.proof.rotated_and_faint import cuts_astray
 from services.redaction.proof.search import View
 from services.redaction.proof.specimen import Line, reads_alike
 from services.redaction.proof.views import Found, Unreadable

@@ -19,6 +19,7 @@ from typing import Any
 
 import pypdfium2
 
+from services.redaction.proof.content_stream import Matrix, Shown, follow, in_order
 from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.numbers import LONG_FROM
 from services.redaction.proof.pdf_bytes import PdfBytes
@@ -26,7 +27,6 @@ from services.redaction.proof.pdf_fonts import Font, font
 from services.redaction.proof.pdf_raw import Undecodable
 from services.redaction.proof.pdf_values import Ref
 from services.redaction.proof.search import View
-from services.redaction.proof.shown import Matrix, Shown, follow, in_order
 from services.redaction.proof.specimen import Specimen
 from services.redaction.proof.syntax import without_syntax
 from services.redaction.proof.views import Found, Unreadable

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 from services.redaction.proof.bytes_views import byte_views
 from services.redaction.proof.cmaps import character_map
+from services.redaction.proof.content_stream import Shown, follow, in_order
 from services.redaction.proof.pdf_bytes import PdfBytes, pdf_bytes
 from services.redaction.proof.pdf_fonts import Font, mapped_font
 from services.redaction.proof.pdf_pages import page_texts
@@ -22,7 +23,6 @@ from services.redaction.proof.pdf_raw import (
     strings,
 )
 from services.redaction.proof.search import View, as_syntax
-from services.redaction.proof.shown import Shown, follow, in_order
 from services.redaction.proof.signature import signature_of
 from services.redaction.proof.syntax import without_syntax
 from services.redaction.proof.views import Found, Opener, Part, Unreadable

@@ -21,7 +21,7 @@ from dataclasses import dataclass
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 from services.redaction.proof.evidence import Seen
-from services.redaction.proof.shapes import Box, spans
+from services.redaction.proof.morphology import Box, spans
 
 _FEW_SHADES = 8  # a page kept in so few is compared exactly, after the source is put in them
 _CODED = 80  # levels: what a lossy coding may change at a point

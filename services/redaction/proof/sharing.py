@@ -4,8 +4,8 @@ A page of which the source's pixels are known is compared with them (``sameness`
 not the source's is read, with a sample of what is. Every other page is read whole. A sample that
 does not read as the evidence says, or not surely, has its page read whole; one that plainly says
 something else has every page read. So has a page of a few words: the source may have been read
-upside down, and the sample would be too. Writing that is sideways, aslant or pale (``astray``) is
-read on every page, whatever the evidence says.
+upside down, and the sample would be too. Writing that is sideways, aslant or pale
+(``rotated_and_faint``) is read on every page, whatever the evidence says.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from PIL import Image, ImageChops
 
 from services.redaction.proof import ocr
 from services.redaction.proof.evidence import Evidence, Seen
+from services.redaction.proof.morphology import Box
 from services.redaction.proof.sameness import (
     compare,
     cut_of,
@@ -31,7 +32,6 @@ from services.redaction.proof.sameness import (
     sample,
 )
 from services.redaction.proof.search import View
-from services.redaction.proof.shapes import Box
 from services.redaction.proof.specimen import likeness
 from services.redaction.proof.views import Found, Unreadable
 from shared.domain.errors import Unavailable

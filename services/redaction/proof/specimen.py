@@ -13,8 +13,8 @@ from collections.abc import Hashable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
+from services.redaction.proof.content_stream import Piece, Shown
 from services.redaction.proof.fold import plain, spaced
-from services.redaction.proof.shown import Piece, Shown
 
 ALIKE = 0.9  # share of letters an engine must read as the text says; print is read at .97 and more
 _MOST_LINES = 4_000

@@ -12,7 +12,7 @@ from itertools import pairwise
 from operator import le, sub
 from statistics import median
 
-from services.redaction.readers.leftward import as_read, kind_of, runs_leftward
+from services.redaction.readers.right_to_left import as_read, kind_of, runs_leftward
 
 BULLET = re.compile(r"(?:[•◦▪‣·●○■□*\u2013-]|\(?(?:\d{1,3}|[a-z]|[ivx]{1,5})[.)])\Z")
 _COLUMN_GAP = 0.65

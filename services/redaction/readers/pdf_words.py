@@ -18,11 +18,11 @@ from typing import Any, NamedTuple
 import pypdfium2.raw as pdfium
 
 from services.redaction.readers.assemble import clean
-from services.redaction.readers.leftward import runs_leftward, spelled
 from services.redaction.readers.lines import RawWord
 from services.redaction.readers.pdf_calls import bare
 from services.redaction.readers.pdf_clips import SLACK, Clips, part_cells
 from services.redaction.readers.pdf_file import text_boxes
+from services.redaction.readers.right_to_left import runs_leftward, spelled
 from services.redaction.readers.signs import signs_of
 from services.redaction.readers.slanted import (
     Crumb,

@@ -8,11 +8,11 @@ from PIL import Image
 
 from services.redaction.editions.pixels import below
 from services.redaction.readers import ocr
-from services.redaction.readers.ground import evenly_lit, on_white, without_specks
+from services.redaction.readers.background import evenly_lit, on_white, without_specks
 from services.redaction.readers.lines import RawWord
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.ruled_tables import cell_by_cell
-from services.redaction.readers.tilt import tilt_of
+from services.redaction.readers.skew import tilt_of
 from services.redaction.readers.turned_words import with_turned
 from services.redaction.readers.turning import Turn
 

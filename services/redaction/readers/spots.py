@@ -19,7 +19,7 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 from services.redaction.domain.reading import SpotKind
 from services.redaction.editions.pixels import above, below, grown, opened
 from services.redaction.readers.assemble import Found
-from services.redaction.readers.ground import A_TEXT, as_plain_paper, paper_of
+from services.redaction.readers.background import A_TEXT, as_plain_paper, paper_of
 from services.redaction.readers.lines import Line, RawWord, around
 
 Box = tuple[float, float, float, float]

@@ -27,6 +27,8 @@ LONGEST_DAYS = 366
 
 MEMBERSHIP_REVOKED = "membership-revoked"
 EMERGENCY = "emergency"
+STORAGE = "storage"
+"""The actor of what happens by itself."""
 CASE_DESTROYED = "case-destroyed"
 MANAGER_REASONS: dict[str, str] = {
     "wrong-recipient": "It was shared with the wrong person",

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.storage import objects
 from services.storage.domain.records import (
     CaseFact,
     DocumentFact,
@@ -17,7 +16,8 @@ from services.storage.domain.records import (
     StoredObject,
 )
 from services.storage.handlers.releases import settle
-from services.storage.log import Log
+from services.storage.sealing import objects
+from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt
 from shared.ports.clock import Clock

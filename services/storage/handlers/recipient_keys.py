@@ -10,7 +10,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.storage.domain.records import RecipientKey, Release
-from services.storage.log import Log
+from services.storage.transparency.log import Log
 from shared.crypto.recipients import Recipient, same_fingerprint
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused
 from shared.domain.ids import new_id

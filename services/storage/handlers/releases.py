@@ -11,7 +11,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from services.storage import case_keys
 from services.storage.domain.records import (
     CaseKey,
     DocumentFact,
@@ -25,6 +24,7 @@ from services.storage.domain.records import (
 from services.storage.domain.releases import (
     MANAGER_REASONS,
     MEMBERSHIP_REVOKED,
+    STORAGE,
     check_expiry,
     default_expiry,
     is_readable,
@@ -32,16 +32,14 @@ from services.storage.domain.releases import (
     receives,
     releasable,
 )
-from services.storage.log import Log
+from services.storage.sealing import case_keys
+from services.storage.transparency.log import Log
+from services.storage.transparency.release_entries import log_release, recall_one
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import LogEntry
 from shared.web.projection import MembershipFact
-
-STORAGE = "storage"
-"""The actor of what happens by itself."""
 
 
 def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock) -> None:
@@ -59,7 +57,7 @@ def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     releases = {(one.person, one.audience): one for one in uow.find(Release, case=case)}
     for key, release in releases.items():
         if key not in recipients and release.state is not ReleaseState.RECALLED:
-            _recall(release, MEMBERSHIP_REVOKED, STORAGE, uow, log)
+            recall_one(release, MEMBERSHIP_REVOKED, STORAGE, uow, log)
     withdrawn = frozenset(fact.id for fact in uow.find(DocumentFact, case=case))
     for person, audience in sorted(recipients):
         editions = uow.find(EditionFact, case=case, audience=audience)
@@ -110,7 +108,7 @@ def _open(
     clock: Clock,
 ) -> None:
     facts = {"expires_at": release.expires_at.isoformat()}
-    _log(release, "release.opened", actor, facts, uow, log)
+    log_release(release, "release.opened", actor, facts, uow, log)
     _set_items(release, wanted, uow, log, clock.now())
     _say_open(release, len(wanted), uow)
 
@@ -187,30 +185,7 @@ def recall(release_id: str, reason: str, actor: str, *, uow: UnitOfWork, log: Lo
         raise Invalid("recall-reason", "Choose a reason from the list.")
     release = uow.get(Release, release_id)
     if release.state is not ReleaseState.RECALLED:
-        _recall(release, reason, actor, uow, log)
-
-
-def recall_all(case: str, reason: str, actor: str, *, uow: UnitOfWork, log: Log) -> None:
-    """Recall every release of a case that is not recalled yet."""
-    for release in uow.find(Release, case=case):
-        if release.state is not ReleaseState.RECALLED:
-            _recall(release, reason, actor, uow, log)
-
-
-def _recall(release: Release, reason: str, actor: str, uow: UnitOfWork, log: Log) -> None:
-    uow.save(replace(release, state=ReleaseState.RECALLED, recall_reason=reason))
-    _log(release, "release.recalled", actor, {"reason": reason}, uow, log)
-    uow.emit(
-        "release.recalled",
-        case=release.case,
-        aggregate=release.id,
-        body={
-            "release": release.id,
-            "audience": release.audience,
-            "person": release.person,
-            "reason": reason,
-        },
-    )
+        recall_one(release, reason, actor, uow, log)
 
 
 def change_expiry(
@@ -228,7 +203,7 @@ def change_expiry(
     changed = replace(release, state=ReleaseState.OPEN, expires_at=expires_at)
     uow.save(changed)
     facts = {"expires_at": expires_at.isoformat()}
-    _log(release, "release.expiry-changed", actor, facts, uow, log)
+    log_release(release, "release.expiry-changed", actor, facts, uow, log)
     if not is_readable(release, now):
         items = uow.count(ReleaseItem, release=release.id, state=ItemState.ACTIVE)
         _say_open(changed, items, uow)
@@ -270,22 +245,10 @@ def expire(*, uow: UnitOfWork, log: Log, clock: Clock) -> int:
     for release in over:
         uow.save(replace(release, state=ReleaseState.EXPIRED))
         facts = {"expires_at": release.expires_at.isoformat()}
-        _log(release, "release.expired", STORAGE, facts, uow, log)
+        log_release(release, "release.expired", STORAGE, facts, uow, log)
     return len(over)
-
-
-def _log(
-    release: Release, kind: str, actor: str, facts: dict[str, str], uow: UnitOfWork, log: Log
-) -> None:
-    common: dict[str, str | int] = {
-        "actor": actor,
-        "audience": release.audience,
-        "person": release.person,
-        "release": release.id,
-    }
-    log.append(uow, LogEntry(new_id("log"), kind, release.case, common | facts))
 
 
 def _log_item(release: Release, item: ReleaseItem, kind: str, uow: UnitOfWork, log: Log) -> None:
     facts = {"document": item.document, "edition": item.edition, "object": item.object}
-    _log(release, kind, STORAGE, facts | {"sha256": item.sha256}, uow, log)
+    log_release(release, kind, STORAGE, facts | {"sha256": item.sha256}, uow, log)

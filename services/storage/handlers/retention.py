@@ -10,7 +10,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from services.storage.destroyed import certificate
 from services.storage.domain.key_sets import SOURCE_KINDS, case_of, is_sources, sources_of
 from services.storage.domain.records import (
     CaseDestruction,
@@ -29,7 +28,8 @@ from services.storage.domain.retention import (
     check_second,
     retention_of,
 )
-from services.storage.log import Log
+from services.storage.transparency.destruction_certificate import certificate
+from services.storage.transparency.log import Log
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock

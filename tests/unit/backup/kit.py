@@ -13,11 +13,11 @@ from click.testing import CliRunner, Result
 from sqlalchemy import select
 
 from services.cli import cli
-from services.composition import Ground, people_desk
-from services.demo.people import demo_people
-from services.identity import on_one_machine
-from services.key_work import open_vault
-from services.storage.vault import StorageVault
+from services.commands.demo.people import demo_people
+from services.commands.key_operations import open_vault
+from services.hosting.composition import Ground, people_desk
+from services.hosting.identity import on_one_machine
+from services.storage.sealing.vault import StorageVault
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.migrate import metadata_of
 from shared.contracts.events import SERVICES

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from services.backup import command
-from services.composition import Site
-from services.demo.free_port import free_port
-from services.embedded import running
+from services.commands.backup import command
+from services.commands.demo.free_port import free_port
+from services.hosting.composition import Site
+from services.hosting.embedded import running
 from shared.contracts.events import QUEUES
 from tests.unit.backup.kit import CASES, Installation
 

@@ -17,10 +17,10 @@ from pathlib import Path
 
 import pytest
 
-from services.backup import command, restoring
-from services.backup.locks import RootLock
-from services.backup.store import Store
-from services.embedded import running
+from services.commands.backup import command, restoring
+from services.commands.backup.locks import RootLock
+from services.commands.backup.store import Store
+from services.hosting.embedded import running
 from shared.adapters import blobs_folder
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keys_file import FileKeys
@@ -35,7 +35,7 @@ PROJECT = Path(__file__).parents[3]
 CHILD = """
 import os, signal, sys
 from pathlib import Path
-from services.backup import command
+from services.commands.backup import command
 from shared.settings import load_settings
 verb, place, point, left = sys.argv[1:]
 left = int(left)
@@ -73,7 +73,7 @@ def place(tmp_path: Path) -> Path:
 @pytest.fixture
 def small(tmp_path: Path) -> tuple[Store, str, Path]:
     """A backup of two small parts, by the format alone."""
-    from services.backup.manifests import Manifest
+    from services.commands.backup.manifests import Manifest
 
     place = tmp_path / "small"
     store = Store(FolderBlobs(place, 0), RootLock(FileKeys(new_key())))

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from services.backup import command, restoring
+from services.commands.backup import command, restoring
 from shared.adapters.blobs_s3 import PART
 from shared.domain.errors import Conflict, Unavailable
 from tests.simulators.s3 import completing, s3_store

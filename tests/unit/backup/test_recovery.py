@@ -11,12 +11,12 @@ from pathlib import Path
 
 import pytest
 
-from services.backup import command
-from services.backup.locks import RecoveryLock, RootLock
-from services.backup.manifests import Head, recovery_context
-from services.backup.store import Store
-from services.identity import DOCUMENTS_SECRET, on_one_machine
-from services.packages import keeping
+from services.commands.backup import command
+from services.commands.backup.locks import RecoveryLock, RootLock
+from services.commands.backup.manifests import Head, recovery_context
+from services.commands.backup.store import Store
+from services.commands.packages import keeping
+from services.hosting.identity import DOCUMENTS_SECRET, on_one_machine
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keys_file import FileKeys
 from shared.crypto.framing import new_key
@@ -193,7 +193,7 @@ def test_every_altered_byte_of_the_recovery_part_is_refused(tmp_path: Path):
     by_recovery = Store(store.place, RecoveryLock(secret))
     from datetime import UTC, datetime
 
-    from services.backup.manifests import Manifest
+    from services.commands.backup.manifests import Manifest
 
     part = store.add([b"rows\n"])
     ids = ("ab" * 16, "cd" * 16)
@@ -254,7 +254,7 @@ def test_an_unusable_recovery_key_stops_the_backup(full: Installation, tmp_path:
 CHILD = """
 import os, signal, sys
 from pathlib import Path
-from services.backup import command
+from services.commands.backup import command
 from shared.crypto.recipients import RecipientSecret
 from shared.settings import load_settings
 place, secret, left = sys.argv[1:]

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from sqlalchemy import create_engine, make_url
 
-from services.backup import command, mounts
-from services.prepare import database
+from services.commands.backup import command, mounts
+from services.commands.prepare import database
 from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.blobs_s3 import S3Place
 from shared.contracts.events import SERVICES

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from services.backup import rows
-from services.backup.snapshot import together
+from services.commands.backup import rows
+from services.commands.backup.snapshot import together
 from shared.adapters.db import create_all, open_engine, reading, writing
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.domain.errors import Corrupt

@@ -8,8 +8,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.demo.people import PLAYERS, WORK, demo_people
-from services.demo.trial_pages import open_trial
+from services.commands.demo.people import PLAYERS, WORK, demo_people
+from services.commands.demo.trial_pages import open_trial
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
 from shared.settings import Settings, load_settings

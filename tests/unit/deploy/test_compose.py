@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 import yaml
 
-from services.prepare.folders import PARTS, SERVERS
+from services.commands.prepare.folders import PARTS, SERVERS
 from shared.adapters.db import MOST
 from shared.adapters.keys_transit import TransitPlace
 from shared.contracts.events import SERVICES

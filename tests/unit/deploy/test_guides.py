@@ -17,8 +17,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from services.demo.free_port import free_port
-from services.prepare.certificates import authority, certify
+from services.commands.demo.free_port import free_port
+from services.commands.prepare.certificates import authority, certify
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings, load_settings
 

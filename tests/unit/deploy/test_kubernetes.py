@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 import yaml
 
-from services.doctor.machine import LEAST_ROOM
+from services.commands.doctor.machine import LEAST_ROOM
 from shared.adapters.rabbit_topology import PARTS
 from shared.settings import PREFIX, Settings, variable
 from shared.version import __version__

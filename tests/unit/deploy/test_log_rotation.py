@@ -14,17 +14,17 @@ from pathlib import Path
 
 import pytest
 
-from services import apart, embedded
+from services.hosting import embedded, standalone
 from shared.domain.errors import Conflict
-from shared.observe.steady import LogFile
+from shared.observe.log_file import LogFile
 from shared.runtime.runner import Lanes
 from shared.settings import Settings, load_settings
 
 CONFIGURATION = Path(__file__).resolve().parents[3] / "deploy" / "systemd" / "logrotate"
 STARTS: dict[str, Callable[[Settings], None]] = {
     "run": lambda settings: embedded.serve(settings, print, print),
-    "serve": lambda settings: apart.serve("storage", settings, print),
-    "work": lambda settings: apart.work("storage", settings, Lanes(), print),
+    "serve": lambda settings: standalone.serve("storage", settings, print),
+    "work": lambda settings: standalone.work("storage", settings, Lanes(), print),
 }
 
 
@@ -46,7 +46,7 @@ def test_a_rotation_ends_no_process(
     monkeypatch.setattr(os, "isatty", lambda _file: terminal)
     monkeypatch.setattr(embedded, "configure", lambda *_words, **_more: None)
     monkeypatch.setattr(embedded, "running", hung_up)
-    monkeypatch.setattr(apart, "compose_apart", hung_up)
+    monkeypatch.setattr(standalone, "compose_apart", hung_up)
     before = signal.signal(signal.SIGHUP, lambda number, _frame: heard.append(number))
     try:
         with pytest.raises(Conflict, match="enough"):

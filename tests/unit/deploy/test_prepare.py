@@ -13,10 +13,10 @@ import pytest
 from cryptography import x509
 from cryptography.x509.verification import PolicyBuilder, Store
 
-from services.identity import of_service
-from services.prepare import broker, database, object_store
-from services.prepare.certificates import SERVER_LIFE, authority, certify
-from services.prepare.folders import PARTS, prepare
+from services.commands.prepare import broker, database, object_store
+from services.commands.prepare.certificates import SERVER_LIFE, authority, certify
+from services.commands.prepare.folders import PARTS, prepare
+from services.hosting.identity import of_service
 from shared.contracts.events import SERVICES
 from shared.domain.errors import Conflict, Corrupt
 

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from services.demo.free_port import free_port
-from services.prepare.certificates import authority, certify
+from services.commands.demo.free_port import free_port
+from services.commands.prepare.certificates import authority, certify
 from shared.contracts.events import SERVICES
 from shared.settings import PREFIX, Settings, variable
 

@@ -21,13 +21,13 @@ import pytest
 import requests
 from click.testing import CliRunner
 
-from services import doctor
 from services.cli import cli
-from services.doctor import machine, outside, store, time
-from services.doctor.check import ATTENTION, BROKEN, OK, Check, tried
-from services.identity import issue
-from services.prepare.certificates import authority, certify
-from services.storage.witnessing import Standing, WitnessState, standings_to_json
+from services.commands import doctor
+from services.commands.doctor import machine, outside, store, time
+from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
+from services.commands.prepare.certificates import authority, certify
+from services.hosting.identity import issue
+from services.storage.transparency.witnessing import Standing, WitnessState, standings_to_json
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.migrate import migrate
 from shared.contracts.events import SERVICES
@@ -72,7 +72,7 @@ def test_every_finding_that_is_not_fine_says_what_to_do(settings: Settings) -> N
     """And a page that it names is there."""
     for check in doctor.examine(settings):
         assert bool(check.do) == (check.verdict != OK), check
-    for path in (PROJECT / "services" / "doctor").glob("*.py"):
+    for path in (PROJECT / "services" / "commands" / "doctor").glob("*.py"):
         for page in re.findall(r"docs/[\w/.-]+\.md", path.read_text(encoding="utf-8")):
             assert (PROJECT / page).exists(), page
 

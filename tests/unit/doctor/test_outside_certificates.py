@@ -9,7 +9,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 
-from services.doctor import outside
+from services.commands.doctor import outside
 from shared.domain.errors import Unavailable
 from shared.settings import load_settings
 from tests.simulators.smtp import write_certificate

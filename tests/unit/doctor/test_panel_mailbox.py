@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from services.doctor.check import ATTENTION, BROKEN, OK
-from services.doctor.examination import _outside
+from services.commands.doctor.check import ATTENTION, BROKEN, OK
+from services.commands.doctor.examination import _outside
 from shared.settings import load_settings
 from tests.simulators.smtp import relay, write_certificate
 

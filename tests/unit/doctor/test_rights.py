@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from sqlalchemy import create_engine, make_url, text
 
-from services import doctor
-from services.prepare import broker, database
-from services.prepare.database import OPERATOR
+from services.commands import doctor
+from services.commands.prepare import broker, database
+from services.commands.prepare.database import OPERATOR
 from shared.adapters.migrate import migrate
 from shared.contracts.events import SERVICES
 from shared.runtime import compose

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from services.doctor import BROKEN, machine
+from services.commands.doctor import BROKEN, machine
 from tests.installations import fresh_settings
 
 

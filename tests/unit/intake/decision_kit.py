@@ -10,7 +10,7 @@ from typing import Any
 
 import pyotp
 
-from services.demo import cast
+from services.commands.demo import cast
 from services.intake.domain.uploads import Upload
 from services.intake.handlers import uploads
 from services.intake.people.handlers.sign_in import TOTP_PURPOSE

@@ -25,7 +25,7 @@ from services.intake.domain.uploads import Channel, Upload, UploadState
 from services.intake.handlers import listing, projections, register_people, uploads
 from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.clocks import FactKind
-from services.intake.review.handlers.clockwork import NewFact, record_fact
+from services.intake.review.handlers.deadlines import NewFact, record_fact
 from services.intake.review.kinds.questions import waited_for
 from services.notification.domain.templates import render
 from shared.domain.document_names import OTHER_PAPER

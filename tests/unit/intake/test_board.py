@@ -16,7 +16,7 @@ from services.intake.review.domain.clocks import ClockCode, ClockState, ClockVie
 from services.intake.review.domain.decisions import DecisionState, Seat
 from services.intake.review.domain.due_dates import Due
 from services.intake.review.domain.next_step import CaseNow, Place, next_step
-from services.intake.review.handlers import board, case_page, clockwork
+from services.intake.review.handlers import board, case_page, deadlines
 from shared.adapters.uow_sql import SqlUnitOfWork
 from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
 
@@ -271,20 +271,20 @@ def test_the_timer_reckons_a_case_once_a_day(room):
     reckoned = lambda: [room.get(Case, case).reckoned_on for case in cases]  # noqa: E731
     assert set(reckoned()) == {date(2026, 11, 30)}
     room.clock.move(days=30)
-    clockwork.refresh_all(room.units, room.desk)
+    deadlines.refresh_all(room.units, room.desk)
     assert set(reckoned()) == {date(2026, 12, 30)}
     revisions = [room.get(Case, case).revision for case in cases]
-    clockwork.refresh_all(room.units, room.desk)
+    deadlines.refresh_all(room.units, room.desk)
     assert [room.get(Case, case).revision for case in cases] == revisions
 
 
 @pytest.mark.parametrize("days", [1, -1])
 def test_more_cases_than_one_batch_are_all_reckoned(room, monkeypatch, days):
     """The timer goes on until nobody is left from yesterday, or from a clock that was ahead."""
-    monkeypatch.setattr(clockwork, "BATCH", 2)
+    monkeypatch.setattr(deadlines, "BATCH", 2)
     cases = [room.open_case(aware_at=START) for _ in range(5)]
     room.clock.move(days=days)
-    clockwork.refresh_all(room.units, room.desk)
+    deadlines.refresh_all(room.units, room.desk)
     today = START.date() + timedelta(days=days)
     assert {room.get(Case, case).reckoned_on for case in cases} == {today}
 

@@ -9,7 +9,7 @@ from services.intake.review.domain.cases import Case, Guidance, Threshold
 from services.intake.review.domain.clocks import ClockFact, ClockState, FactKind
 from services.intake.review.domain.due_dates import RuleSet
 from services.intake.review.domain.standing import DueChange, Standing
-from services.intake.review.handlers import board, cases, clockwork
+from services.intake.review.handlers import board, cases, deadlines
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from tests.unit.intake.room import CHILD, MANAGER, START
 from tests.unit.notification.room import make_room
@@ -116,9 +116,9 @@ def test_a_withdrawn_notification_leaves_no_reference(room):
     case = room.open_case(aware_at=START)
     room.notify(case)
     room.clock.move(days=1)
-    gone = clockwork.NewFact(FactKind.SIN_WITHDRAWN, room.clock.now(), "Criteria not met")
+    gone = deadlines.NewFact(FactKind.SIN_WITHDRAWN, room.clock.now(), "Criteria not met")
     with room.unit() as uow:
-        clockwork.record_fact(case, gone, by=MANAGER, **room.ports(uow))
+        deadlines.record_fact(case, gone, by=MANAGER, **room.ports(uow))
     with room.units() as uow, pytest.raises(Conflict, match="notification-unrecorded"):
         cases.sin_reference(case, uow)
     assert room.get(Standing, f"{case}.C5").state is ClockState.STOPPED
@@ -132,13 +132,13 @@ def test_new_awareness_after_a_withdrawal_counts_five_days_and_reminds(room):
     case = room.open_case(aware_at=START)
     room.notify(case)
     room.clock.move(days=1)
-    gone = clockwork.NewFact(FactKind.SIN_WITHDRAWN, room.clock.now(), "Criteria not met")
+    gone = deadlines.NewFact(FactKind.SIN_WITHDRAWN, room.clock.now(), "Criteria not met")
     with room.unit() as uow:
-        clockwork.record_fact(case, gone, by=MANAGER, **room.ports(uow))
+        deadlines.record_fact(case, gone, by=MANAGER, **room.ports(uow))
     room.clock.move(days=30)
-    again = clockwork.NewFact(FactKind.AWARE, room.clock.now())
+    again = deadlines.NewFact(FactKind.AWARE, room.clock.now())
     with room.unit() as uow:
-        clockwork.record_fact(case, again, by=MANAGER, **room.ports(uow))
+        deadlines.record_fact(case, again, by=MANAGER, **room.ports(uow))
     standing = room.get(Standing, f"{case}.C1")
     assert (standing.state, standing.due_on) == (ClockState.RUNNING, date(2027, 1, 8))
     assert room.get(Standing, f"{case}.C5").state is ClockState.NOT_STARTED
@@ -147,7 +147,7 @@ def test_new_awareness_after_a_withdrawal_counts_five_days_and_reminds(room):
         with pytest.raises(Conflict, match="notification-unrecorded"):
             cases.sin_reference(case, uow)
     room.clock.move(days=5)
-    clockwork.refresh_all(room.units, room.desk)
+    deadlines.refresh_all(room.units, room.desk)
     assert room.events("clock.changed")[-1].body["state"] == "due-soon"
 
 
@@ -174,7 +174,7 @@ def test_a_holiday_proclaimed_mid_clock_moves_the_date_and_keeps_the_old(room):
     room.notify(case)
     assert room.get(Standing, f"{case}.C5").due_on == date(2027, 5, 10)
     with room.unit() as uow:
-        clockwork.proclaim_holiday(
+        deadlines.proclaim_holiday(
             date(2027, 5, 7), "Proclaimed holiday", by=MANAGER, **room.ports(uow)
         )
     change = room.find(DueChange, case=case)[0]
@@ -189,9 +189,9 @@ def test_a_holiday_is_proclaimed_once_and_on_a_working_day(room):
     with room.unit() as uow:
         ports = {"by": MANAGER, **room.ports(uow)}
         with pytest.raises(Conflict, match="holiday-known"):
-            clockwork.proclaim_holiday(date(2026, 12, 25), "Again", **ports)
+            deadlines.proclaim_holiday(date(2026, 12, 25), "Again", **ports)
         with pytest.raises(Invalid, match="holiday-weekend"):
-            clockwork.proclaim_holiday(date(2026, 12, 5), "A Saturday", **ports)
+            deadlines.proclaim_holiday(date(2026, 12, 5), "A Saturday", **ports)
 
 
 def test_reckoning_again_changes_and_sends_nothing(room):
@@ -199,7 +199,7 @@ def test_reckoning_again_changes_and_sends_nothing(room):
     case = room.open_case(aware_at=START)
     before = len(room.events())
     with room.unit() as uow:
-        assert clockwork.refresh(case, "timer", **room.ports(uow)) == 0
+        assert deadlines.refresh(case, "timer", **room.ports(uow)) == 0
     assert len(room.events()) == before
 
 
@@ -211,7 +211,7 @@ def test_the_timer_sends_each_reminder_once_as_days_pass(room):
         room.clock.move(days=1)
         for _ in range(2):
             with room.unit() as uow:
-                if clockwork.refresh(case, "timer", **room.ports(uow)):
+                if deadlines.refresh(case, "timer", **room.ports(uow)):
                     told.append(room.clock.now().day)
     assert told == [2, 4, 7, 8]
     assert room.get(Standing, f"{case}.C1").state is ClockState.LATE
@@ -222,7 +222,7 @@ def test_every_reminder_is_an_email(room, make_database, clock):
     room.open_case(aware_at=START)
     for _ in range(10):
         room.clock.move(days=1)
-        clockwork.refresh_all(room.units, room.desk)
+        deadlines.refresh_all(room.units, room.desk)
     post, told = make_room(make_database, clock), room.events("clock.changed")
     for event in told:
         post.again(event)

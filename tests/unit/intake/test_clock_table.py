@@ -17,7 +17,7 @@ from services.intake.review.domain.due_dates import RuleSet
 from services.intake.review.domain.facts import ClockFact
 from services.intake.review.domain.facts import FactKind as F
 from services.intake.review.domain.standing import Standing
-from services.intake.review.handlers import clockwork
+from services.intake.review.handlers import deadlines
 from shared.adapters.holidays_govuk import england_and_wales
 from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
 
@@ -151,13 +151,13 @@ def test_the_partners_are_reminded_to_sign_and_nobody_of_a_closed_case(room):
     room.appoint_all(case)
     request = room.ask(case)[0]
     room.clock.move(days=21)
-    clockwork.refresh_all(room.units, room.desk)
+    deadlines.refresh_all(room.units, room.desk)
     told = [one.body for one in room.events("clock.changed") if one.body["code"] == "C7"]
     assert (told[-1]["state"], told[-1]["owners"]) == ("due-today", sorted([LA, ICB, POLICE]))
     assert room.get(Standing, f"{request}.C6").state is ClockState.LATE
     with room.unit() as uow:
-        closed = clockwork.NewFact(F.CASE_CLOSED, room.clock.now())
-        clockwork.record_fact(case, closed, by=MANAGER, **room.ports(uow))
+        closed = deadlines.NewFact(F.CASE_CLOSED, room.clock.now())
+        deadlines.record_fact(case, closed, by=MANAGER, **room.ports(uow))
     assert {one.state for one in room.find(Standing, case=case)} == {ClockState.STOPPED}
 
 
@@ -173,6 +173,6 @@ def test_a_threshold_that_an_earlier_release_kept_as_not_met_ends_the_clocks(roo
         room.notify(case)
     for _ in range(2):
         room.clock.move(days=1)
-        clockwork.refresh_all(room.units, room.desk)
+        deadlines.refresh_all(room.units, room.desk)
     running = {one.code for one in room.find(Standing, case=case) if one.state != "stopped"}
     assert running == ({"C2", "C4", "C5", "C7"} if notified else set())

@@ -26,7 +26,7 @@ from services.intake.people.records import Person
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.clocks import ClockFact, FactKind
 from services.intake.review.domain.decisions import Criterion, Decision, DecisionState, Signature
-from services.intake.review.handlers import board, clockwork, decisions
+from services.intake.review.handlers import board, deadlines, decisions
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.policy import Role
 from shared.ports.vault import RELEASE_READ
@@ -779,7 +779,7 @@ def test_a_case_whose_manager_has_left_is_taken_on_by_another(site, manager, cas
     assert after.get(f"/cases/{case}/people").status_code == 200
     site.clock.move(days=30)
     with site.unit() as uow:
-        clockwork.refresh(case, "timer", **site.ports(uow))
+        deadlines.refresh(case, "timer", **site.ports(uow))
     assert site.events("clock.changed")[-1].body["owners"] == ["per-next"]
 
 

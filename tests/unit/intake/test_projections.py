@@ -17,7 +17,7 @@ from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import ClockFact, ClockState, FactKind
 from services.intake.review.domain.decisions import Decision, DecisionState, SignatureState
 from services.intake.review.domain.standing import DueChange, Standing
-from services.intake.review.handlers import clockwork, decisions
+from services.intake.review.handlers import deadlines, decisions
 from services.intake.review.handlers.board import board_row
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
@@ -254,8 +254,8 @@ def test_the_receipt_of_an_earlier_pack_leaves_the_next_notification_open(room):
     case, version = completed(room)
     room.clock.move(days=30)
     with room.unit() as uow:
-        aware = clockwork.NewFact(FactKind.AWARE, room.clock.now())
-        clockwork.record_fact(case, aware, by=MANAGER, **room.ports(uow))
+        aware = deadlines.NewFact(FactKind.AWARE, room.clock.now())
+        deadlines.record_fact(case, aware, by=MANAGER, **room.ports(uow))
     room.clock.move(days=1)
     with room.unit() as uow:
         told = receipt(case, version, room.clock.now())
@@ -314,8 +314,8 @@ def test_a_destroyed_case_rests(room):
         with room.unit() as uow:
             projections.case_destroyed(event("case.destroyed", case, {"key": "key-1"}), uow)
     with room.unit() as uow, pytest.raises(Conflict, match="case-destroyed"):
-        clockwork.record_fact(
-            case, clockwork.NewFact(FactKind.AWARE, START), by=MANAGER, **room.ports(uow)
+        deadlines.record_fact(
+            case, deadlines.NewFact(FactKind.AWARE, START), by=MANAGER, **room.ports(uow)
         )
     with room.unit() as uow:
         row = board_row(uow.get(Case, case), uow=uow, desk=room.desk)

@@ -17,7 +17,7 @@ from services.intake.review.domain.drafts import Draft
 from services.intake.review.domain.sections import SECTIONS, Section
 from services.intake.review.handlers import rapid_review
 from services.intake.review.handlers.case_records import Recording, remind
-from services.intake.review.handlers.clockwork import NewFact, record_fact
+from services.intake.review.handlers.deadlines import NewFact, record_fact
 from services.intake.review.handlers.sections_file import load_sections
 from services.intake.review.kinds import declared
 from services.notification.domain.templates import names

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.demo.story import DECISION
+from services.commands.demo.story import DECISION
 from services.intake.people.records import CaseMembership
 from services.intake.review.domain.decisions import Decision, DecisionState, Signature
 from services.intake.review.handlers import marks

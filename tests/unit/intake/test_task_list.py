@@ -10,7 +10,7 @@ from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers import requests
 from services.intake.review.domain.decisions import Outcome
 from services.intake.review.domain.facts import FactKind
-from services.intake.review.handlers import clockwork
+from services.intake.review.handlers import deadlines
 from shared.domain.policy import Role
 from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
 from tests.unit.intake.site import Site
@@ -37,8 +37,8 @@ def upcoming(site, case):
 def happen(site, case, kind):
     """A fact, now."""
     with site.unit() as uow:
-        fact = clockwork.NewFact(kind, site.clock.now())
-        clockwork.record_fact(case, fact, by=MANAGER, **site.ports(uow))
+        fact = deadlines.NewFact(kind, site.clock.now())
+        deadlines.record_fact(case, fact, by=MANAGER, **site.ports(uow))
 
 
 def record(site, case, kind, **values):

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from services.intake.review.domain.decisions import Seat
-from services.intake.review.handlers import clockwork, signing
+from services.intake.review.handlers import deadlines, signing
 from shared.domain.policy import Role
 from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
 from tests.unit.intake.start_kit import THRESHOLD, Manager, boxes, summary, told
@@ -85,7 +85,7 @@ def test_a_threshold_that_is_not_met_ends_the_clocks(site, manager, way):
         manager.browser.api("POST", f"/cases/{manager.case}/threshold", json=sent)
     before = len(site.events("clock.changed"))
     site.clock.move(days=21)
-    clockwork.refresh_all(site.units, site.desk)
+    deadlines.refresh_all(site.units, site.desk)
     assert {one["state"] for one in manager.clocks().values()} == {"stopped", "not-started"}
     assert "stopped: threshold not met" in manager.clocks()["C1"]["headline"]
     assert "late" not in manager.browser.get("/cases").text.replace("template", "")

@@ -8,10 +8,10 @@ from dataclasses import replace
 import pytest
 from werkzeug.test import Client
 
-from services.apart import compose_apart
-from services.composition import compose_site, read_panel, system_clock
-from services.embedded import panel_receiver
-from services.identity import issue
+from services.hosting.composition import compose_site, read_panel, system_clock
+from services.hosting.embedded import panel_receiver
+from services.hosting.identity import issue
+from services.hosting.standalone import compose_apart
 from services.notification.bootstrap import Panel, build
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Invalid

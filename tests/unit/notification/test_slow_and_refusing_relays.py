@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from datetime import timedelta
 
-from services.demo.client import wait_for
+from services.commands.demo.client import wait_for
 from services.notification.domain.records import DeliveryState, PackState
 from services.notification.handlers import sending
 from shared.adapters.mail_smtp import SmtpMail, SmtpPlace

@@ -16,8 +16,8 @@ from click.testing import CliRunner
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.cli import cli
-from services.packages import keeping
-from services.packages.opening import open_package
+from services.commands.packages import keeping
+from services.commands.packages.opening import open_package
 from services.panel_gateway.keys import load_or_create
 from shared.crypto.keys import public_key_to_pem, signing_key_id
 from shared.crypto.packages import seal_package
@@ -184,7 +184,7 @@ def test_what_a_dead_opening_left_is_removed_by_the_next(package: Path, tmp_path
     program = (
         "import os, signal, sys\n"
         "from pathlib import Path\n"
-        "from services.packages.opening import open_package\n"
+        "from services.commands.packages.opening import open_package\n"
         "from shared.crypto.keys import public_key_from_pem\n"
         "from shared.crypto.recipients import RecipientSecret\n"
         "def die(stage, done, total):\n"
@@ -231,7 +231,7 @@ def test_a_full_disk_is_said_and_leaves_nothing(
     def full(_handle: int, _piece: bytes) -> None:
         raise OSError(28, "No space left on device")
 
-    monkeypatch.setattr("services.packages.opening.write_all", full)
+    monkeypatch.setattr("services.commands.packages.opening.write_all", full)
     with pytest.raises(Unavailable, match="no space left"):
         open_package(package, SECRET, SENDER.public_key(), tmp_path / "there" / "out")
     assert names(tmp_path / "there") == []

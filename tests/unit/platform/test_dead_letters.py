@@ -9,14 +9,14 @@ import pytest
 from click.testing import CliRunner
 
 from services.cli import cli
-from services.key_work import open_vault
+from services.commands.key_operations import open_vault
 from services.storage.domain.records import LogLeaf
 from shared.adapters.bus_sql import SqlBus
 from shared.adapters.clock_system import SystemClock
 from shared.observe.metrics import METRICS
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.runtime.compose import open_bus
-from shared.runtime.figures import of_service
+from shared.runtime.metrics import of_service
 from shared.service import Service
 from shared.settings import load_settings
 

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from services.composition import Ground, build_storage, system_clock
-from services.identity import on_one_machine
-from services.storage.vault import StorageVault
+from services.hosting.composition import Ground, build_storage, system_clock
+from services.hosting.identity import on_one_machine
+from services.storage.sealing.vault import StorageVault
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor, ObjectContext
 from shared.runtime import compose

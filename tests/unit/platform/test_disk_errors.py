@@ -14,7 +14,7 @@ from sqlalchemy.exc import InternalError, OperationalError
 from shared.adapters.db import database_errors, open_engine, scrub, writing
 from shared.domain.errors import Unavailable
 from shared.durable import advice, data_folder
-from shared.observe.steady import LogFile, SteadyFile
+from shared.observe.log_file import LogFile, SteadyFile
 
 
 @pytest.mark.parametrize(

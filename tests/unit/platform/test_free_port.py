@@ -6,7 +6,7 @@ from itertools import count, pairwise
 
 import pytest
 
-from services.demo.free_port import free_port
+from services.commands.demo.free_port import free_port
 
 
 def test_no_port_is_given_twice() -> None:
@@ -27,6 +27,6 @@ def test_processes_started_one_after_another_begin_far_apart(monkeypatch: pytest
     begins = []
     for pid in range(4000, 4020):
         monkeypatch.setattr(os, "getpid", lambda pid=pid: pid)
-        monkeypatch.setattr("services.demo.free_port._asked", count())
+        monkeypatch.setattr("services.commands.demo.free_port._asked", count())
         begins.append(free_port())
     assert min(later - one for one, later in pairwise(sorted(begins))) > 400

@@ -12,7 +12,7 @@ import pytest
 from requests.utils import DEFAULT_CA_BUNDLE_PATH
 from structlog.testing import capture_logs
 
-from services.prepare.certificates import authority, certify
+from services.commands.prepare.certificates import authority, certify
 from shared.adapters.panel_http import HttpPanelGateway
 from shared.adapters.service_http import ServiceClient
 from shared.adapters.spans_otlp import OtlpSpans

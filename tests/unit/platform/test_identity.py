@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from services.identity import (
+from services.hosting.identity import (
     DIRECTORY_SECRET,
     FORMS_SECRET,
     NAMES,

@@ -9,7 +9,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from services.cli import cli
-from services.key_work import open_vault
+from services.commands.key_operations import open_vault
 from shared.ports.vault import Actor, ObjectContext
 
 CONTEXT = ObjectContext("case-1", "doc-1", 1, "original")
@@ -119,7 +119,7 @@ def test_odd_numbers_of_shares_are_refused(data, words):
 
 def test_secrets_of_the_installation_survive_a_new_root(data):
     """What else hangs on the root key is wrapped anew before the old one goes."""
-    from services.identity import on_one_machine
+    from services.hosting.identity import on_one_machine
     from shared.runtime.compose import open_keys
     from shared.settings import load_settings
 

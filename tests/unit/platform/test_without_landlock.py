@@ -8,9 +8,9 @@ from dataclasses import replace
 import pytest
 from structlog.testing import capture_logs
 
-from services import composition, embedded
-from services.doctor import machine
-from services.doctor.check import BROKEN, OK
+from services.commands.doctor import machine
+from services.commands.doctor.check import BROKEN, OK
+from services.hosting import composition, embedded
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.inspection.client import inspect
 from shared.adapters import sandbox_landlock, sandbox_process

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from PIL import Image
 
 from services.redaction.domain.reading import MOST_TILT
-from services.redaction.readers.tilt import tilt_of
+from services.redaction.readers.skew import tilt_of
 from services.redaction.readers.turning import Turn
 from tests.builders.files import picture
 

@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from services.doctor import outside
-from services.doctor.check import ATTENTION, OK
+from services.commands.doctor import outside
+from services.commands.doctor.check import ATTENTION, OK
 from services.intake.domain.documents import Document
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.inspection.client import inspect

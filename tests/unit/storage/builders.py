@@ -13,9 +13,9 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.storage.bootstrap import RECORDS, build, consumers
-from services.storage.custody import no_scrub, no_step
-from services.storage.log import Log
-from services.storage.vault import StorageVault
+from services.storage.sealing.custody import no_scrub, no_step
+from services.storage.sealing.vault import StorageVault
+from services.storage.transparency.log import Log
 from shared.adapters.db import open_engine
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keys_file import FileKeys

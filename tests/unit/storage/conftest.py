@@ -13,7 +13,7 @@ from tests.unit.storage.builders import Room, sqlite_url
 @pytest.fixture(autouse=True)
 def _whole_jobs(monkeypatch: pytest.MonkeyPatch) -> None:
     """One slice of time is enough for a job, however busy the machine is."""
-    monkeypatch.setattr("services.storage.key_jobs.SLICE_SECONDS", 3600.0)
+    monkeypatch.setattr("services.storage.maintenance.key_jobs.SLICE_SECONDS", 3600.0)
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.storage import ahead as module
-from services.storage.ahead import LARGE, ahead
+from services.storage.sealing import prefetch as module
+from services.storage.sealing.prefetch import LARGE, ahead
 
 MIB = 1 << 20
 

@@ -7,7 +7,7 @@ import threading
 import pytest
 
 from services.storage.domain.records import LogLeaf
-from services.storage.log import Log, leaf_at
+from services.storage.transparency.log import Log, leaf_at
 from shared.crypto.merkle import leaf_hash, verify_consistency, verify_inclusion
 from shared.crypto.notes import NoteSigner, verify_checkpoint
 from shared.domain.errors import Invalid

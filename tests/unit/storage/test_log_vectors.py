@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from services.storage import tiles
 from services.storage.fsck import public
 from services.storage.fsck.public import LogKey, open_head
+from services.storage.transparency import tiles
 from shared.crypto.merkle import (
     consistency_proof,
     inclusion_proof,

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from services.packages.opening import open_package
+from services.commands.packages.opening import open_package
 from services.storage.domain.records import LogLeaf, RecipientKey
 from services.storage.handlers import recipient_keys
 from services.storage.handlers.recipient_keys import MOST_KEYS

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from flask import Flask
 
-from services.record import verifier
+from services.commands.audit import verifier
 from services.storage.fsck import public
-from services.storage.publishing import Publishing
+from services.storage.transparency.publishing import Publishing
 from shared.crypto.keys import public_key_to_pem
 from shared.crypto.receipts import sign_receipt
 from shared.ports.vault import LogEntry

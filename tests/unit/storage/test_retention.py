@@ -17,7 +17,7 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.domain.retention import Rules
-from services.storage.retention_desk import RetentionDesk
+from services.storage.web.retention_desk import RetentionDesk
 from shared.crypto.receipts import verify_receipt
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused, Unavailable
 from shared.domain.policy import Role

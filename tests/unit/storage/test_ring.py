@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.storage.case_keys import HELD_KEYS, HELD_SECONDS, Ring
+from services.storage.sealing.case_keys import HELD_KEYS, HELD_SECONDS, Ring
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.domain.errors import Corrupt, Refused
 from tests.unit.storage.builders import MemoryCopy, root_keys

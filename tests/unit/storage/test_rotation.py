@@ -24,7 +24,7 @@ from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from services.storage.key_jobs import KeyJobs
+from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_record import key_place

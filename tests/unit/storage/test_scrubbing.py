@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from services import scrub
-from services.identity import LOG_KEY, signing_key
+from services.commands import scrub
+from services.hosting.identity import LOG_KEY, signing_key
 from services.storage.domain.records import (
     Fault,
     LogLeaf,
@@ -18,7 +18,7 @@ from services.storage.domain.records import (
     ScrubFinding,
     StoredObject,
 )
-from services.storage.scrubbing import ROUND, SAFE_AGE, Scrubber
+from services.storage.maintenance.scrubbing import ROUND, SAFE_AGE, Scrubber
 from shared.adapters.keyring_record import key_place
 from shared.adapters.migrate import migrate
 from shared.domain.errors import Invalid, Unavailable

@@ -19,7 +19,7 @@ from services.storage.domain.records import (
 from services.storage.fsck.account import account
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from services.storage.key_jobs import KeyJobs
+from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.crypto.receipts import verify_receipt
 from shared.domain.errors import Conflict, Refused
@@ -153,7 +153,7 @@ def test_sources_that_share_keys_with_the_case_are_sealed_anew_first(full: Room)
         sources = uow.get(CaseKey, sources_of("case-1"))
         own = uow.get(CaseKey, "case-1")
     old = full.vault.ring.open("case-1", own.key_id)
-    from services.storage.rewrapping import rewrapped
+    from services.storage.sealing.rewrapping import rewrapped
 
     [original] = [one for one in rows(full) if one.kind == "original"]
     with full.units() as uow:

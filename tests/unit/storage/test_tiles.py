@@ -10,11 +10,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.storage import tiles
-from services.storage.export import export_log
 from services.storage.fsck import public
 from services.storage.fsck.public import LogKey, reader, verify_public
-from services.storage.tiles import Folder
+from services.storage.transparency import tiles
+from services.storage.transparency.export import export_log
+from services.storage.transparency.tiles import Folder
 from shared.domain.errors import Corrupt, Unavailable
 from shared.ports.vault import LogEntry
 from tests.unit.storage.builders import Room
@@ -102,7 +102,7 @@ def test_publishing_resumes_after_a_crash_at_any_write(room: Room, tmp_path: Pat
     head = public.open_head(note_of(room), LogKey.parse(room.log.signer.verifier.to_text()))
     assert head is not None
     grow(room, 600)
-    from services.storage.publishing import publish
+    from services.storage.transparency.publishing import publish
 
     for writes in range(30):
         Stopping.left = writes

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 
 import pytest
 
-from services.storage import together
 from services.storage.domain.records import LogLeaf
-from services.storage.log import receipt
-from services.storage.together import Together
-from services.storage.turns import Turns
+from services.storage.sealing.transactions import Turns
+from services.storage.transparency import group_commit
+from services.storage.transparency.group_commit import Together
+from services.storage.transparency.log import receipt
 from shared.crypto.merkle import verify_inclusion
 from shared.crypto.notes import verify_checkpoint
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
@@ -113,7 +113,7 @@ def test_a_failed_transaction_is_told_to_everybody_in_it(room: Room):
 
 def test_more_than_a_group_holds_goes_with_the_next(room: Room, monkeypatch: pytest.MonkeyPatch):
     """A crowd is served in groups and nobody is left behind."""
-    monkeypatch.setattr("services.storage.together.MOST", 4)
+    monkeypatch.setattr("services.storage.transparency.group_commit.MOST", 4)
     held = Held(room)
     found = held.all_at_once([entry(number) for number in range(23)])
     assert all(isinstance(one, LogReceipt) for one in found)
@@ -122,7 +122,7 @@ def test_more_than_a_group_holds_goes_with_the_next(room: Room, monkeypatch: pyt
 
 def test_more_than_a_transaction_holds_go_in_several(room: Room, monkeypatch: pytest.MonkeyPatch):
     """When more wait than one transaction takes, each still gets its own receipt."""
-    monkeypatch.setattr(together, "MOST", 4)
+    monkeypatch.setattr(group_commit, "MOST", 4)
     held = Held(room)
     found = held.all_at_once([entry(number) for number in range(30)])
     receipts = [one for one in found if isinstance(one, LogReceipt)]

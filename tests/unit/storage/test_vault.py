@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from services.storage.case_keys import DIRECTORY
 from services.storage.domain.records import CaseKey, KeyState, LogLeaf, StoredObject
+from services.storage.sealing.case_keys import DIRECTORY
 from shared.crypto.merkle import verify_inclusion
 from shared.crypto.notes import verify_checkpoint
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable

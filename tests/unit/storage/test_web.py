@@ -22,9 +22,14 @@ from services.storage.domain.records import (
     ReleaseState,
     StoredObject,
 )
-from services.storage.downloads import download
-from services.storage.publishing import Publishing
-from services.storage.witnessing import Standing, Witness, WitnessState, standings_to_json
+from services.storage.transparency.publishing import Publishing
+from services.storage.transparency.witnessing import (
+    Standing,
+    Witness,
+    WitnessState,
+    standings_to_json,
+)
+from services.storage.web.downloads import download
 from shared.crypto.notes import NoteVerifier, SignatureType, verify_checkpoint
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.errors import Refused

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services import witness as program
+from services.commands import witness as program
 from services.storage.fsck.public import LogKey, reader, verify_public
-from services.storage.publishing import Publisher, Publishing
-from services.storage.witnessing import Witness, WitnessState
+from services.storage.transparency.publishing import Publisher, Publishing
+from services.storage.transparency.witnessing import Witness, WitnessState
 from shared.adapters.witness_http import ask_witness
 from shared.crypto.merkle import Frontier
 from shared.crypto.notes import Checkpoint, NoteSigner, sign_checkpoint

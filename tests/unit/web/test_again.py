@@ -11,7 +11,7 @@ import pytest
 from shared.domain.errors import Unavailable
 from shared.domain.policy import Action
 from shared.observe.changes import note_change
-from shared.web import again
+from shared.web import retry
 from shared.web.app import create_app
 from shared.web.guard import guarded
 from shared.web.settings import WebSettings
@@ -70,7 +70,7 @@ def test_a_race_that_is_always_lost_says_so(race):
     """After the last attempt the person is asked to come again."""
     race.failures = [BUSY] * 99
     assert race.client.post("/kept", data=b"body").status_code == 503
-    assert len(race.seen) == again.RACES + 1
+    assert len(race.seen) == retry.RACES + 1
 
 
 @pytest.mark.parametrize(("changes", "attempts"), [("storage", 1), ("intake", 2)])

@@ -13,7 +13,7 @@ from services.intake.api import schemas
 from services.intake.front import Front, actor
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.clocks import ClockFact
-from services.intake.review.handlers import board, cases, clockwork
+from services.intake.review.handlers import board, cases, deadlines
 from services.intake.review.handlers.threshold import check_decides
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
@@ -53,7 +53,7 @@ def _board(api: Blueprint, front: Front) -> None:
     def proclaim(sent: dict[str, Any]) -> Any:
         """Add a bank holiday proclaimed after the published list."""
         with front.units() as uow:
-            made = clockwork.proclaim_holiday(
+            made = deadlines.proclaim_holiday(
                 sent["on"], sent["name"], by=actor(), uow=uow, desk=front.desk
             )
             uow.commit()
@@ -94,7 +94,7 @@ def _cases(api: Blueprint, front: Front) -> None:
     @api.response(200, schemas.ClockSchema(many=True))
     def see_clocks(which: dict[str, bool], case: str) -> Any:
         """The clocks of a case, each explaining itself."""
-        clocks_of = clockwork.all_clocks_of if which["all"] else clockwork.clocks_of
+        clocks_of = deadlines.all_clocks_of if which["all"] else deadlines.clocks_of
         with front.units() as uow:
             views = clocks_of(uow.get(Case, case), uow, front.desk)
         return [board.ShownClock(view) for view in views]
@@ -132,8 +132,8 @@ def _facts(api: Blueprint, front: Front) -> None:
     def record_fact(sent: dict[str, Any], case: str) -> Any:
         """Record something that happened; nothing is ever edited."""
         with front.units() as uow:
-            made = clockwork.record_fact(
-                case, clockwork.NewFact(**sent), by=actor(), uow=uow, desk=front.desk
+            made = deadlines.record_fact(
+                case, deadlines.NewFact(**sent), by=actor(), uow=uow, desk=front.desk
             )
             uow.commit()
         return made

@@ -49,7 +49,7 @@ from services.intake.review.domain.decisions import (
 )
 from services.intake.review.domain.next_step import CaseNow, Step, next_step
 from services.intake.review.handlers.annexes import waiting_for_people
-from services.intake.review.handlers.clockwork import implied_facts, return_clock
+from services.intake.review.handlers.deadlines import implied_facts, return_clock
 from services.intake.review.handlers.progress import Progress, by
 from services.intake.review.handlers.seats import seats_by_case
 from shared.domain.calendar import Calendar

@@ -17,7 +17,7 @@ from services.intake.handlers.desk import Desk
 from services.intake.review.domain.case_records import CaseRecord, Field, Values, check_values
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import FactKind
-from services.intake.review.handlers.clockwork import (
+from services.intake.review.handlers.deadlines import (
     NewFact,
     open_case_record,
     record_fact,

@@ -15,7 +15,7 @@ from services.intake.review.domain.cases import (
 )
 from services.intake.review.domain.clocks import ClockFact, FactKind
 from services.intake.review.handlers.case_records import Recording, holding
-from services.intake.review.handlers.clockwork import (
+from services.intake.review.handlers.deadlines import (
     NewFact,
     open_case_record,
     record_fact,

@@ -26,7 +26,7 @@ from services.intake.review.domain.decisions import (
     version_id,
 )
 from services.intake.review.handlers.cases import sin_reference
-from services.intake.review.handlers.clockwork import clocks_of, keep_fact, refresh, timeline
+from services.intake.review.handlers.deadlines import clocks_of, keep_fact, refresh, timeline
 from services.intake.review.handlers.seats import (
     appointment_of,
     posts_of,

@@ -21,8 +21,8 @@ from services.intake.review.domain.decisions import (
 )
 from services.intake.review.handlers import seats
 from services.intake.review.handlers.annexes import Annex, annexes_of, current_review
-from services.intake.review.handlers.clockwork import timeline
 from services.intake.review.handlers.completing import reason_of
+from services.intake.review.handlers.deadlines import timeline
 from services.intake.review.handlers.decisions import content_of, current_decision, current_version
 from services.intake.review.handlers.marks import marks_on
 from shared.contracts.marks import Mark

@@ -21,8 +21,8 @@ from services.intake.review.domain.decisions import (
 from services.intake.review.domain.signed_texts import PanelCopy
 from services.intake.review.handlers.annexes import check_annexes, current_review, is_approved
 from services.intake.review.handlers.cases import sin_reference
-from services.intake.review.handlers.clockwork import open_case_record
 from services.intake.review.handlers.completing import complete_if_signed, draft_pack
+from services.intake.review.handlers.deadlines import open_case_record
 from services.intake.review.handlers.seats import seats_of, serving, signatures_on
 from shared.contracts.envelope import Event
 from shared.domain.audience import AudienceKind

@@ -18,8 +18,8 @@ from services.intake.review.domain.decisions import (
     version_id,
 )
 from services.intake.review.domain.signed_texts import TextMarks
-from services.intake.review.handlers.clockwork import open_case_record
 from services.intake.review.handlers.completing import reason_of
+from services.intake.review.handlers.deadlines import open_case_record
 from services.intake.review.handlers.decisions import (
     content_of,
     current_decision,

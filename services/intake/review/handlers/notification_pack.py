@@ -11,7 +11,7 @@ from services.intake.review.domain import notification_form as form
 from services.intake.review.domain.case_records import YES_NO, CaseRecord, Field, FieldType, Values
 from services.intake.review.domain.facts import FactKind, Timeline
 from services.intake.review.handlers.case_records import holding, values_of
-from services.intake.review.handlers.clockwork import REASON, timeline
+from services.intake.review.handlers.deadlines import REASON, timeline
 from shared.ports.unit_of_work import UnitOfWork
 
 _AWARE_AT = Field("aware_at", "When the local authority became aware", FieldType.INSTANT)

@@ -8,7 +8,7 @@ from datetime import datetime
 from services.intake.handlers.desk import Desk
 from services.intake.review.domain.clocks import ClockFact, FactKind
 from services.intake.review.domain.decisions import Decision, DecisionState
-from services.intake.review.handlers.clockwork import keep_fact
+from services.intake.review.handlers.deadlines import keep_fact
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
 

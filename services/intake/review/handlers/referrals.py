@@ -24,7 +24,7 @@ from services.intake.review.handlers.case_records import (
     holding,
     values_of,
 )
-from services.intake.review.handlers.clockwork import refresh, timeline
+from services.intake.review.handlers.deadlines import refresh, timeline
 from services.intake.review.handlers.notices import send_notice
 from services.intake.review.handlers.opening import found_or_opened
 from services.intake.review.handlers.reading import allow_names

@@ -12,8 +12,8 @@ from services.intake.review.domain.decisions import (
     Seat,
     check_cover_line,
 )
-from services.intake.review.handlers.clockwork import open_case_record
 from services.intake.review.handlers.completing import draft_pack
+from services.intake.review.handlers.deadlines import open_case_record
 from services.intake.review.handlers.decisions import current_decision
 from services.intake.review.handlers.seats import (
     seat_called,

@@ -31,7 +31,6 @@ from services.intake.review.domain.decisions import (
 )
 from services.intake.review.handlers.annexes import check_annexes, is_approved
 from services.intake.review.handlers.cases import sin_reference
-from services.intake.review.handlers.clockwork import open_case_record
 from services.intake.review.handlers.completing import (
     SIGNATURES_FORMAT,
     complete_if_signed,
@@ -39,6 +38,7 @@ from services.intake.review.handlers.completing import (
     reason_context,
     reason_of,
 )
+from services.intake.review.handlers.deadlines import open_case_record
 from services.intake.review.handlers.decisions import (
     ask_to_sign,
     current_decision,

@@ -15,7 +15,7 @@ from services.intake.review.domain.case_records import (
     WrongFields,
 )
 from services.intake.review.handlers.case_records import Kind, Recording
-from services.intake.review.handlers.clockwork import return_clock
+from services.intake.review.handlers.deadlines import return_clock
 from services.intake.review.handlers.notices import send_notice
 from shared.domain.policy import Action, Role
 

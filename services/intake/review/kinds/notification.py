@@ -14,7 +14,7 @@ from services.intake.review.domain.case_records import (
 )
 from services.intake.review.domain.facts import FactKind
 from services.intake.review.handlers.case_records import Kind, Recording
-from services.intake.review.handlers.clockwork import NewFact, record_fact, timeline
+from services.intake.review.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.review.handlers.notification_pack import answers, children
 from services.intake.review.handlers.partners import empty_seats, tell_partners
 from shared.domain.policy import Action

@@ -15,7 +15,7 @@ from services.intake.review.domain.clocks import is_over
 from services.intake.review.domain.facts import FactKind
 from services.intake.review.handlers.case_records import Kind, Notice, Recording
 from services.intake.review.handlers.cases import PARTNER_VIEW
-from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.deadlines import timeline
 from services.intake.review.handlers.notices import send_notice
 from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.referrals import REFERRAL, tell_referrer

@@ -14,7 +14,7 @@ from services.intake.review.domain.next_step import tasks
 from services.intake.review.handlers import case_page
 from services.intake.review.handlers.case_page import CasePage
 from services.intake.review.handlers.case_records import holding
-from services.intake.review.handlers.clockwork import REASON
+from services.intake.review.handlers.deadlines import REASON
 from services.intake.review.pages.task_list import address_of, task_lists
 from shared.domain.policy import Action
 from shared.web.guard import guarded

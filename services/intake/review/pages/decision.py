@@ -13,7 +13,7 @@ from services.intake.review.domain.clocks import FactKind, c5, headline
 from services.intake.review.domain.decisions import Decision, DecisionState, texts_of
 from services.intake.review.handlers import decision_drafts, decisions, marks, signing
 from services.intake.review.handlers.annexes import current_review
-from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.deadlines import timeline
 from services.intake.review.handlers.decision_page import ShownDecision, listed, shown_decision
 from services.intake.review.pages import decision_form, second_reading
 from services.intake.review.pages.decision_form import (  # noqa: F401 - names of 0.1.0

@@ -13,7 +13,7 @@ from services.intake.pages.times import TypedWrongError, as_typed, typed_day, ty
 from services.intake.review.domain.case_records import WrongFields
 from services.intake.review.domain.facts import FactKind
 from services.intake.review.domain.notification_form import AWARENESS as WHO_AND_HOW
-from services.intake.review.handlers import cases, clockwork
+from services.intake.review.handlers import cases, deadlines
 from services.intake.review.handlers.case_records import Recording, add_record
 from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.kinds.notification import AWARENESS
@@ -138,7 +138,7 @@ def _recorded(front: Front, case: str, kind: FactKind) -> dict[str, str]:
     Else nothing: a time that is filled in and that nobody looks at would move the clocks.
     """
     with front.units() as uow:
-        times = clockwork.timeline(case, uow)
+        times = deadlines.timeline(case, uow)
         knew = answers(AWARENESS.name, case, uow, front.desk) if kind is FactKind.AWARE else {}
     fact = times.fact(kind) if FORMS[kind].corrected else None
     if fact is None or (kind is FactKind.SIN_SENT and times.withdrawal()):
@@ -157,8 +157,8 @@ def _record(front: Front, case: str, kind: FactKind, typed: dict[str, str]) -> N
             _record_awareness(at, typed, Recording(case, actor(), uow, front.desk))
         else:
             forecast = typed_day(typed, "forecast")
-            given = clockwork.NewFact(kind, at, reason, forecast_on=forecast)
-            clockwork.record_fact(case, given, **ports)
+            given = deadlines.NewFact(kind, at, reason, forecast_on=forecast)
+            deadlines.record_fact(case, given, **ports)
         uow.commit()
 
 
@@ -169,12 +169,12 @@ def _record_awareness(when: datetime, typed: dict[str, str], at: Recording) -> N
     if knew != before:
         add_record(AWARENESS, knew, at)
     known, reason = (
-        clockwork.timeline(at.case, at.uow).fact(FactKind.AWARE),
+        deadlines.timeline(at.case, at.uow).fact(FactKind.AWARE),
         typed.get("reason", ""),
     )
     if reason.strip() or not known or known.happened_at.replace(second=0, microsecond=0) != when:
-        given = clockwork.NewFact(FactKind.AWARE, when, reason)
-        clockwork.record_fact(at.case, given, by=at.by, uow=at.uow, desk=at.desk)
+        given = deadlines.NewFact(FactKind.AWARE, when, reason)
+        deadlines.record_fact(at.case, given, by=at.by, uow=at.uow, desk=at.desk)
 
 
 def _field(code: str) -> str:

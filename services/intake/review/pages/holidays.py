@@ -9,7 +9,7 @@ from flask import Blueprint, flash, redirect, render_template, request
 from services.intake.front import Front, actor
 from services.intake.pages.times import TypedWrongError, needed_day
 from services.intake.review.domain.cases import ProclaimedHoliday
-from services.intake.review.handlers import clockwork
+from services.intake.review.handlers import deadlines
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -31,7 +31,7 @@ def add(pages: Blueprint, front: Front) -> None:
         try:
             on = needed_day(typed, "on")
             with front.units() as uow:
-                clockwork.proclaim_holiday(
+                deadlines.proclaim_holiday(
                     on, typed.get("name", ""), by=actor(), uow=uow, desk=front.desk
                 )
                 uow.commit()
@@ -47,7 +47,7 @@ def add(pages: Blueprint, front: Front) -> None:
     @guarded(Action.CASE_OPEN)
     def remove(holiday: str) -> Any:
         with front.units() as uow:
-            clockwork.remove_holiday(holiday, by=actor(), uow=uow, desk=front.desk)
+            deadlines.remove_holiday(holiday, by=actor(), uow=uow, desk=front.desk)
             uow.commit()
         flash("Removed. Every open case was counted again.", "success")
         return redirect("/holidays", 303)

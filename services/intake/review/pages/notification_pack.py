@@ -8,7 +8,7 @@ from services.intake.front import Front
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.facts import ClockFact, FactKind
 from services.intake.review.handlers.case_records import holding
-from services.intake.review.handlers.clockwork import timeline
+from services.intake.review.handlers.deadlines import timeline
 from services.intake.review.handlers.notification_pack import notification_pack
 from services.intake.review.handlers.referrals import REFERRAL
 from shared.domain.policy import Action

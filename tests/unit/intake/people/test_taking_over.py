@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from services.first_person import reset_secret
+from services.commands.add_administrator import reset_secret
 from services.intake.people.handlers import directory
 from services.intake.people.seed import SeedPerson, seed_people
 from shared.contracts.events import check_body

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from services.redaction.detectors.again import again
+from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.spans import Category, Reason, Span
 
 

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.redaction.detectors import detect, spans_to_json
-from services.redaction.detectors.folding import fold, squash
+from services.redaction.detectors.text.folding import fold, squash
 from tests.unit.redaction.detectors.case_register import CASE, EMPTY
 
 ODD = st.text(

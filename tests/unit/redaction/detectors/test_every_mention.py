@@ -78,7 +78,7 @@ def plain(name: str) -> str:
 
 
 def _unaccented(text: str) -> str:
-    from services.redaction.detectors.folding import fold
+    from services.redaction.detectors.text.folding import fold
 
     return fold(text).text
 

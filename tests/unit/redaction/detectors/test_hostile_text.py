@@ -11,17 +11,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.redaction.detectors import detect
-from services.redaction.detectors.codes import CodeDetector
-from services.redaction.detectors.completed import completed
-from services.redaction.detectors.dates import DateDetector
-from services.redaction.detectors.events import EventDetector
-from services.redaction.detectors.folding import fold
-from services.redaction.detectors.identifiers import IdentifierDetector
-from services.redaction.detectors.proper import ProperNameDetector
-from services.redaction.detectors.relations import RelationDetector
-from services.redaction.detectors.streets import addresses
-from services.redaction.detectors.traits import traits
-from services.redaction.detectors.unread import UnreadDetector
+from services.redaction.detectors.entities.proper import ProperNameDetector
+from services.redaction.detectors.entities.span_extension import completed
+from services.redaction.detectors.entities.streets import addresses
+from services.redaction.detectors.entities.traits import traits
+from services.redaction.detectors.quasi.events import EventDetector
+from services.redaction.detectors.quasi.relations import RelationDetector
+from services.redaction.detectors.structured.codes import CodeDetector
+from services.redaction.detectors.structured.dates import DateDetector
+from services.redaction.detectors.structured.identifiers import IdentifierDetector
+from services.redaction.detectors.structured.illegible import UnreadDetector
+from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.spans import Span
 from tests.unit.redaction.detectors.case_register import CASE
 

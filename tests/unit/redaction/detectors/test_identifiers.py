@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors import checks, detect
+from services.redaction.detectors import detect
+from services.redaction.detectors.structured import checksums
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables
 from tests.unit.redaction.detectors.case_register import EMPTY, at, category, covered
 
@@ -124,38 +125,38 @@ def test_ordinary_numbers_are_left_alone(text: str) -> None:
 
 def test_checks_accept_published_values_and_refuse_altered_ones() -> None:
     """The checksum functions agree with published examples."""
-    assert checks.nhs("999 000 0018")
-    assert not checks.nhs("999 123 4560")
-    assert not checks.nhs("999")
-    assert checks.upn("P207000016049")
-    assert not checks.upn("Q207000016049")
-    assert not checks.upn("nothing")
-    assert checks.upn("U38299992601A")
-    assert checks.uln("1234567899")
-    assert not checks.uln("0234567899")
-    assert checks.pnc("2099/0000001G")
-    assert checks.pnc("79123456T")
-    assert not checks.pnc("79/123456A")
-    assert not checks.pnc("/A")
-    assert checks.cro("999999/99A")
-    assert checks.cro("SF95/999999Z")
-    assert not checks.cro("999999")
-    assert not checks.cro("/A")
-    assert checks.iban("GB82 WEST 1234 5698 7654 32")
-    assert checks.luhn("4111 1111 1111 1111")
-    assert not checks.luhn("")
-    assert checks.nino("AB123456C")
-    assert not checks.nino("QQ123456C")
-    assert not checks.nino("BG123456C")
+    assert checksums.nhs("999 000 0018")
+    assert not checksums.nhs("999 123 4560")
+    assert not checksums.nhs("999")
+    assert checksums.upn("P207000016049")
+    assert not checksums.upn("Q207000016049")
+    assert not checksums.upn("nothing")
+    assert checksums.upn("U38299992601A")
+    assert checksums.uln("1234567899")
+    assert not checksums.uln("0234567899")
+    assert checksums.pnc("2099/0000001G")
+    assert checksums.pnc("79123456T")
+    assert not checksums.pnc("79/123456A")
+    assert not checksums.pnc("/A")
+    assert checksums.cro("999999/99A")
+    assert checksums.cro("SF95/999999Z")
+    assert not checksums.cro("999999")
+    assert not checksums.cro("/A")
+    assert checksums.iban("GB82 WEST 1234 5698 7654 32")
+    assert checksums.luhn("4111 1111 1111 1111")
+    assert not checksums.luhn("")
+    assert checksums.nino("AB123456C")
+    assert not checksums.nino("QQ123456C")
+    assert not checksums.nino("BG123456C")
 
 
 def test_arrest_summons_check_follows_its_letter() -> None:
     """Exactly one check letter fits a number; a short or odd number fits none."""
     letters = "ZABCDEFGHJKLMNPQRTUVWXY"
-    fits = [c for c in letters if checks.asn(f"09/01ZD/01/123456{c}")]
+    fits = [c for c in letters if checksums.asn(f"09/01ZD/01/123456{c}")]
     assert len(fits) == 1
-    assert not checks.asn("09")
-    assert not checks.asn("0901ZD01ABCDEFG")
+    assert not checksums.asn("09")
+    assert not checksums.asn("0901ZD01ABCDEFG")
 
 
 @pytest.mark.parametrize("text", ["call him on 01484 22", "0", "07"])

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.redaction.detectors import detect
-from services.redaction.detectors.layout import NOTHING, evened, unwrapped
+from services.redaction.detectors.text.layout import NOTHING, evened, unwrapped
 from services.redaction.readers.hyphens import Hyphens
 from tests.unit.redaction.detectors.case_register import CASE
 

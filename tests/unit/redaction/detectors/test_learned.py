@@ -10,10 +10,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.redaction.detectors import DEFAULT, detect
-from services.redaction.detectors import learned_model as model_module
-from services.redaction.detectors.learned import NAME, Block, LearnedDetector, blocks, of_a_court
-from services.redaction.detectors.learned_features import PIECE
-from services.redaction.detectors.learned_model import (
+from services.redaction.detectors.model import weights as model_module
+from services.redaction.detectors.model.detector import (
+    NAME,
+    Block,
+    LearnedDetector,
+    blocks,
+    of_a_court,
+)
+from services.redaction.detectors.model.features import PIECE
+from services.redaction.detectors.model.weights import (
     JUDGMENTS,
     NOTES,
     decode,

@@ -12,7 +12,7 @@ import pytest
 
 from benchmarks.train_quasi import of_written
 from benchmarks.uk_cases.written import read
-from services.redaction.detectors.learned_model import decode
+from services.redaction.detectors.model.weights import decode
 
 ROOT = Path(__file__).parents[4]
 TOWNS = ["Abelton", "Borwick", "Cadmoor", "Dunsley", "Elmstow", "Fernholt"]

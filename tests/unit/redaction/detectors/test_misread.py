@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.detectors.misread import mended
+from services.redaction.detectors.structured.ocr_repair import mended
 from tests.unit.redaction.detectors.case_register import CASE, covered
 
 MISREAD = [

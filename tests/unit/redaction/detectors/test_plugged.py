@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from services import doctor
 from services.cli import cli
+from services.commands import doctor
 from services.redaction.detectors import detect
 from services.redaction.detectors.plugged import KINDS, detecting, kind_of, plug_in
 from services.redaction.domain.spans import Category

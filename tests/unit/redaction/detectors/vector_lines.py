@@ -6,13 +6,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from services.redaction.detectors import Detector, detect
-from services.redaction.detectors.codes import CodeDetector
-from services.redaction.detectors.dates import DateDetector
-from services.redaction.detectors.events import EventDetector
-from services.redaction.detectors.identifiers import IdentifierDetector
-from services.redaction.detectors.proper import ProperNameDetector
-from services.redaction.detectors.relations import RelationDetector
-from services.redaction.detectors.roster import RegisterDetector
+from services.redaction.detectors.entities.proper import ProperNameDetector
+from services.redaction.detectors.quasi.events import EventDetector
+from services.redaction.detectors.quasi.relations import RelationDetector
+from services.redaction.detectors.registered.matcher import RegisterDetector
+from services.redaction.detectors.structured.codes import CodeDetector
+from services.redaction.detectors.structured.dates import DateDetector
+from services.redaction.detectors.structured.identifiers import IdentifierDetector
 from services.redaction.domain.register import Register
 
 FOLDER = Path(__file__).parents[3] / "vectors" / "detection"

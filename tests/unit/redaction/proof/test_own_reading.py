@@ -9,12 +9,12 @@ import pytest
 from reportlab.pdfgen import canvas
 
 from services.redaction.proof import pdf_pages
+from services.redaction.proof.content_stream import follow, in_order
 from services.redaction.proof.pdf_bytes import PdfBytes
 from services.redaction.proof.pdf_fonts import Font, Table, Widths, glyph
 from services.redaction.proof.pdf_pages import differ, page_texts
 from services.redaction.proof.pdf_values import Ref, parse
 from services.redaction.proof.search import View
-from services.redaction.proof.shown import follow, in_order
 from services.redaction.proof.views import Unreadable
 from services.redaction.proof.workbook import table_faults
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from services.demo.cast import REGISTER
+from services.commands.demo.cast import REGISTER
 from services.redaction import offline
 from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Span

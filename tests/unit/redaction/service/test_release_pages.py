@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 from PIL import Image
 
-from services.demo.files import custody_scan
+from services.commands.demo.files import custody_scan
 from services.redaction.domain.reading import Spot, SpotKind
 from services.redaction.domain.records import ProposalState, Region
 from services.redaction.domain.records import Spot as SpotRecord

@@ -1,0 +1,133 @@
+"""The machine itself: Python, the sandbox, text recognition, room, the calendar's end."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+
+from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
+from services.redaction.detectors.plugged import plug_in
+from shared.adapters.clock_system import SystemClock
+from shared.adapters.holidays_govuk import health
+from shared.adapters.sandbox_isolation import can_read
+from shared.adapters.sandbox_process import isolation_report
+from shared.runtime.compose import root_file
+from shared.settings import Settings, describe, variable
+
+_LITTLE, _LEAST = 0.10, 0.02
+_GIB = 1 << 30
+_PRIVATE = (
+    "data_dir", "database_password_file", "bus_password_file", "blobs_secret_key_file",
+    "keys_secret_file", "root_passphrase_file", "keyring_secret_key_file", "mail_password_file",
+    "mail_token_file", "pdf_certificate_file", "pdf_certificate_password_file",
+)  # fmt: skip
+LEAST_ROOM = _GIB // 4
+"""Bytes; with less free the disk counts as full."""
+
+
+def settings_in_force(settings: Settings) -> Iterator[Check]:
+    """Every setting that has a value; there are no secrets in them."""
+    for name, value in sorted(describe(settings).items()):
+        if value:
+            yield Check(name, OK, value)
+
+
+def root_passphrase(settings: Settings) -> Iterator[Check]:
+    """Something to say only where the root key lies in a file that opens without one."""
+    in_a_file = not settings.keys_url or settings.keys_url.startswith("file:")
+    if settings.root_passphrase_file is None and in_a_file:
+        yield Check(
+            "root key's passphrase",
+            ATTENTION,
+            "none is given; the root key file opens without one",
+            "set LOCKGATE_ROOT_PASSPHRASE_FILE before the first start, or keep the root key in a "
+            "key server: docs/formats/root-keys.md",
+        )
+
+
+def python() -> Check:
+    """The interpreter."""
+    return Check("python", OK, sys.version.split()[0])
+
+
+def sandbox() -> Check:
+    """Whether untrusted files can be parsed on this machine at all: a real run is made."""
+    report = isolation_report()
+    name, runbook = "sandbox", "docs/runbooks/sandbox-unavailable.md"
+    if not report.get("isolated"):
+        return Check(name, BROKEN, f"cannot be isolated at step {report.get('step')}", runbook)
+    if report.get("landlock") == 0:
+        return Check(
+            name,
+            BROKEN,
+            "this kernel has no Landlock: a parser that a file has taken over can read all that "
+            "Lockgate's user can, keys and documents too",
+            "use a kernel with Landlock; until then LOCKGATE_REQUIRE_LANDLOCK=true holds all files "
+            f"back: {runbook}",
+        )
+    return Check(name, OK, "untrusted files are parsed without network, confined")
+
+
+def sandbox_reach(settings: Settings) -> Iterator[Check]:
+    """Something to say only where data or a secret lies where the sandbox may read."""
+    places = {name: getattr(settings, name) for name in _PRIVATE}
+    for name, place in {**places, "keys_url": root_file(settings)}.items():
+        if place is not None and can_read(place):
+            yield Check(
+                "sandbox's reach",
+                BROKEN,
+                f"{variable(name)} lies among programs and libraries, which a parser may read",
+                "move it out of /usr, /opt and the virtual environment, for example to /var/lib",
+            )
+
+
+def text_recognition() -> Check:
+    """Whether tesseract is there with English, asked of itself."""
+    name = "text recognition"
+    program = shutil.which("tesseract")
+    if program is None:
+        found = "tesseract is not installed; pages that are pictures wait for a person"
+        return Check(name, ATTENTION, found, "install tesseract-ocr")
+    listed = subprocess.run(  # noqa: S603 - a program of this machine, fixed arguments
+        [program, "--list-langs"], capture_output=True, text=True, check=False, timeout=30
+    )
+    if "eng" in listed.stdout.split():
+        return Check(name, OK, "pages that are pictures are read by machine")
+    found = "tesseract does not know English"
+    return Check(name, BROKEN, found, "install tesseract-ocr-eng, or remove tesseract")
+
+
+def room(settings: Settings) -> Check:
+    """Room on the disk of the data folder."""
+    name = "disk"
+    folder = settings.data_dir
+    while not folder.exists():
+        folder = folder.parent
+    try:
+        disk = shutil.disk_usage(folder)
+    except OSError:
+        return Check(name, BROKEN, "the data folder cannot be looked at", "mend its rights")
+    share = disk.free / max(1, disk.total)
+    found = f"{disk.free / _GIB:.1f} GiB free, {share:.0%}"
+    if share < _LEAST or disk.free < LEAST_ROOM:
+        return Check(name, BROKEN, found, "docs/runbooks/disk-full.md")
+    if share < _LITTLE:
+        return Check(name, ATTENTION, found, "docs/runbooks/disk-full.md")
+    return Check(name, OK, found)
+
+
+def holidays() -> Check:
+    """How far ahead the bank holidays are known that statutory clocks count by."""
+    known = health(SystemClock().now().date())
+    found = f"known until {known.known_until.isoformat()}"
+    if known.healthy:
+        return Check("bank holidays", OK, found)
+    verdict = ATTENTION if known.days_left > 0 else BROKEN
+    return Check("bank holidays", verdict, found, "install a newer Lockgate")
+
+
+def recognisers(settings: Settings) -> str:
+    """How many of the operator's own recognisers there are; raises what making them raises."""
+    return f"{len(plug_in(settings.detectors))} plugged in"

@@ -1,0 +1,1 @@
+"""The trained sequence tagger: its features, weights and detector."""

@@ -1,0 +1,1 @@
+"""Finds quasi-identifiers: what points to somebody without naming them."""

@@ -1,0 +1,1 @@
+"""Finds the values on the case register."""

@@ -1,0 +1,1 @@
+"""Whether a word is a name where it stands, and how likely."""

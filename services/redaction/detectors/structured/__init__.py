@@ -1,0 +1,1 @@
+"""Finds identifiers with a shape, and dates, also where OCR misread them."""

@@ -1,0 +1,246 @@
+"""Finds dates and ages; says which of them are, or give away, a date of birth.
+
+A date that is a registered person's birthday is tied to that person; one beside a word of birth is
+a date of birth; an age or a birthday beside a date is shown as what reveals one.
+"""
+# ruff: noqa: E501 - a pattern is easier to check on one line
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from datetime import date
+from functools import lru_cache
+from itertools import chain
+
+from rapidfuzz import process
+from rapidfuzz.distance import OSA
+
+from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.structured.ages import ages
+from services.redaction.detectors.structured.births import (
+    Mention,
+    births_of,
+    said_births,
+    written_births,
+)
+from services.redaction.detectors.structured.date_parser import (
+    SPELLED,
+    Births,
+    Found,
+    numbered,
+    worded,
+)
+from services.redaction.detectors.structured.derived_birth_dates import revealed
+from services.redaction.detectors.structured.ocr_repair import mended
+from services.redaction.detectors.structured.ocr_repair_dates import unread_births
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.text import windows
+from services.redaction.detectors.text.folding import lowered
+from services.redaction.detectors.text.spoken_numbers import spoken_days
+from services.redaction.domain.dates import MONTHS, PartialDate, full_year
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Reason, Span
+
+NAME = "dates"
+_LONG = 7  # letters; two slips in a month as long leave it to be known
+
+_BORN = ("born", "birth", "dob", "d.o.b", "d o b", "b.", "edd", "deliver", "d of b")
+_BIRTH = re.compile(
+    r"(?:\bd\.? ?o\.? ?b\b\.?|date of birth|birth ?date|\bborn\b|\bb\.|\bdate of delivery|\bedd\b|\bd of b\b"
+    r"|\bbirth\b|\bdelivered\b)[^\n\d]{0,24}$|(?:\bd\.?o\.?b\b\.?|date of birth)\W{0,12}$|birthday(?:[\s,:(-]|\b(?:is|was|on|falls|fell|which|party|celebrat\w{0,4}|the|of|in|being)\b){0,6}$"
+)
+_BORN_SHORT = re.compile(
+    r"(?i)\b(?:born|d\.?o\.?b\.?|date of birth|birth ?date)(?:[ :=-]|\bin\b|\bon\b){1,5}((?:0?[1-9]|1[0-2])/(?:\d{2}|(?:19|20)\d{2}))(?![\d/.])"
+)
+_BIRTHDAY_ON = re.compile(
+    rf"(?i)birthday(?:'s| is| was| falls| fell| being)?,? (?:(?=on |the )(?:on )?(?P<day>(?:the )?(?:{SPELLED}|[0-9]{{1,2}}(?:st|nd|rd|th)))(?![a-z0-9]| [a-z]+day)"
+    r"|(?:on )?(?P<feast>Christmas (?:Eve|Day)|Boxing Day|New Year'?s? (?:Eve|Day)|Halloween|Bonfire Night|Valentine'?s Day|May Day|St [a-z]+'?s Day)(?![a-z]))"
+)
+_NIGHT_OF = re.compile(
+    r"(?i)\b(?:night|evening|morning|afternoon|weekend|hours) of (?:the )?(\d{1,2}(?:st|nd|rd|th)?(?:[ ]?[/-][ ]?\d{1,2})?(?:st|nd|rd|th))(?![a-z0-9])"
+)
+_MONTH_AND_YEAR = re.compile(r"[0-9]{1,2}/[0-9]{2}")
+# a day, a month or a year that cannot be, beside two parts that can
+_ILL_READ = re.compile(
+    r"[0-9](?<![\w/.-].)[0-9](?:/(?:[0-9]{2})/|-[0-9]{2}-|\.[0-9]{2}\.| (?:[0-9]{2}|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}) )(?:19|20|2[1-9])[0-9]{2}(?![\w/-]|[.][0-9])"
+    r"|[0-9](?<![\w/.-].)[0-9]? ?- ?[0-9]{1,2} ?- ?2[1-9][0-9]{2}(?![\w/-]|[.][0-9])"
+    r"|[3-9](?<![\w/.-].)[0-9](?:st|nd|rd|th)(?: of)? (?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]{0,6}(?: (?:19|2[0-9])[0-9]{2}| '[0-9]{2})?(?![\w/-])"
+)
+_FIGURES = re.compile("[0-9]+")
+_AGED = re.compile(r"(?i)(?<![a-z])aged? [0-9]{1,2}[ ,(]{1,3}$")
+_HOURS = ("night", "evening", "morning", "afternoon", "weekend", "hours")
+_BORN_ON = re.compile(r"\bborn\b(?:[^\n.]|\.\d){0,80}\bon $")
+_BIRTH_AFTER = re.compile(r"(?i)[^\n.]{0,14}\b(?:birthday|d\.?o\.?b\b|date of birth)")
+
+
+class DateDetector:
+    """Finds dates and ages; a registered date of birth is tied to its entry."""
+
+    name = NAME
+
+    def __init__(self) -> None:
+        self.ready: tuple[Register | None, Births] = (None, Births({}, {}, None))
+
+    def find(self, text: str, register: Register) -> Iterable[Span]:
+        """Spans for dates, ages, and dates of birth in folded text."""
+        births = self._births(register)
+        written, text = text, mended(text)
+        low = lowered(text)
+        dates = [*numbered(text, births), *worded(text, low)]
+        found = [_span(text, low, one, births) for one in dates]
+        days = [span for span, one in zip(found, dates, strict=True) if one.read.day]
+        spoken = list(ages(text, low))
+        held = [*written_births(text, births), *said_births(low, births)]
+        if written is not text:  # "6l5/03": mending takes the stroke for a figure
+            held += written_births(written, births)
+        found += [_held(mention, births) for mention in held]
+        found += [_span(text, low, Found(*one, 0.85), births) for one in spoken_days(low)]
+        months = chain(_roman_months(text), _slipped_months(text), _in_boxes(text))
+        found += [_span(text, low, one, births) for one in months]
+        return [*found, *spoken, *revealed(text, days, spoken), *_beside_words(text, low)]
+
+    def _births(self, register: Register) -> Births:
+        """The birthdays of a register; the last ones are kept, since one case is read on end."""
+        held, births = self.ready
+        if held is not register:
+            births = births_of(register)
+            self.ready = register, births
+        return births
+
+
+# "7.VII.2019", as dates are written in much of Europe
+_ROMAN = re.compile(
+    r"[0-9](?<![\w.].)[0-9]?[. /-]{1,2}(?P<month>X?I{1,3}|IV|VI{0,3}|IX|X)[. /-]{1,2}(?P<year>(?:19|20)[0-9]{2})(?![\w/])"
+)
+_NUMERALS = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII")
+
+
+def _roman_months(text: str) -> Iterator[Found]:
+    for found in windows.from_first(_ROMAN, text):
+        day = int(_FIGURES.match(found.group())[0])  # type: ignore[index]  # a figure leads
+        month = _NUMERALS.index(found.group("month")) + 1
+        read = PartialDate(int(found.group("year")), month, day)
+        if read.exact():
+            yield Found(*found.span(), read, 0.9)
+
+
+# "0 4 / 0 5 / 1 9": a form with a box for each figure
+_BOXED = re.compile(
+    r"[0-3](?<![\w/].) [0-9] ?([/.|-]) ?[01] [0-9] ?\1 ?(?:(?:1 9|2 0) )?[0-9] [0-9](?![0-9])"
+)
+
+
+def _in_boxes(text: str) -> Iterator[Found]:
+    for found in windows.from_first(_BOXED, text):
+        day, month, year = found.group().replace(" ", "").split(found[1])
+        read = PartialDate(full_year(year), int(month), int(day))
+        if read.exact():
+            yield Found(*found.span(), read, 0.9)
+
+
+# "8 Febrary 19": a month with a slip of the pen, between a day and a year
+_SLIPPED = re.compile(
+    r"(?P<day>[0-9](?<![\w/.-].)[0-9]?)(?:st|nd|rd|th)?(?: of)? (?P<month>[A-Za-z]{5,10}),? '?(?P<year>(?:19|20)[0-9]{2}|[0-9]{2})(?![\w/])"
+)
+
+
+def _slipped_months(text: str) -> Iterator[Found]:
+    for found in windows.from_first(_SLIPPED, text):
+        if month := _meant_month(found["month"].lower()):
+            read = PartialDate(full_year(found["year"]), month, int(found["day"]))
+            if read.exact():
+                yield Found(*found.span(), read, 0.8)
+
+
+@lru_cache(maxsize=10_000)
+def _meant_month(word: str) -> int:
+    """The number of the month that a word is nearly, or 0."""
+    if word in MONTHS or ordinary(word) or word in GIVEN_NAMES:
+        return 0
+    slips = 1 if len(word) < _LONG else 2
+    near = process.extractOne(word, MONTHS, scorer=OSA.distance, score_cutoff=slips)
+    return near[2] + 1 if near else 0
+
+
+def _held(mention: Mention, births: Births) -> Span:
+    start, end, born = mention
+    owners = births.days[born]
+    of_birth = Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID
+    return Span(start, end, *of_birth, NAME, 0.9, owners[0] if len(owners) == 1 else "")
+
+
+def _beside_words(text: str, low: str) -> Iterator[Span]:
+    """Short dates that only the words before them show: "born 5/19", "the night of the 3rd/4th"."""
+    if any(cue in low for cue in _BORN):
+        for start, stop in windows.near(text, _MONTH_AND_YEAR, 40, 10):
+            for found in _BORN_SHORT.finditer(text, start, stop):
+                where = found.span(1)
+                yield Span(
+                    *where, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, 0.7
+                )
+        for where in (*unread_births(text, low), *_birthdays(text, low)):
+            yield Span(*where, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, 0.6)
+    for found in windows.from_first(_ILL_READ, text):
+        yield Span(*found.span(), Category.DATE, "date", Reason.QUASI_ID, NAME, 0.45)
+    for at in windows.places(low, " of "):
+        if low.endswith(_HOURS, 0, at):
+            hour = next(word for word in _HOURS if low.endswith(word, 0, at))
+            if night := _NIGHT_OF.match(text, at - len(hour)):
+                yield Span(*night.span(1), Category.DATE, "date", Reason.QUASI_ID, NAME, 0.6)
+
+
+def _birthdays(text: str, low: str) -> Iterator[tuple[int, int]]:
+    """Days that only the word before them shows: "it's his birthday on the ninth"."""
+    for at in windows.places(low, "birthday"):
+        if day := _BIRTHDAY_ON.match(text, at):
+            yield day.span("day" if day["day"] else "feast")
+
+
+def _span(text: str, low: str, one: Found, births: Births) -> Span:
+    start, end, read, sure = one
+    near = _is_birth(text, low, start, end)
+    aged = not read.day and _AGED.search(text, max(0, start - 12), start)  # "Age 11 (June 2013)"
+    owners = _owners(read, births.days, near=near or bool(aged)) if births.days else []
+    if owners:
+        entry = owners[0] if len(owners) == 1 else ""
+        sure = 0.97 if read.exact() else max(0.6, min(sure, 0.75))
+        return Span(
+            start, end, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, sure, entry
+        )
+    if near:
+        sure = 0.93 if read.month else 0.7
+        return Span(
+            start, end, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, sure
+        )
+    return Span(start, end, Category.DATE, "date", Reason.QUASI_ID, NAME, sure)
+
+
+def _owners(read: PartialDate, births: dict[date, list[str]], *, near: bool) -> list[str]:
+    if exact := read.exact():
+        swapped = PartialDate(read.year, read.day, read.month).exact()
+        return births.get(exact) or (births.get(swapped, []) if swapped and near else [])
+    if not read.month:
+        return []
+    return [
+        label
+        for born, labels in births.items()
+        for label in labels
+        if born.month == read.month
+        and (
+            (read.day and born.day == read.day and not read.year)
+            or (near and not read.day and read.year in {0, born.year})
+        )
+    ]
+
+
+def _is_birth(text: str, low: str, start: int, end: int) -> bool:
+    before = low[max(0, start - 40) : start]
+    for cue in _BORN:
+        if cue in before and _BIRTH.search(before):
+            return True
+    first = max(0, start - 100)
+    if low.find("born", first, start) >= 0 and _BORN_ON.search(low, first, start):
+        return True
+    after = low[end : end + 34]
+    return ("birthday" in after or "b" in after) and bool(_BIRTH_AFTER.match(text, end, end + 34))

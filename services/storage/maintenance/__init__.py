@@ -1,0 +1,1 @@
+"""Background jobs: key rotation, resealing and scrubbing."""

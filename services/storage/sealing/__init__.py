@@ -1,0 +1,1 @@
+"""The vault: sealed objects and the keys of cases."""

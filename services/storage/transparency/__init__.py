@@ -1,0 +1,1 @@
+"""The transparency log: appending, publishing and witnessing."""

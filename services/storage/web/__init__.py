@@ -1,0 +1,1 @@
+"""Storage's pages and API."""
