@@ -97,13 +97,14 @@ def documents_of(*, uow: UnitOfWork, desk: Desk, **which: str) -> tuple[ShownDoc
 
 
 def shown_documents(
-    documents: Sequence[Document], uow: UnitOfWork, desk: Desk
+    documents: Sequence[Document], uow: UnitOfWork, desk: Desk, *, file_names: bool = True
 ) -> tuple[ShownDocument, ...]:
-    """Documents of one case."""
+    """Documents of one case. Without ``file_names`` nothing sealed is opened."""
     if not documents:
         return ()
     ids = [one.id for one in documents]
-    names = desk.open_texts(documents[0].case, FILE_NAME, [one.sealed_name for one in documents])
+    sealed = [one.sealed_name for one in documents]
+    names = desk.open_texts(documents[0].case, FILE_NAME, sealed) if file_names else [""] * len(ids)
     progress = {one.id: one for one in uow.find(DocumentProgress, id=ids)}
     agencies = desk.staff.agency_names({one.agency for one in documents}, uow)
     proved = uow.find(EditionNote, document=ids, state=EditionState.PROVED, order_by="audience")

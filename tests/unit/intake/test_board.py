@@ -191,6 +191,28 @@ def test_the_first_page_is_read_anew_after_a_change_and_on_a_new_day(room, monke
     assert first.read() is not first.read()
 
 
+def test_a_case_page_is_read_anew_after_a_change_and_on_a_new_day(room, monkeypatch):
+    """What was read before is shown only while the database says that it holds the same."""
+    holds = ["one"]
+    monkeypatch.setattr(SqlUnitOfWork, "as_of", lambda _: holds[0])
+    cache = case_page.CasePageCache(room.desk)
+    one, two = (room.open_case(aware_at=START).id for _ in range(2))
+
+    def read(case=one):
+        with room.units() as uow:
+            return cache.read(case, 1, uow)
+
+    before = read()
+    assert read() is before
+    assert read(two).row.case.id == two
+    holds[0] = "two"
+    assert read() is not before
+    room.clock.move(days=30)
+    assert read().row.clocks[0].view.state is ClockState.LATE
+    holds[0] = ""
+    assert read() is not read()
+
+
 def test_who_waits_for_the_first_page_shares_what_was_read_since(room, monkeypatch):
     """Two who come while it is read do not take that reading, but one more for both."""
     times, waiting, read = itertools.count(), [], []

@@ -320,7 +320,7 @@ def _row(case: Case, gathered: _Gathered) -> BoardRow:
         annex_gone=decision is not None and decision.id in gathered.annexes_gone,
         destroyed=gone,
         lacks=frozenset(gathered.progress.lacks(case.id, times, seats)),
-        questions=gathered.progress.questions(case.id, {one.id for one in asked}),
+        questions=gathered.progress.questions({one.id for one in asked}),
         documents=gathered.in_stage(case.id, *WorkStage),
         in_hand=gathered.in_stage(case.id, *_IN_HAND),
         review=gathered.progress.review(case.id),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 
 from services.intake.domain.documents import (
     Document,
@@ -20,6 +21,7 @@ from shared.ports.unit_of_work import UnitOfWork
 
 __all__ = ["DOCUMENTS", "CasePage", "ShownDocument", "case_page", "documents_of"]
 DOCUMENTS = 50
+_CACHED = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +39,9 @@ class CasePage:
     decision: Decision | None
 
 
-def case_page(case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1) -> CasePage:
+def case_page(
+    case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1, file_names: bool = True
+) -> CasePage:
     """Everything about one case that its page shows, with one page of its documents."""
     case = uow.get(Case, case_id)
     row = board_row(case, uow=uow, desk=desk)
@@ -54,7 +58,7 @@ def case_page(case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1) -> 
     return CasePage(
         row=row,
         requests=requests_of(case_id, uow=uow, desk=desk),
-        documents=shown_documents(documents, uow, desk),
+        documents=shown_documents(documents, uow, desk, file_names=file_names),
         number=number,
         pages=pages,
         uploads=tuple(uow.find(Upload, case=case_id, state=pending, order_by="started_at")),
@@ -62,3 +66,27 @@ def case_page(case_id: str, *, uow: UnitOfWork, desk: Desk, number: int = 1) -> 
         moved=tuple(uow.find(DueChange, case=case_id, order_by="changed_at")),
         decision=current_decision(case_id, uow),
     )
+
+
+class CasePageCache:
+    """Case pages, read again only when the database or the day has changed.
+
+    An open page asks for its documents every few seconds. What is kept holds nothing that was
+    sealed, and nothing that depends on who asks.
+    """
+
+    def __init__(self, desk: Desk) -> None:
+        self._desk = desk
+        self._kept: tuple[tuple[str, date] | None, dict[tuple[str, int], CasePage]] = None, {}
+
+    def read(self, case: str, number: int, uow: UnitOfWork) -> CasePage:
+        """The page, with everything that was committed before the call, without file names."""
+        now = uow.as_of(), self._desk.today()
+        then, pages = self._kept
+        if not now[0] or now != then or len(pages) >= _CACHED:
+            pages = {}
+            self._kept = now, pages
+        if (case, number) not in pages:
+            page = case_page(case, uow=uow, desk=self._desk, number=number, file_names=False)
+            pages[case, number] = page
+        return pages[case, number]

@@ -22,6 +22,7 @@ _T = TypeVar("_T")
 _NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
 _TEAM = frozenset({Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value})
 _READ = ("question", "family-not-told")
+AGENCY, MANAGER = "agency", "manager"
 
 
 def by(field: str, records: Iterable[_T]) -> dict[str, list[_T]]:
@@ -32,9 +33,26 @@ def by(field: str, records: Iterable[_T]) -> dict[str, list[_T]]:
     return found
 
 
+def sides(messages: Sequence[CaseRecord], uow: UnitOfWork) -> list[str]:
+    """Who wrote each: whoever manages or managed the case, or else the agency."""
+    cases, role = tuple({one.case for one in messages}), Role.MANAGER.value
+    managers = uow.tally(CaseMembership, ("case", "person"), case=cases, role=role)
+    return [MANAGER if (one.case, one.recorded_by) in managers else AGENCY for one in messages]
+
+
+def owed_answers(messages: Iterable[CaseRecord], uow: UnitOfWork) -> dict[str, str]:
+    """By request, the side that owes an answer to the last of these messages, oldest first."""
+    last = {one.about: one for one in messages}
+    asked = [one for one in last.values() if one.outcome == "question"]
+    return {
+        one.about: AGENCY if side == MANAGER else MANAGER
+        for one, side in zip(asked, sides(asked, uow), strict=True)
+    }
+
+
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """What was done on some cases; the mappings are by case, but ``stages`` by document."""
+    """What was done on some cases, by case; ``stages`` is by document, ``owed`` by request."""
 
     recorded: Mapping[tuple[Any, ...], int]
     records: Mapping[str, list[CaseRecord]]
@@ -44,6 +62,7 @@ class Progress:
     stages: Mapping[str, WorkStage]
     decided: Collection[tuple[Any, ...]]
     registered: Collection[str]
+    owed: Mapping[str, str]
 
     @classmethod
     def of(cls, cases: Sequence[str], aside: Collection[str], uow: UnitOfWork) -> Progress:
@@ -62,6 +81,7 @@ class Progress:
             stages={one.id: one.stage for one in uow.find(DocumentProgress, id=standing)},
             decided=uow.tally(Threshold, ("case",), case=cases),
             registered={one.id for one in uow.find(RegisterNote, id=cases) if one.labels},
+            owed=owed_answers([one for one in read if one.record_kind == "question"], uow),
         )
 
     def lacks(self, case: str, times: Timeline, seats: Sequence[CaseSeat]) -> set[str]:
@@ -83,13 +103,9 @@ class Progress:
         }
         return {name for name, is_done in done.items() if not is_done}
 
-    def questions(self, case: str, requests: Collection[str]) -> int:
+    def questions(self, requests: Collection[str]) -> int:
         """On how many of these requests the last word is a question of the agency."""
-        staff = {one.person for one in self.members.get(case, [])}
-        last = {one.about: one for one in self._of(case, "question") if one.about in requests}
-        return sum(
-            one.outcome == "question" and one.recorded_by not in staff for one in last.values()
-        )
+        return sum(self.owed.get(request) == MANAGER for request in requests)
 
     def review(self, case: str) -> WorkStage | None:
         """How far redaction is with the rapid review; None while there is none."""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.handlers.answering import officers_for
-from services.intake.people.records import CaseMembership
 from services.intake.review.domain.case_records import (
     CaseRecord,
     Field,
@@ -14,29 +13,18 @@ from services.intake.review.domain.case_records import (
 )
 from services.intake.review.handlers.case_records import Kind, Recording, holding
 from services.intake.review.handlers.notices import send_notice
+from services.intake.review.handlers.progress import AGENCY, owed_answers, sides
 from shared.domain.errors import Conflict
 from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 
-AGENCY, MANAGER = "agency", "manager"
-
-
-def side_of(record: CaseRecord, uow: UnitOfWork) -> str:
-    """Who wrote it: whoever manages or managed the case, or else the agency."""
-    managed = uow.count(
-        CaseMembership, case=record.case, person=record.recorded_by, role=Role.MANAGER.value
-    )
-    return MANAGER if managed else AGENCY
-
 
 def waited_for(case: str, uow: UnitOfWork) -> dict[str, str]:
     """By request, the side that owes an answer: ``agency`` or ``manager``."""
-    last = {one.about: one for one in holding(QUESTION.name, case, uow)}
     return {
-        request: AGENCY if side_of(one, uow) == MANAGER else MANAGER
-        for request, one in last.items()
-        if one.outcome == "question"
-        and uow.get(AgencyRequest, request).state is not RequestState.CANCELLED
+        request: side
+        for request, side in owed_answers(holding(QUESTION.name, case, uow), uow).items()
+        if uow.get(AgencyRequest, request).state is not RequestState.CANCELLED
     }
 
 
@@ -54,7 +42,7 @@ def _check(values: Values, at: Recording) -> None:
 def _tell_the_other_side(record: CaseRecord, _: Values, at: Recording) -> None:
     if record.replaces and at.uow.get(CaseRecord, record.replaces).recorded_by != at.by:
         raise Conflict("record-not-own", "Only the person who wrote this can change it.")
-    if side_of(record, at.uow) == AGENCY:
+    if sides([record], at.uow) == [AGENCY]:
         send_notice("question-for-manager", at.case, record.id, at.uow, roles=[Role.MANAGER])
         return
     officers = officers_for(at.uow.get(AgencyRequest, at.request), at.uow, at.desk)

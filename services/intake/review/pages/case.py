@@ -11,9 +11,7 @@ from services.intake.pages.paging import page_number, pagination
 from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.clocks import ClockCode, FactKind
 from services.intake.review.domain.next_step import tasks
-from services.intake.review.handlers import case_page
-from services.intake.review.handlers.case_page import CasePage
-from services.intake.review.handlers.case_records import holding
+from services.intake.review.handlers.case_page import CasePage, CasePageCache
 from services.intake.review.handlers.deadlines import REASON
 from services.intake.review.pages.task_list import address_of, task_lists
 from shared.domain.policy import Action
@@ -42,25 +40,28 @@ FACTS = {
 
 def add(pages: Blueprint, front: Front) -> None:
     """The case's routes."""
+    cache = CasePageCache(front.desk)
 
     @pages.get("/cases/<case>")
     @guarded(Action.CASE_SEE, target=front.of_case)
     def the_case(case: str) -> str:
-        return _page(front, case)
+        return _page(front, cache, case)
 
     @pages.get("/cases/<case>/documents")
     @guarded(Action.CASE_SEE, target=front.of_case)
     def case_documents(case: str) -> str:
         with front.units() as uow:
-            page = case_page.case_page(case, uow=uow, desk=front.desk, number=page_number())
+            page = cache.read(case, page_number(), uow)
         return render_template("intake/_documents.html", page=page, document_ways=_ways)
 
 
-def _page(front: Front, case: str) -> str:
+def _page(front: Front, cache: CasePageCache, case: str) -> str:
     with front.units() as uow:
-        page = case_page.case_page(case, uow=uow, desk=front.desk, number=page_number())
-        referred = uow.count(CaseRecord, case=case, record_kind="referral")
-        escalated = {one.about for one in holding("escalation", case, uow)}
+        page = cache.read(case, page_number(), uow)
+        kinds = ("referral", "escalation")
+        recorded = uow.tally(
+            CaseRecord, ("record_kind", "about", "holds"), case=case, record_kind=kinds
+        )
         managers, seats = front.staff.managers(case, uow), front.staff.signatories(case, uow)
         recorders = [one.recorded_by for one in page.facts]
         names = front.staff.person_names({*managers, *dict(seats), *recorders}, uow)
@@ -77,8 +78,8 @@ def _page(front: Front, case: str) -> str:
         recorders=names,
         managers=[names[one] for one in managers],
         seats=[(seat.called, names[person]) for person, seat in seats],
-        referred=referred,
-        escalated=escalated,
+        referred=any(kind == "referral" for kind, _, _ in recorded),
+        escalated={about for kind, about, holds in recorded if kind == "escalation" and holds},
         lists=task_lists(tasks(page.row.now), case) if page.row.now else [],
         next_address=address_of(page.row.next.task, case),
         back="/cases",
