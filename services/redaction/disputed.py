@@ -24,6 +24,7 @@ from services.redaction.proof.needles import derive
 from services.redaction.proof.register import Value, Values
 from services.redaction.proof.search import View, search
 
+RULE = "disputed"
 LABEL = "Word"
 """Not the person's label: "[Mother] round bruise" would say what she is called."""
 _WORD = re.compile(r"[^\W_]+")
@@ -42,7 +43,7 @@ def with_disputed(find: Detect) -> Detect:
     def both(text: str, register: Register) -> list[Span]:
         spans = find(text, register)
         more = (
-            Span(start, end, Category.PERSON, LABEL, Reason.DIRECT_ID, NAME, DROP_BELOW)
+            Span(start, end, Category.PERSON, LABEL, Reason.DIRECT_ID, NAME, DROP_BELOW, rule=RULE)
             for start, end in _apart(_disputed(_left(text, spans), _sought(register)), spans)
         )
         return sorted([*spans, *more])

@@ -5,6 +5,9 @@ with Lockgate's own detectors never raises for any text. Detectors see plain, fo
 (see ``layout`` and ``folding``) and answer in its offsets; anything with a ``name`` and a
 ``find`` can take part. What an operator brings comes through ``plugged``, which raises Invalid
 rather than miss something.
+
+Every span names its rule: the one that its detector gave it, else the detector or the step here
+that made it. A step that only moves or cuts a span keeps the name.
 """
 
 from __future__ import annotations
@@ -35,7 +38,7 @@ from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.overlap import adopt, moved, resolve
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category, Span
+from services.redaction.domain.spans import Category, Span, stamped
 
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _TIDIED = _DATES | {Category.PHONE}
@@ -78,27 +81,38 @@ DEFAULT: tuple[Detector, ...] = (
 def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAULT) -> list[Span]:
     """Every proposal for ``text``: sorted, not overlapping, in offsets of ``text``."""
     with _one_text():
-        bare = without_note_marks(text)
-        lines = fold(evened(bare))
-        flowing = unwrapped(lines.text)
-        folded = fold(flowing)
-        found = folded.mapped(_found(folded.text, register, detectors))
-        # A line may also have been cut in the middle of a name.
-        found += again(flowing, lines.text, partial(REGISTERED.find, register=register))
-        found = [*lines.mapped(found), *torn(bare, register)]
-        found += across_note_marks(text, bare, register)
-        return resolve([_tidy(s, text) if s.category in _TIDIED else s for s in found], text)
+        return resolve(_proposals(text, register, detectors), text)
+
+
+def unresolved(text: str, register: Register) -> list[Span]:
+    """What ``detect`` chooses from: every rule's spans, overlapping and however doubtful."""
+    with _one_text():
+        return _proposals(text, register, DEFAULT)
+
+
+def _proposals(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
+    bare = without_note_marks(text)
+    lines = fold(evened(bare))
+    flowing = unwrapped(lines.text)
+    folded = fold(flowing)
+    found = folded.mapped(_found(folded.text, register, detectors))
+    # A line may also have been cut in the middle of a name.
+    cut = again(flowing, lines.text, partial(REGISTERED.find, register=register))
+    found = lines.mapped(found + stamped("register.line_breaks", cut))
+    found += stamped("register.soft_hyphens", torn(bare, register))
+    found += stamped("register.note_marks", across_note_marks(text, bare, register))
+    return [_tidy(s, text) if s.category in _TIDIED else s for s in found]
 
 
 def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
     found: list[Span] = []
     for detector in detectors:
         if _follows(detector):
-            found.extend(detector.follow(text, register, tuple(found)))
+            found += stamped(detector.name, detector.follow(text, register, tuple(found)))
         else:
-            found.extend(detector.find(text, register))
-    found = list(completed(text, found))
-    found.extend(later(text, found))
+            found += stamped(detector.name, detector.find(text, register))
+    found = stamped("completed", completed(text, found))
+    found += stamped("later", later(text, found))
     return adopt(parted(text, found))
 
 
@@ -146,6 +160,7 @@ def spans_to_json(text: str, spans: Iterable[Span]) -> dict[str, list[dict[str, 
                 "reason": str(span.reason),
                 "detector": span.detector,
                 "confidence": span.confidence,
+                "rule": span.rule,
             }
             for span in spans
         ]

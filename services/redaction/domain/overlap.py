@@ -46,7 +46,7 @@ def moved(span: Span, start: int, end: int) -> Span:
         return span
     return Span(
         start, end, span.category, span.label, span.reason, span.detector, span.confidence,
-        span.entry,
+        span.entry, span.rule,
     )  # fmt: skip
 
 
@@ -87,7 +87,7 @@ def _adopted(span: Span, first: Span | None, last: Span) -> Span:
     if owner is None:
         return span
     sure = max(owner.confidence, min(span.confidence, 0.9))
-    return owner._replace(start=span.start, end=span.end, confidence=sure)
+    return owner._replace(start=span.start, end=span.end, confidence=sure, rule=span.rule)
 
 
 def _groups(spans: Iterable[Span]) -> Iterator[list[Span]]:

@@ -6,10 +6,11 @@ editions replace them; this module holds the shapes and the pure rules for combi
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import operator
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.redaction.domain.register import Register
 
@@ -66,12 +67,24 @@ BY_HAND = "person"
 """The detector of what a person added."""
 
 
+def _without_rule(compare: Callable[[Any, Any], bool]) -> Callable[[Any, object], Any]:
+    def compared(span: Span, other: object) -> Any:
+        if not isinstance(other, tuple):
+            return NotImplemented
+        return compare(span[:-1], other[:-1] if isinstance(other, Span) else other)
+
+    return compared
+
+
 class Span(NamedTuple):
     """A proposal: range, category, the label to show, reason, detector, confidence 0 to 1.
 
     ``entry`` is the register label the span belongs to ("Child A"), empty when unregistered.
     ``label`` is what stands in its place when labelled: the register label for a person, else a
     plain description such as "NHS number". A named tuple, since detectors make very many.
+
+    ``rule`` names the rule that made it, for whoever looks into a wrong proposal. It is not stored
+    and takes no part in comparison, hash or ``repr``, of which certificates hold a digest.
     """
 
     start: int
@@ -82,6 +95,28 @@ class Span(NamedTuple):
     detector: str
     confidence: float
     entry: str = ""
+    rule: str = ""
+
+    __eq__ = _without_rule(operator.eq)
+    __ne__ = _without_rule(operator.ne)
+    __lt__ = _without_rule(operator.lt)
+    __le__ = _without_rule(operator.le)
+    __gt__ = _without_rule(operator.gt)
+    __ge__ = _without_rule(operator.ge)
+
+    def __hash__(self) -> int:
+        """Of everything but the rule."""
+        return hash(self[:-1])
+
+    def __repr__(self) -> str:
+        """Everything but the rule."""
+        fields = zip(self._fields, self[:-1], strict=False)
+        return f"Span({', '.join(f'{name}={value!r}' for name, value in fields)})"
+
+
+def stamped(rule: str, spans: Iterable[Span]) -> list[Span]:
+    """The spans, with ``rule`` on each that names no rule yet."""
+    return [span if span.rule else Span._make((*span[:-1], rule)) for span in spans]
 
 
 Detect = Callable[[str, Register], list[Span]]

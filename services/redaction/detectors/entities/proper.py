@@ -3,13 +3,16 @@
 The text is read once as runs of capitalised words. What a run holds (a title, a given name, a word
 for a school or a street, a known town) and what stands before and after it decide what it is and
 how sure that is. A second look gives names already met their other mentions.
+
+The rules stand in tables, each under the name that its spans carry. Their order matters.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
 
 from services.redaction.detectors.entities.cued import cued
 from services.redaction.detectors.entities.initials import initialled, introduced
@@ -48,7 +51,7 @@ from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.tables.nations import COUNTRIES, PEOPLES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category, Span
+from services.redaction.domain.spans import Category, Span, stamped
 
 _LINK = (
     r"(?:'? | & |\.(?=[A-Z][a-z])| (?:of the|of|de la|de|du|des|del|della|di|da|dos|van der|van den|van de|van|von der|von"
@@ -79,6 +82,57 @@ _DEEDS = words(
 _LONGEST = 14  # words read as one run; a longer row of capitals is read in pieces
 
 
+@dataclass(slots=True)
+class _State:
+    """A text, and what the rules so far have shown about it."""
+
+    text: str
+    memory: Memory
+    known: dict[int, int] = field(default_factory=dict)  # where people's names start and end
+    named: list[Span] = field(default_factory=list)
+
+    def apply(self, rules: Mapping[str, _Rule]) -> list[Span]:
+        return [span for name, rule in rules.items() for span in stamped(name, rule(self))]
+
+    def not_public(self, spans: Iterable[Span]) -> Iterator[Span]:
+        return (span for span in spans if not self.memory.public.holds(span.start))
+
+
+_Rule = Callable[[_State], Iterable[Span]]
+
+# Whoever these find is known again elsewhere in the text, however doubtful.
+_SAID: dict[str, _Rule] = {
+    "speakers": lambda s: speakers(s.text),
+    "small_kin": lambda s: small_kin(s.text),
+    "small_said": lambda s: small_said(s.text),
+    "named_in_messages": lambda s: named_in_messages(s.text),
+    "listed_people": lambda s: listed_people(s.text, s.memory.public),
+    "introduced": lambda s: introduced(s.text),
+}
+# Of two spans that are otherwise equal the earlier wins; those of these rules come last.
+_BY_CONTEXT: dict[str, _Rule] = {
+    "cued": lambda s: cued(s.text, s.memory.public),
+    "placed_names": lambda s: placed_names(s.text, s.memory.public, s.known),
+}
+_WHOLE: dict[str, _Rule] = {"linked": lambda s: s.not_public(linked(s.text))}
+_SECOND_LOOK: dict[str, _Rule] = {
+    "recalled": lambda s: recalled(s.memory),
+    "named_again": lambda s: named_again(s.text, s.memory),
+    "initialled": lambda s: s.not_public(initialled(s.text, s.named)),
+    "small_titles": lambda s: small_titles(s.text),
+    "small_pairs": lambda s: small_pairs(s.text),
+    "turned": lambda s: turned(s.text),
+    "greeted": lambda s: greeted(s.text),
+    "letters_for_people": lambda s: letters_for_people(s.text),
+    "in_file_names": lambda s: in_file_names(s.text, s.memory.people),
+    "small_given": lambda s: s.not_public(small_given(s.text, s.memory.small)),
+    "addresses": lambda s: addresses(s.text),
+    "hospitals": lambda s: hospitals(s.text),
+    "area_bodies": lambda s: s.not_public(area_bodies(s.text)),
+    "traits": lambda s: traits(s.text),
+}
+
+
 class ProperNameDetector:
     """Finds unregistered people, places and bodies. ``find`` wants folded text."""
 
@@ -103,36 +157,13 @@ class ProperNameDetector:
             run = tokens(match)
             for first in range(0, len(run), _LONGEST):
                 spans.extend(Reader(text, memory, run[first : first + _LONGEST]).read())
-        said = [
-            *speakers(text),
-            *small_kin(text),
-            *small_said(text),
-            *named_in_messages(text),
-            *listed_people(text, memory.public),
-            *introduced(text),
-        ]
-        known = dict(held) | {s.start: s.end for s in spans if _names_person(s)}
-        shown = [*cued(text, memory.public), *placed_names(text, memory.public, known)]
-        whole = [s for s in linked(text) if not memory.public.holds(s.start)]
-        named = [*said, *(s for s in (*spans, *whole, *shown) if _names_person(s))]
-        heard(text, memory, named)
-        spans.extend(said)
-        spans.extend(whole)
-        spans.extend(recalled(memory))
-        spans.extend(named_again(text, memory))
-        spans.extend(s for s in initialled(text, named) if not memory.public.holds(s.start))
-        spans.extend(small_titles(text))
-        spans.extend(small_pairs(text))
-        spans.extend(turned(text))
-        spans.extend(greeted(text))
-        spans.extend(letters_for_people(text))
-        spans.extend(in_file_names(text, memory.people))
-        spans.extend(s for s in small_given(text, memory.small) if not memory.public.holds(s.start))
-        spans.extend(addresses(text))
-        spans.extend(hospitals(text))
-        spans.extend(s for s in area_bodies(text) if not memory.public.holds(s.start))
-        spans.extend(traits(text))
-        spans.extend(shown)
+        state = _State(text, memory)
+        said = state.apply(_SAID)
+        state.known = dict(held) | {s.start: s.end for s in spans if _names_person(s)}
+        shown, whole = state.apply(_BY_CONTEXT), state.apply(_WHOLE)
+        state.named = [*said, *(s for s in (*spans, *whole, *shown) if _names_person(s))]
+        heard(text, memory, state.named)
+        spans += [*said, *whole, *state.apply(_SECOND_LOOK), *shown]
         if written is text:
             return spans
         return [s for s in spans if not _GENE.fullmatch(written, s.start, s.end)]
@@ -200,7 +231,7 @@ class Reader(PersonRules, PlaceRules):
     def read(self) -> list[Span]:
         """The spans this run gives rise to."""
         if self._also_known():
-            return self.spans
+            return stamped("run.also_known", self.spans)
         at, size = self._operation() or self._deed(), len(self.tokens)
         while at < size:
             at = self._take(at) if at == 0 or not self._dull(at) else at + 1
@@ -240,14 +271,21 @@ class Reader(PersonRules, PlaceRules):
     def _take(self, at: int) -> int:
         if stop := self._public(at):
             return stop
-        for rule in (
-            self._titled,
-            self._body,
-            self._two_syllables,
-            self._place,
-            self._people,
-            self._named,
-        ):
-            if stop := rule(at):
+        for name, rule in _IN_A_RUN.items():
+            before = len(self.spans)
+            stop = rule(self, at)
+            if len(self.spans) > before:
+                self.spans[before:] = stamped(name, self.spans[before:])
+            if stop:
                 return stop
         return at + 1
+
+
+# Each is asked about one word of a run and answers where to go on; 0 leaves the word to the next.
+_IN_A_RUN: dict[str, Callable[[Reader, int], int]] = {
+    f"run.{name}": getattr(Reader, f"_{name}")
+    for name in ("titled", "body", "two_syllables", "place", "people", "named")
+}
+
+RULE_TABLES = (_IN_A_RUN, _SAID, _BY_CONTEXT, _WHOLE, _SECOND_LOOK)
+"""The name rules, for measuring what each adds."""

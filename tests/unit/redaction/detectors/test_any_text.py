@@ -80,11 +80,11 @@ def test_squash_keeps_letters_and_digits() -> None:
 
 
 def test_json_form_has_the_documented_keys() -> None:
-    """The command line's form: one object a span, eight keys, true offsets."""
+    """The command line's form: one object a span, nine keys, true offsets."""
     text = "Amelia went home."
     shown = json.loads(json.dumps(spans_to_json(text, detect(text, CASE))))
     assert list(shown["spans"][0]) == [
-        "start", "end", "text", "category", "label", "reason", "detector", "confidence",
+        "start", "end", "text", "category", "label", "reason", "detector", "confidence", "rule",
     ]  # fmt: skip
     assert shown["spans"][0]["text"] == "Amelia"
 
