@@ -196,7 +196,7 @@ def test_a_case_page_is_read_anew_after_a_change_and_on_a_new_day(room, monkeypa
     holds = ["one"]
     monkeypatch.setattr(SqlUnitOfWork, "as_of", lambda _: holds[0])
     cache = case_page.CasePageCache(room.desk)
-    one, two = (room.open_case(aware_at=START).id for _ in range(2))
+    one, two = (room.open_case(aware_at=START) for _ in range(2))
 
     def read(case=one):
         with room.units() as uow:
