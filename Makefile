@@ -31,7 +31,12 @@ $(VENV)/.base: $(VENV)/.made requirements/base.txt deploy/launcher.py
 	@$(BIN)/python deploy/launcher.py
 	@touch $@
 
-$(VENV)/.dev: $(VENV)/.base requirements/dev.txt
+$(VENV)/.demo: $(VENV)/.base requirements/demo.txt
+	@echo "Installing what the demo and the example cases need"
+	@$(PIP) install --require-hashes -r requirements/demo.txt
+	@touch $@
+
+$(VENV)/.dev: $(VENV)/.demo requirements/dev.txt
 	@echo "Installing what the tests need"
 	@$(PIP) install --require-hashes -r requirements/dev.txt
 	@touch $@
@@ -50,10 +55,10 @@ dev: venv $(VENV)/.dev ## Add what checking and testing needs
 assets: $(VENV)/.base ## Build the front-end assets
 	@$(BIN)/python deploy/assets/build.py
 
-run: venv assets ## Start Lockgate on http://127.0.0.1:8080 (keeps its data)
+run: venv $(VENV)/.demo assets ## Start Lockgate on http://127.0.0.1:8080 (keeps its data)
 	@$(BIN)/lockgate run
 
-demo: venv assets ## Play a whole review, from upload to the Panel's receipt
+demo: venv $(VENV)/.demo assets ## Play a whole review, from upload to the Panel's receipt
 	@$(BIN)/lockgate demo
 
 $(AXE): tests/browser/package-lock.json | assets
@@ -123,7 +128,7 @@ format: dev ## Format the code
 	@$(BIN)/ruff check --fix --quiet . ; $(BIN)/ruff format --quiet .
 
 lock: dev ## Resolve the requirements again (hashes, no index addresses)
-	@for name in base dev bench assets mail; do \
+	@for name in base dev demo bench assets mail; do \
 	  $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 	    --no-emit-index-url --no-emit-find-links --no-header --no-strip-extras --upgrade \
 	    requirements/$$name.in -o requirements/$$name.txt; done

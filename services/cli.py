@@ -176,6 +176,9 @@ def make_buckets() -> None:
 @click.option("--data", type=click.Path(path_type=Path), help="Data folder of the running one.")
 def demo(url: str, out: Path, data: Path | None) -> None:
     """Play a whole review, from an agency's upload to the Panel's receipt."""
+    from services.commands.demo import extra
+
+    extra.require()
     from services.commands.demo.command import play
 
     sys.exit(play(url, out, data))

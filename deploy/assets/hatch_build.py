@@ -31,8 +31,9 @@ class Requirements(MetadataHookInterface):
     """The package needs what the running system needs, no older than what is tested."""
 
     def update(self, metadata: dict[str, Any]) -> None:
-        """Fill in the dependencies."""
+        """Fill in the dependencies, and those of the extra ``demo``."""
         metadata["dependencies"] = required("base", ">=")
+        metadata["optional-dependencies"] = {"demo": required("demo", ">=")}
 
 
 class Assets(BuildHookInterface):

@@ -29,7 +29,6 @@ RUN --mount=type=cache,target=/root/.cache/pip \
  && find /opt/venv -depth -type d \
       \( -name tests -o -name test -o -name testing -o -name SelfTest \) -exec rm -rf {} + \
  && sh deploy/container/slim.sh /opt/venv/lib/python3.*/site-packages \
- && find /opt/venv -path '*/pygments/lexers/*' -name '[a-z]*.py' ! -name 'python.py' -delete \
  && find /opt/venv -name '*.so*' -type f -exec strip --strip-unneeded {} + \
  && find /opt/venv \( -name '*.pyi' -o -name '*.pyx' -o -name '*.pxd' -o -name '*.pxi' -o -name '*.c' -o -name '*.h' \) -delete \
  && python3 -m compileall -q -j 2 -x olefile2 --invalidation-mode unchecked-hash /opt/venv/lib

@@ -17,7 +17,7 @@ import pytest
 import requests
 from packaging.requirements import Requirement
 
-from services.commands.demo import cast, files
+from services.commands.demo import cast, extra, files
 from services.commands.demo.free_port import free_port
 from shared.contracts.events import SERVICES
 from shared.version import __version__
@@ -55,7 +55,9 @@ def test_the_wheel_holds_every_file_the_command_and_the_version(tmp_path: Path) 
     assert {f"shared/web/static/{name}" for name in assets.NEEDED} <= held
     assert "lockgate = services.cli:main" in scripts
     asked = (PROJECT / "requirements" / "base.in").read_text().splitlines()
-    assert len(needs) == sum(not line.startswith("#") for line in asked)
+    optional = {Requirement(one).name for one in needs if "extra == 'demo'" in one}
+    assert optional == set(extra.LIBRARIES)
+    assert len(needs) - len(optional) == sum(not line.startswith("#") for line in asked)
     assert all(">=" in str(Requirement(one).specifier) for one in needs)
 
 
@@ -102,7 +104,7 @@ def assert_styled(site: str) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["wheel", "git"])
 def test_an_installed_lockgate_needs_no_checkout(way: str, source: Path, tmp_path: Path) -> None:
-    """In a new environment and an empty folder: demo, redact, run, and each service apart."""
+    """In a new environment and an empty folder: redact, run, each service apart, then the demo."""
     home, elsewhere = tmp_path / "environment", tmp_path / "elsewhere"
     elsewhere.mkdir()
     run(sys.executable, "-m", "venv", home, cwd=tmp_path)
@@ -111,12 +113,10 @@ def test_an_installed_lockgate_needs_no_checkout(way: str, source: Path, tmp_pat
         run(pip, "wheel", "--no-deps", "--wheel-dir", tmp_path, source, cwd=tmp_path)
         run(pip, "install", *tmp_path.glob("lockgate-*.whl"), cwd=tmp_path)
     else:
-        run(pip, "install", f"git+{source.as_uri()}", cwd=tmp_path)
+        run(pip, "install", f"lockgate[demo] @ git+{source.as_uri()}", cwd=tmp_path)
     shutil.rmtree(source)
 
     assert run(lockgate, "--version", cwd=elsewhere).split()[-1] == __version__
-    run(lockgate, "demo", cwd=elsewhere)
-    assert list((elsewhere / "demo-output" / "reviewer").rglob("*.pdf"))
 
     (elsewhere / "register.json").write_text(cast.register_json())
     (elsewhere / "report.pdf").write_bytes(files.police_report())
@@ -142,3 +142,10 @@ def test_an_installed_lockgate_needs_no_checkout(way: str, source: Path, tmp_pat
             assert requests.get(f"http://127.0.0.1:{manage}/live", timeout=60).ok
             if service == "intake":
                 assert_styled(site)
+
+    if way == "wheel":  # all of the above ran without the extra
+        refused = subprocess.run([lockgate, "demo"], env=OUTSIDE, capture_output=True, check=False)
+        assert (refused.returncode, extra.INSTALL in refused.stderr.decode()) == (2, True)
+        run(pip, "install", f"{next(tmp_path.glob('lockgate-*.whl'))}[demo]", cwd=tmp_path)
+    run(lockgate, "demo", cwd=elsewhere)
+    assert list((elsewhere / "demo-output" / "reviewer").rglob("*.pdf"))

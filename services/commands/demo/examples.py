@@ -14,7 +14,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from services.commands.demo import files
+from services.commands.demo import extra, files
 from services.commands.demo.client import Player, StoryError, ensure, wait_for
 from services.commands.demo.people import PLAYERS
 from services.commands.demo.story import Story
@@ -139,8 +139,8 @@ class Loader:
         return file.read_text(encoding="utf-8") if file.exists() else ""
 
     def start(self) -> None:
-        """Load what is missing, in the background."""
-        if self._busy.acquire(blocking=False):
+        """Load what is missing, in the background; nothing without the extra ``demo``."""
+        if extra.is_installed() and self._busy.acquire(blocking=False):
             self.failed = False
             threading.Thread(target=self._load, name="examples", daemon=True).start()
 

@@ -2,6 +2,8 @@
 
 Each hides something where careless tools leave it: a scan without text, tracked changes, comments
 and headers in a letter, a hidden sheet, an attachment.
+
+reportlab is imported where it is used: ``lockgate run`` loads this module without the extra.
 """
 
 from __future__ import annotations
@@ -9,6 +11,7 @@ from __future__ import annotations
 import io
 from datetime import UTC, date, datetime
 from email.message import EmailMessage
+from typing import Any
 
 from docx import Document
 from docx.oxml import OxmlElement
@@ -16,9 +19,6 @@ from docx.oxml.ns import qn
 from openpyxl import Workbook
 from openpyxl.comments import Comment
 from PIL import Image, ImageDraw, ImageFont
-from reportlab.lib.pagesizes import A4
-from reportlab.lib.utils import ImageReader
-from reportlab.pdfgen.canvas import Canvas
 
 from services.commands.demo.cast import OTHER_CHILD
 
@@ -52,10 +52,17 @@ CUSTODY = [
 ]
 
 
+def _a4(out: io.BytesIO) -> Any:
+    from reportlab.lib.pagesizes import A4
+    from reportlab.pdfgen.canvas import Canvas
+
+    return Canvas(out, pagesize=A4, invariant=True)
+
+
 def police_report() -> bytes:
     """A born-digital PDF with a title and an author in its metadata."""
     out = io.BytesIO()
-    canvas = Canvas(out, pagesize=A4, invariant=True)
+    canvas = _a4(out)
     canvas.setTitle("Ashworth and Doyle vulnerability report")
     canvas.setAuthor("PC 4471 Imran Shah")
     text = canvas.beginText(50, 780)
@@ -71,14 +78,17 @@ def police_report() -> bytes:
 
 def custody_scan() -> bytes:
     """A page that is only pixels, as a scanner makes it."""
+    from reportlab.lib.pagesizes import A4
+    from reportlab.lib.utils import ImageReader
+
     page = Image.new("L", (1240, 1754), 255)
     draw = ImageDraw.Draw(page)
     font = ImageFont.load_default(size=38)
     for number, line in enumerate(CUSTODY):
         draw.text((120, 160 + number * 80), line, fill=20, font=font)
     out = io.BytesIO()
-    canvas = Canvas(out, pagesize=A4, invariant=True)
-    canvas.drawImage(ImageReader(page), 0, 0, A4[0], A4[1])
+    canvas = _a4(out)
+    canvas.drawImage(ImageReader(page), 0, 0, *A4)
     canvas.showPage()
     canvas.save()
     return out.getvalue()

@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 
 from flask import Blueprint, Flask, Response, render_template, request
 
+from services.commands.demo import extra
 from services.commands.demo.examples import Loader
 from services.commands.demo.people import PLAYERS, WORK
 from services.commands.demo.trial import Trial, is_local
@@ -110,4 +111,5 @@ def _state(trial: Trial, loader: Loader) -> dict[str, Any]:
         "examples": [(one, jobs[one.person], loader.address(one)) for one in loader.examples],
         "loading": loading,
         "failed": loader.failed,
+        "install": "" if extra.is_installed() else extra.INSTALL,
     }

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import html
+import sys
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
+from services.commands.demo import extra
 from services.commands.demo.people import PLAYERS, WORK, demo_people
 from services.commands.demo.trial_pages import open_trial
 from services.intake.people.handlers import directory
@@ -167,3 +170,19 @@ def test_no_example_is_sent_where_a_panel_is_configured(
     settings.under_data("trial-examples", "opened").write_text("/cases")
     page = site.browser("127.0.0.1").get("/trial", base_url=HERE).text
     assert ("A rapid review that was sent" in page) == (not panel)
+
+
+def test_without_the_extra_the_page_says_what_to_install(
+    site: Site, settings: Settings, monkeypatch
+):
+    """In place of the button; nothing is begun, and people can still be picked."""
+    start(site, settings)
+    browser = site.browser("127.0.0.1")
+    assert "Load example cases" in browser.get("/trial", base_url=HERE).text
+    monkeypatch.setitem(sys.modules, "reportlab", None)
+    assert browser.post("/trial/examples", {}, base_url=HERE).location == "/trial"
+    page = html.unescape(browser.get("/trial", base_url=HERE).text)
+    assert extra.INSTALL in page
+    assert "Load example cases" not in page
+    assert not settings.under_data("trial-examples").exists()
+    assert pick(browser, "auditor").location == "/"
