@@ -16,12 +16,14 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 from services.redaction.detectors import DEFAULT, detect
+from services.redaction.disputed import with_disputed
 from services.redaction.detectors.model.detector import LearnedDetector
 from services.redaction.detectors.model.weights import decode
 from services.redaction.domain.register import Entry, EntryKind, Register
@@ -129,9 +131,10 @@ def main() -> None:
     if options.weights:
         other = LearnedDetector(decode(options.weights.read_bytes()))
         detectors = tuple(other if d.name == other.name else d for d in detectors)
+    find = with_disputed(partial(detect, detectors=detectors))
     held = list(documents(options.file, options.part))
     began = time.process_time()
-    found = [detect(d["text"], register_for(d), detectors) for d in held]
+    found = [find(d["text"], register_for(d)) for d in held]
     took = time.process_time() - began
     size = sum(len(d["text"]) for d in held)
     print(f"{len(held)} judgments, {size} characters, {size / took:,.0f} characters a second")

@@ -1,13 +1,13 @@
 """Measures detection on made-up UK case files (see ``uk_cases``).
 
-    python -m benchmarks.detect_uk [--former | --noisy | --sealed | --written | --more NAME]
+    python -m benchmarks.detect_uk [--former | --noisy | --held-out | --written | --more NAME]
         [--count N] [--seed S] [--misses KIND]
 
 Recall counts a mention as found when every letter and digit of it is covered by proposals that the
-policy takes out for the Panel; a phrase is kept when none of it is. Misses are shown for the open
-half, and for the former one that was sealed once: ``--misses all``, or how group and kind begin,
-such as ``register`` or ``direct/nhs``. Of the sealed half only totals are told. The model-written
-documents of ``--written`` are always read as a whole.
+policy takes out for the Panel; a phrase is kept when none of it is. Detection is the service's.
+``--misses`` takes ``all``, or how group and kind begin, such as ``register`` or ``direct/nhs``. Of
+the held-out set (``--sealed`` is the same flag) only totals are told. The model-written documents
+of ``--written`` are always read as a whole.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from benchmarks.uk_cases.stock import (
     sealed_stock,
 )
 from benchmarks.uk_cases.written import written_cases
-from services.redaction.detectors import detect
+from services.redaction.detection import detection
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.register import Register
@@ -75,6 +75,7 @@ class Score:
 
     def add(self, case: Case, at: float) -> None:
         """Detects in every document of a case and counts."""
+        detect = detection()
         for document in case.documents:
             self.characters += len(document.text)
             spans = detect(document.text, case.register)
@@ -102,20 +103,26 @@ class Score:
 HALVES = {"open": open_stock, "former": former_stock, "noisy": noisy_stock, "sealed": sealed_stock}
 
 
+def cases_of(name: str, count: int, seed: int) -> Iterable[Case]:
+    """The cases of the set with this name."""
+    if name == "written":
+        return written_cases()
+    return cases(HALVES.get(name, partial(more_stock, name))(), count, seed)
+
+
 def measure(
     *, sealed: bool = False, half: str = "", count: int = 30, seed: int = 1, at: float = 0.3
 ) -> Score:
-    """The score on the half with this name: the open one, or with ``sealed`` the sealed one."""
+    """The score on the set named ``half``: the open one, or with ``sealed`` the held-out one."""
     half = half or ("sealed" if sealed else "open")
     score = Score()
-    stock = HALVES.get(half, partial(more_stock, half))
-    for case in written_cases() if half == "written" else cases(stock(), count, seed):
+    for case in cases_of(half, count, seed):
         score.add(case, at)
     return score
 
 
 def main() -> int:
-    """Prints totals; unless the half is sealed also kinds and misses on demand."""
+    """Prints totals; unless the set is held out also kinds and misses on demand."""
     parser = argparse.ArgumentParser(description="Detection quality on made-up UK case files.")
     which = parser.add_mutually_exclusive_group()
     which.add_argument("--former", dest="half", action="store_const", const="former")
@@ -123,21 +130,27 @@ def main() -> int:
     which.add_argument("--written", dest="half", action="store_const", const="written")
     which.add_argument("--more", dest="half", choices=more_stocks())
     which.add_argument(
-        "--sealed", dest="half", action="store_const", const="sealed", help="totals alone"
+        "--held-out",
+        "--sealed",
+        dest="half",
+        action="store_const",
+        const="sealed",
+        help="totals alone",
     )
     parser.set_defaults(half="open")
     parser.add_argument("--count", type=int, default=30, help="cases, of seven documents or more")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--at", type=float, default=0.3, help="proposals from this confidence on")
-    parser.add_argument("--kinds", action="store_true", help="counts by kind, not sealed")
-    parser.add_argument("--misses", default="", help="misses of a group or kind, not sealed")
+    parser.add_argument("--kinds", action="store_true", help="counts by kind, not held out")
+    parser.add_argument("--misses", default="", help="misses of a group or kind, not held out")
     parser.add_argument("--json", action="store_true")
     options = parser.parse_args()
     score = measure(half=options.half, count=options.count, seed=options.seed, at=options.at)
     if options.json:
         print(json.dumps({str(group): round(score.share(group), 5) for group in Group}))
         return 0
-    print(f"{options.half} half, {score.characters:,} characters")
+    name = "held-out" if options.half == "sealed" else options.half
+    print(f"{name} set, {score.characters:,} characters")
     for group in Group:
         wanted = sum(n for (which, _), n in score.wanted.items() if which is group)
         target = f"target {TARGETS[group]:.3f}" if group in TARGETS else ""

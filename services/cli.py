@@ -279,20 +279,20 @@ def _register_option(command: Any) -> Any:
 @click.argument("file", type=click.File("r", encoding="utf-8"), default="-")
 def detect(register: Path, file: Any, *, as_json: bool) -> None:
     """Find what identifies somebody in plain text."""
+    from services.redaction.detection import detection
     from services.redaction.detectors import spans_to_json
-    from services.redaction.detectors.plugged import detecting
     from services.redaction.domain.register import load_register
     from shared.settings import load_settings
 
     loaded = load_register(register.read_bytes())
     text = file.read()
-    find = detecting(load_settings().detectors)
+    find = detection(load_settings().detectors)
     found = spans_to_json(text, find(text, loaded))
     if as_json:
         click.echo(json.dumps(found, ensure_ascii=False))
         return
     for span in found["spans"]:
-        click.echo(f"{span['start']}-{span['end']}\t{span['label']}\t{span['confidence']:.2f}")
+        click.echo("{start}-{end}\t{label}\t{confidence:.2f}\t{rule}".format_map(span))
 
 
 @cli.command()

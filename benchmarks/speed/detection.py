@@ -21,8 +21,9 @@ def lockgate(kind: str, size: int, entries: int) -> Result:
 
     ``ready`` are the seconds that making the register's tables takes, once in a process.
     """
-    from services.redaction.detectors import detect  # noqa: PLC0415 - not when Presidio is measured
+    from services.redaction.detection import detection  # noqa: PLC0415 - not for Presidio
 
+    detect = detection()
     texts, register = _texts(kind, size), material.register(entries)
     detect("warm", material.register(1))
     _, ready = cost_of(lambda: detect("warm", register))
@@ -32,8 +33,9 @@ def lockgate(kind: str, size: int, entries: int) -> Result:
 
 def whole(size: int, entries: int) -> Result:
     """The same on one text of so many characters."""
-    from services.redaction.detectors import detect  # noqa: PLC0415 - not when Presidio is measured
+    from services.redaction.detection import detection  # noqa: PLC0415 - not for Presidio
 
+    detect = detection()
     text = "\n".join(material.notes(min(size, 1_000_000)))
     text = (text * (1 + size // len(text)))[:size]
     register = material.register(entries)
@@ -96,8 +98,9 @@ def quality(half: str, count: int) -> Result:
 def judgments(file: str) -> Result:
     """Annotated court judgments, the applicant as register, every proposal taken."""
     from benchmarks import detect_tab  # noqa: PLC0415 - brings the detectors
-    from services.redaction.detectors import detect  # noqa: PLC0415
+    from services.redaction.detection import detection  # noqa: PLC0415
 
+    detect = detection()
     score = detect_tab.Score()
     for document in detect_tab.documents(Path(file), "all"):
         score.add(document, detect(document["text"], detect_tab.register_for(document)))

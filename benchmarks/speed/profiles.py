@@ -14,7 +14,7 @@ from typing import Any
 from benchmarks.speed import material
 from benchmarks.speed.documents import PANEL, without_engine
 from services.redaction import pipeline
-from services.redaction.detectors import detect
+from services.redaction.detection import detection
 from services.redaction.domain.labels import Labeller
 from services.redaction.proof.verify import verify_files
 from services.redaction.readers.client import read_document, render_pages
@@ -22,6 +22,7 @@ from services.redaction.readers.program import main as read_program
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.ports.source import BytesSource
 
+detect = detection()
 _TOP = 8
 _PROJECT = f"{Path(__file__).resolve().parents[2]}/"
 

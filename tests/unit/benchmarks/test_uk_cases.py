@@ -243,14 +243,17 @@ def test_a_stock_says_how_many_careful_scans_there_are() -> None:
     assert sum(kind.endswith(", scanned") for kind in kinds) == FORMER["careful_scans"] == 2
 
 
-def test_misses_of_the_sealed_half_are_never_shown(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize("flag", ["--held-out", "--sealed"])
+def test_misses_of_the_held_out_set_are_never_shown(
+    flag: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """Only totals are told, whatever else is asked for."""
-    asked = ["detect_uk", "--sealed", "--count", "1", "--misses", "all", "--kinds"]
+    asked = ["detect_uk", flag, "--count", "1", "--misses", "all", "--kinds"]
     monkeypatch.setattr("sys.argv", asked)
     assert main() == 0
-    assert len(capsys.readouterr().out.splitlines()) == 1 + len(Group)
+    lines = capsys.readouterr().out.splitlines()
+    assert len(lines) == 1 + len(Group)
+    assert lines[0].startswith("held-out set, ")
 
 
 def test_a_stock_survives_being_sealed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

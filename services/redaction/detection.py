@@ -1,0 +1,18 @@
+"""What "detect" means for the service, the commands and the benchmarks.
+
+Lockgate's own detectors, then an operator's recognisers, then whatever else the verifier would
+stop. It stands outside ``detectors``, which knows nothing of the verifier.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.redaction.detectors.plugged import detecting
+from services.redaction.disputed import with_disputed
+from services.redaction.domain.spans import Detect
+
+
+def detection(factories: Sequence[str] = ()) -> Detect:
+    """Detection with the recognisers that ``factories`` make; Invalid if one cannot be made."""
+    return with_disputed(detecting(factories))
