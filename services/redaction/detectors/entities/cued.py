@@ -17,7 +17,7 @@ from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -52,7 +52,7 @@ _WORK = words(
     lunch breakfast dinner tea home time bed bath christmas easter face eye body mind head hand best first second third last
     next final good great little free high low full part half both all each other same one two three four five six seven eight nine ten"""
 )
-_WORK |= heads.PLAIN | heads.RELATIONS | _ROLE_WORDS | MONTH_NAMES | TITLES
+_WORK |= heads.PLAIN | cues.RELATIONS | _ROLE_WORDS | MONTH_NAMES | TITLES
 _WORK |= words(
     "monday tuesday wednesday thursday friday saturday sunday i he she they it we you his her their this that there"
 )
@@ -116,7 +116,7 @@ _HOUSE = re.compile(
 )
 _THEIR_HOUSE = re.compile(r" ?(?P<v>\d{1,4}[A-Za-z]?)(?=\))")
 _RESIDENT = re.compile(
-    r"(?<![A-Za-z])(?:(?:Mr|Mrs|Ms|Miss|Mx|Dr)\.? )?(?:[A-Z][a-z'-]+ )*(?P<v>[A-Z][a-z'-]+)$"
+    rf"(?<![A-Za-z])(?:{cues.TITLE_AS_WRITTEN}\.? )?(?:[A-Z][a-z'-]+ )*(?P<v>[A-Z][a-z'-]+)$"
 )
 _JUNCTION = re.compile(r" (?P<v>J\d{1,2}A?)(?![\w/-])")
 _ROAD = re.compile(
@@ -242,14 +242,11 @@ _cue("patron", " st |\nst |(st | st. | saint |\nsaint ")
 _cue("our lady", " our lady")
 _cue("called", " called| named| name of")
 _cue("called-small", " called| named")
+_cue("kin", "|".join(sorted(cues.KIN)))
 _cue(
     "kin",
-    "uncle|auntie|aunty|aunt|nana|nanny|nannie|granny|gran|nan|grandad|granddad|grandpa|"
-    "grandma|cousin|coach|pastor|brother|sister|stepdad|step-dad|stepmum|step-mum|bishop|"
-    "imam|ustadh|ustaz|taid|nain|opa|oma|babcia|dziadek|nani|dadi|godmother|godfather|"
-    "childminder|boyfriend|girlfriend|mate|neighbour|lodger|watch manager|crew manager|"
-    "station manager|process server|friend|husband|wife|son|daughter|stepson|stepdaughter|"
-    "twin",
+    "coach|pastor|bishop|imam|ustadh|ustaz|taid|nain|opa|oma|babcia|dziadek|nani|dadi|childminder|"
+    "mate|neighbour|lodger|watch manager|crew manager|station manager|process server|friend",
 )
 _cue("big", " big| little| lil| lil'| mad| fat| skinny| tall| mini")
 _cue(
@@ -321,10 +318,11 @@ _cue(
     "officer|nurse|hca|midwife|matron|paramedic|s/n|health visitor|social worker|coach|"
     "emt|odp|anp|para|deaconess|apostle|elder|m/w|r/n|cmw|cpn|amhp|chaperone|mentor|pastor",
 )
+_cue("told", "|".join(sorted(cues.SPEAKS_TO - {"called"})))  # "called" has a kind of its own
 _cue(
     "told",
-    "informed|notified|alerted|emailed|messaged|texted|thanked|reminded|briefed|interviewed|updated|asked|told|rang|phoned|spoke to|"
-    "spoke with|spoken to|liaised with|handed over to|discussed with|sent to|staff member|cover is|text from|email from|call from",
+    "notified|alerted|thanked|reminded|briefed|interviewed|updated|spoke to|spoke with|spoken to|"
+    "liaised with|handed over to|discussed with|sent to|staff member|cover is|text from|email from|call from",
 )
 _cue(
     "served",
@@ -347,25 +345,17 @@ _cue(
     " on scene| at scene| en route| resuming| sights| despatched| dispatched| attending| assigned| deployed| states|"
     " reports| requests| resumes| clear| committed",
 )
-_cue(
-    "kin-is",
-    "father is|mother is|dad is|mum is|sister is|brother is|partner is|boyfriend is|girlfriend is|"
-    "baby is|son is|daughter is|husband is|wife is|name is|father was|mother was|name was|"
-    "uncle is|aunt is|cousin is|nan is|friend is|carer is",
-)
-_cue("kin-letter", "uncle|auntie|aunty|aunt|nana|nanny|nan|grandad|cousin|miss|sir|mummy|daddy")
+_cue("kin-is", "|".join(f"{kin} is" for kin in sorted(cues.KIN)))
+_cue("kin-is", "name is|father was|mother was|name was|friend is|carer is")
+_cue("kin-letter", "|".join(sorted(cues.KIN_TITLES | {"miss", "sir"})))
 _cue("ward", "ward")
 _cue("custody", "do|oic|dso|sio|dsu|cso|bwv:")
 _cue("typed", "ref|reference|signed|dictated by|typed by")
 _cue("by", " by")
 _cue("by-letters", " by")
 _cue("with", " with| by| told| rang| spoke to")
-_cue(
-    "owner",
-    "'s mum|'s dad|'s mother|'s father|'s nan|'s gran|'s brother|'s sister|'s auntie|'s aunt|"
-    "'s uncle|'s cousin|'s boyfriend|'s girlfriend|'s partner|'s husband|'s wife|'s house|"
-    "'s flat|'s son|'s daughter|'s baby|'s mate|'s friend|'s parents",
-)
+_cue("owner", "|".join(f"'s {kin}" for kin in sorted(cues.KIN)))
+_cue("owner", "'s house|'s flat|'s mate|'s friend|'s parents")
 _cue(
     "trade",
     " the roofer| the plumber| the builder| the landlord| the dealer| the lodger|"

@@ -13,6 +13,7 @@ from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.context import ACRONYMS, VERBS
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS as EVERY_ACRONYM
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
@@ -50,10 +51,6 @@ _KEY = re.compile(  # "MO = Moses Oyelaran"
 _LEGEND = re.compile(
     r"(?<![\w/])(?P<v>[A-Z][A-Za-z]?[A-Z]) ?= ?(?:[Tt]he |[Hh]is |[Hh]er )?"
     r"(?P<who>[A-Za-z][a-z]+)(?![A-Za-z])"
-)
-_KIN = words(
-    """mum mother dad father sister brother twin nan gran aunt uncle cousin stepdad stepmum partner
-    boyfriend girlfriend"""
 )
 # Posts that a minute gives things to do, whoever holds them.
 _ANY_POST = words("GP HV SW SN PC DC HT SS MH DSL DHT AHT SIO CSC EDT MASH")
@@ -101,7 +98,7 @@ def _legend(text: str) -> Iterator[str]:
             continue
         letters, who = key["v"], key["who"].lower()
         named = who in GIVEN_NAMES and key["who"][0] == letters[0]
-        kin = who in _KIN and who[0].upper() != letters[0] and letters not in EVERY_ACRONYM
+        kin = who in cues.KIN and who[0].upper() != letters[0] and letters not in EVERY_ACRONYM
         if named or kin:
             yield letters
 

@@ -14,6 +14,7 @@ from itertools import chain
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.wordlist import words
@@ -23,18 +24,18 @@ from services.redaction.domain.spans import Category, Reason, Span
 _LETTER = re.compile(r"[B-HJ-Z](?=[ ',.;\n]|\Z)(?:(?<=[ \"\n(].)|(?<=\A.))")
 # What only somebody does or has.
 _ACTS = re.compile(
-    r" (?:said|says|told|tells|thinks|wants|wanted|asked|asks|was|is|has|had|did|does|went|came|lives|lived|likes|loves|hates"
-    r"|feels|felt|seemed|seems|looked|looks|rang|called|texted|cried|refused|stated|disclosed|reports|reported|denied|denies"
+    rf" (?:{cues.any_of(cues.SPEAKS)}|thinks|wants|wanted|was|is|has|had|did|does|went|came|lives|lived|likes|loves|hates"
+    r"|feels|felt|seemed|seems|looked|looks|called|cried|refused|reports|reported|denies"
     r"|attended|presented|arrived|slept|woke|ate|stayed|played|settled|kept|took|got|ran|left|sat|put|gave|needs|needed|hid|hit|bit|fell"
     r"|(?:doesn|didn|isn|wasn|hasn|wouldn|couldn)'?t|won't|wont|can't|cant|missing|absent|[a-z]{2,}[a-df-z]ed|up|late|home|upset|tired|poorly|tearful|quiet|unsettled|to be (?:seen|told|moved|placed|collected)"
-    r"|and (?:mum|dad|nan|[B-HJ-Z](?![A-Za-z])))(?![a-z])|'s (?=[a-z])|,? (?:mum|dad|mother|father|sister|brother|nan|gran)(?![a-z])|(?: [+&] |\+|&)[B-HJ-Z](?![A-Za-z])"
+    rf"|and (?:{cues.any_of(cues.KIN)}|[B-HJ-Z](?![A-Za-z])))(?![a-z])|'s (?=[a-z])|,? {cues.any_of(cues.KIN)}(?![a-z])|(?: [+&] |\+|&)[B-HJ-Z](?![A-Za-z])"
 )
 _TOLD = re.compile(
-    r"(?i:spoke to|told|asked|saw|met|visited|rang|called|seen with|lives with|contact with|on with|stays with|stayed with|staying with|left with|front of|keep|keeps|kept|leave|leaves|take|takes|collect|collects) $|(?<![A-Za-z])[B-HJ-Z] ?[+&] ?$"
+    rf"(?i:{cues.any_of(cues.SPEAKS_TO)}|spoke to|saw|met|visited|seen with|lives with|contact with|on with|stays with|stayed with|staying with|left with|front of|keep|keeps|kept|leave|leaves|take|takes|collect|collects) $|(?<![A-Za-z])[B-HJ-Z] ?[+&] ?$"
 )
 # "their daughter, L., was taken": how judgments speak of a child
 _KIN = re.compile(
-    r"(?<![A-Za-z])(?:child|(?i:daughters?|sons?|baby|twins?|girl|boy|brother|sister|mother|father|wife|husband|partner)),? $"
+    rf"(?<![A-Za-z])(?:child|(?i:{cues.any_of(cues.KIN)}|daughters|sons|twins|girl|boy)),? $"
 )
 _TIMED = re.compile(r"[:.][0-5]\d(?:hrs)? $")  # "14:20 R upset"
 _LEADS = words(
@@ -47,7 +48,7 @@ _LEADS = words(
 _LETTERED = re.compile(
     r"(?i:plan|option|part|section|appendix|child|adult|vitamin|vit|year|block|unit|room|flat|ward|class|grade|hepatitis|hep|strep|group|factor"
     r"|type|schedule|annexe?|level|tier|form|set|band|step|stage|point|table|figure|gate|bay|zone|row|exhibit|team|person|parent|special"
-    r"|category|criterion|column|item|question|sample|site|area|wing|entrance|route|bus|zone|the|an?|mr|mrs|miss|ms|dr) $"
+    rf"|category|criterion|column|item|question|sample|site|area|wing|entrance|route|bus|zone|the|an?|{cues.any_of(cues.PLAIN_TITLES)}) $"
 )
 _NAMES_ON = re.compile(r"\.? ?[A-Z][a-z]|[./-]?[A-Z\d]|(?<=[MF]) \d")
 
@@ -70,7 +71,7 @@ def lone_letters(text: str) -> Iterator[tuple[int, int, str]]:
             or _TIMED.search(text, max(0, at - 7), at)
         )
         acts = _ACTS.match(text, end + text.startswith(". ", end))
-        before_it = max(0, at - 14), at
+        before_it = max(0, at - 16), at
         if (led and acts) or _TOLD.search(text, *before_it) or _KIN.search(text, *before_it):
             people.add(text[at])
             yield at, end, text[at]
@@ -104,7 +105,7 @@ _ROW = re.compile(r"[A-Z](?<![\w/&.'-].)[A-Z](?:, ?[A-Z]{2}){2,}(?![\w/&-])")
 # Two or three capitals by themselves: "AB agrees", "exh WG/1", "Sent off. HL" at the end of a line.
 _LETTERS = re.compile(r"[A-Z](?<![\w/&.'-].)[A-Z]{1,2}(?=[ /\n]|$)")
 _ACTING = re.compile(
-    r" (?:agrees|agreed|brought|gave|took|came|cried|laughed|shouted|rang|says|said|told|asked|thinks|spoke to|called|phoned|emailed|texted|visited|met with|signed"
+    rf" (?:{cues.any_of(cues.SPEAKS)}|agrees|agreed|brought|gave|took|came|cried|laughed|thinks|spoke to|called|visited|met with|signed"
     r"|to (?:ring|chase|call|phone|email|speak|send|book|ask|check|update|contact|visit|write|complete))(?![a-z])"
 )
 # "21:49 4471 CALLER RANG BACK": who typed each entry of a log

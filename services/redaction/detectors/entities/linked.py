@@ -15,7 +15,7 @@ from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.context import VERBS, used_as_word
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.text.folding import lowered
@@ -32,10 +32,10 @@ _LINKS = (
 _LED = re.compile(rf"(?<![A-Za-z])(?:[A-Z][a-z]+\.? )?{CAPITAL}$")
 _LAST = re.compile(rf"t?{CAPITAL}(?: {CAPITAL})?(?![A-Za-z])")
 _TITLED_LINK = re.compile(r"(?:Mac|Nic|Mhic) an t?[A-Z][A-Za-z]+(?![A-Za-z])")
-_ACTS = words(
-    """thought said says told phoned rang texted asked attended stated shouted refused cried apologised disclosed wrote emailed
-    called arrived agreed summarised outlined updated queried raised confirmed noted added
-    explained reported collected visited thinks wants believes denied admitted threatened replied"""
+_ACTS = cues.SPEAKS | words(
+    """thought attended refused cried apologised wrote called arrived agreed summarised outlined
+    updated queried raised confirmed noted added reported collected visited thinks wants
+    believes admitted threatened"""
 )
 _WILL = tuple(
     f" {lead} {deed}"
@@ -53,10 +53,7 @@ _NO_SURNAMES = TITLES | MONTH_NAMES
 _IN_TIME = words(
     "in by since until till during of early late mid last next this every each the a an"
 )
-_KIN = words(
-    """mum mother dad father brother sister aunt auntie uncle nan gran nana grandma grandad son daughter baby partner
-    boyfriend girlfriend husband wife friend cousin twin stepdad stepmum niece nephew parents mam mate carer house flat"""
-)
+_KIN = cues.KIN | words("friend parents mate carer house flat")
 _ALONE = re.compile(
     r"(?:(?:^|[\n\t])(?:[ >*-]{0,4}|\[?\d{1,2}[:.]\d{2}\]? )|\d[:.]\d{2} |[-*] )([A-Z][a-z]+)$"
 )
@@ -92,8 +89,8 @@ _NEAR = 34
 
 def linked(text: str) -> Iterator[Span]:
     """Names whose parts a particle joins, that stand in a slot, or that an act or kin shows."""
-    for start, end, cues in standing("linked", lowered(text)):
-        for cue, kind in cues:
+    for start, end, kinds in standing("linked", lowered(text)):
+        for cue, kind in kinds:
             if text.startswith(cue, start):
                 yield from _READ[kind](text, start, end)
     yield from _placed(text)
@@ -134,7 +131,7 @@ def _acting(text: str, start: int, end: int) -> Iterator[Span]:
         yield _person(pair.start(), pair.end(), 0.6)
 
 
-_NOBODY = _NO_SURNAMES | heads.BODIES | heads.RELATIONS | LINKING | frozenset(heads.ROLES)
+_NOBODY = _NO_SURNAMES | heads.BODIES | cues.RELATIONS | LINKING | frozenset(heads.ROLES)
 _NOBODY |= words("it we us me also still as no or is be")  # "It noted", "Also said"
 
 
@@ -180,7 +177,7 @@ def _owner(text: str, start: int, end: int) -> Iterator[Span]:
     if then and then.group() in _KIN:
         owner = _OWNER.search(text, max(0, start - 24), start)
         low = owner.group(1).lower() if owner else ""
-        if owner and (low in GIVEN_NAMES or not (ordinary(low) or low in heads.RELATIONS)):
+        if owner and (low in GIVEN_NAMES or not (ordinary(low) or low in cues.RELATIONS)):
             yield _person(owner.start(), owner.end(), 0.5)
 
 

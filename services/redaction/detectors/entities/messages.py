@@ -13,6 +13,7 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 
@@ -20,9 +21,10 @@ _MESSAGE = re.compile(
     r"\n(?:[^\n:]{0,24}\d[.:]\d\d\S{0,4}[ -]{0,3})?([A-Za-z][A-Za-z0-9_.]{1,15}): ([^\n]+)"
 )
 _OPENS = re.compile(r"(?:^|[.!?,] |\bn |\band )([a-z]{3,9})(?= ([a-z']+))")
-_DOES = words(
-    """u ur will is was said says told has got came went knows thinks wants wont cant didnt isnt aint wasnt doesnt hasnt hit took lives rang
-    tryna gonna saw left hates likes loves keeps kept needs reckons bought sold owes pays paid stays stayed works chatting"""
+_DOES = cues.SPEAKS | words(
+    """u ur will is was has got came went knows thinks wants wont cant didnt isnt aint wasnt doesnt
+    hasnt hit took lives tryna gonna saw left hates likes loves keeps kept needs reckons bought
+    sold owes pays paid stays stayed works chatting"""
 )
 _DOING = re.compile(r"[a-z]{3,}ing?$")
 _CHAT = words(

@@ -17,7 +17,7 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -34,7 +34,7 @@ _LED = heads.ROLE_NOUNS | words(
     driver escort caller informant carer carers names name seen came there involved who maker taker buddy escorts staffing panel initials
     responsible kids children sons daughters grandchildren twins brothers sisters cousins nephews nieces occupants tenants contributors observers students cover covering professionals people family agreed discussed"""
 )
-_POSTS = heads.ROLE_NOUNS | heads.RELATIONS
+_POSTS = heads.ROLE_NOUNS | cues.RELATIONS
 _WHOSE = words("staff who people witnesses professionals")
 _NOT_LED = words(
     "referred sent moved transferred discharged admitted relates relating due according next"
@@ -44,7 +44,7 @@ _VALUE = re.compile(r"[ \t]*(?:\n[ \t]{0,3}(?:[-*] )?)?(?=[A-Z\"'(])")
 _STOP = re.compile(r"\n|[.!?;] +(?=[A-Z])|$")
 _PIECE = re.compile(r"(?:(?! and | - | with | from | to )[^,;/&+|\t()\n.]|\.(?! ))+")
 _LEAD = re.compile(
-    r"(?:(?:and|with|from|to|[-*\"'.]|the) ?)+|(?i:aunt(?:y|ie)?|uncle|nana?|nanny|gran(?:dad|ny)?|pastor|cousin) "
+    rf"(?:(?:and|with|from|to|[-*\"'.]|the) ?)+|(?i:{cues.any_of(cues.KIN_TITLES)}|pastor) "
 )
 _NAMED = re.compile(
     r"[A-Z][a-z]+(?:[-'][A-Z][a-z]+)?(?: (?:[A-Z]\.?|[A-Z][a-z]*(?:[-'][A-Z][a-z]+)?)){0,2}"

@@ -29,7 +29,7 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.places import TOWNS
@@ -60,7 +60,7 @@ _RARELY_ALONE = _PLACES_TOO | _OPENS_TOO | words("art justice major honour honor
 
 _POSTS = heads.WORKERS | heads.ROLE_NOUNS
 _POSTS |= words("hos rm rn con recorder driver volunteer colleague associate")
-_LEADS = _POSTS | heads.RELATIONS
+_LEADS = _POSTS | cues.RELATIONS
 _LEADS |= words(
     """by cc fao attn d/w countersigned signed authorised cover charge nee male female man woman co-defendant cellmate brothers sisters
     half-brothers half-sisters"""
@@ -90,7 +90,7 @@ _TAKES_PART = re.compile(
 )
 _DID = re.compile(rf"{_DOES.pattern}| [KQ]C\b")
 _TITLE_OF = re.compile(r"[A-Z][a-z]+ of \Z")
-_OF_KIN = re.compile(rf"'s (?:{'|'.join(sorted(heads.RELATIONS))})(?![a-z])")
+_OF_KIN = re.compile(rf"'s (?:{'|'.join(sorted(cues.RELATIONS))})(?![a-z])")
 _OF_A_THING = re.compile(r"-|'s [A-Z]| \d(?![\d,.])")  # "Cooper's Hill", "Autumn 1"
 
 

@@ -17,7 +17,7 @@ from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -55,7 +55,7 @@ OPENERS = words(
 """With these a sentence begins, and their capital says nothing: "As Amelia was asleep"."""
 
 NEVER_LAST = NO_NAME - (
-    CARE_WORDS - heads.PLAIN - heads.RELATIONS - heads.WORKERS - WEEKDAYS - TITLES - LINKING
+    CARE_WORDS - heads.PLAIN - cues.RELATIONS - heads.WORKERS - WEEKDAYS - TITLES - LINKING
 )
 """Those of ``NO_NAME`` that are no surname even beside a given name; "Mould" and "Hurt" are."""
 _TITLES = TITLES - PARTICLES

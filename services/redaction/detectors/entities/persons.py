@@ -13,7 +13,7 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary, spare_name
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -47,7 +47,7 @@ _CALLED_AFTER = re.compile(
     r"(?:'s?)? (?:Law|law|Rule|rule|[Ss]yndrome|[Dd]isease|[Dd]isorder|[Pp]alsy|[Ll]ymphoma)(?![a-z])"
     r"| (?:[Cc]oma [Ss]cale|[Ss]cale|[Ss]core|[Rr]eflex|[Cc]ompeten(?:t|ce)|[Cc]riteria|[Ii]nventory|[Bb]asket|[Aa]ssessment [Tt]ool)(?![a-z])"
 )
-_COUPLE = re.compile(r"(?<![A-Za-z])(?:Mr|Mrs|Ms|Miss|Dr)\.? (?:and|&) $")
+_COUPLE = re.compile(rf"(?<![A-Za-z]){cues.TITLE_AS_WRITTEN}\.? (?:and|&) $")
 _ALSO_KNOWN = re.compile(r"(?i)(?<![a-z])(?:aka|a\.k\.a\.|alias|nicknamed|goes by)[ :]*[\"']?$")
 _NEVER_SURNAMES = context.VERBS | words(
     """also been come does each even from have here into just know like made many more most much
@@ -56,7 +56,7 @@ _NEVER_SURNAMES = context.VERBS | words(
 )
 _NICKED = words("aka a.k.a a.k.a. alias nicknamed by")
 _SHORTEST = 4  # letters of a word that is a surname beside an initial
-_NO_SURNAMES = heads.PLAIN | _ENDERS | TITLES | MONTH_NAMES | CARE_WORDS | heads.RELATIONS
+_NO_SURNAMES = heads.PLAIN | _ENDERS | TITLES | MONTH_NAMES | CARE_WORDS | cues.RELATIONS
 _NOBODYS = (
     _NO_SURNAMES
     | WEEKDAYS
@@ -73,10 +73,10 @@ _NEVER_INSIDE = (
     | (NOBODY - CARE_WORDS)
     | WEEKDAYS
     | heads.PLAIN
-    | heads.RELATIONS
+    | cues.RELATIONS
     | _RUNS_ON
 )
-_PLAIN_ONLY = (heads.PLAIN | heads.RELATIONS) - WORD_NAMES - words("friend neighbour parent cousin")
+_PLAIN_ONLY = (heads.PLAIN | cues.RELATIONS) - WORD_NAMES - words("friend neighbour parent cousin")
 _CARE_ONLY = CARE_WORDS - WORD_NAMES
 _AREA_WORDS = words(
     """town village green moor bridge heath end bottom top estate common wood woods side mills
@@ -84,14 +84,13 @@ _AREA_WORDS = words(
 )
 
 
-_WORD_OR_GIVEN = (WORD_NAMES | GIVEN_NAMES) - heads.PLAIN - heads.RELATIONS - _NEVER_SURNAMES
+_WORD_OR_GIVEN = (WORD_NAMES | GIVEN_NAMES) - heads.PLAIN - cues.RELATIONS - _NEVER_SURNAMES
 _DATED = re.compile(r",? (?:\d|half|to |until |and [A-Z])")
 _NAME_ENDS = frozenset(("\n", "", ",", ";", ".", ")", "\t", "|"))
 _FIELD_ENDS = frozenset(("\n", "", ",", ";", "\t", "|", "("))
 # "LOMAX": five capitals that can be said are no abbreviation
 _SAYABLE = re.compile(r"(?=.*[AEIOU].*[AEIOUY])(?!.*[^AEIOU]{3})[A-Z]{5}$")
 _NUMERALS = frozenset(("II", "III", "IV", "VI", "IX"))
-_POLITE = words("mr mrs ms miss mx")
 _PATRONS = words("lady lord sir dame father canon captain bishop archbishop duke earl")
 _SYLLABLES = words(
     "wing sing song sang fan fang feng pan hang kit win lung fat kin bun sun sum tin ping ho wan ling ming hung"
@@ -199,7 +198,7 @@ class PersonRules(BodyRules):
         end = self.tokens[first - 1].end
         beyond = _BEYOND.match(self.text, end)
         title = self.tokens[first - 1].low
-        if beyond and self._names_somebody(beyond, polite=title in _POLITE):
+        if beyond and self._names_somebody(beyond, polite=title in cues.POLITE_TITLES):
             role = heads.STAFF_TITLES.get(title) or self._role(at)
             category = Category.STAFF if role else Category.PERSON
             self._emit(self.tokens[at].start, beyond.end(), category, role or "Person", 0.85)

@@ -12,7 +12,7 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
@@ -54,7 +54,7 @@ LINKING = words(
 )
 """Words of a sentence that stand among the names that are words."""
 _NEVER_ALONE = (
-    LINKING | (heads.PLAIN | _ENDERS | TITLES | MONTH_NAMES | heads.RELATIONS) - WORD_NAMES
+    LINKING | (heads.PLAIN | _ENDERS | TITLES | MONTH_NAMES | cues.RELATIONS) - WORD_NAMES
 )
 HEADS_OF = words(
     """university court district municipality ministry province church bank college school
@@ -306,7 +306,7 @@ class Run:
     def _kin(self, at: int) -> bool:
         prior = self.prior if at == 0 else self.tokens[at - 1].low
         marks = self.marks if at == 0 else " "
-        return prior in heads.RELATIONS and marks in {
+        return prior in cues.RELATIONS and marks in {
             " ",
             ", ",
             " (",

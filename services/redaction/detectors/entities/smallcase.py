@@ -9,6 +9,7 @@ from collections.abc import Container, Iterable, Iterator
 from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.context import OWNS, VERBS
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.nations import FAITHS, HOME_PEOPLES, PEOPLES
@@ -27,9 +28,9 @@ _SMALL_TITLE = re.compile(
 )
 # Kin, or a form's label for a person.
 _KIN_BEFORE = re.compile(
-    r"(?<![A-Za-z])(?:mum|dad|mother|father|brother|sister|aunt|auntie|uncle|nan|gran|partner|boyfriend|girlfriend|son|daughter"
-    r"|friend|cousin|stepdad|stepfather|baby|our|called"
-    r"|named|known as|aka|name|signed|caller|lady|mrs|miss|mr)[ ,:(-]{1,2}$"
+    rf"(?<![A-Za-z])(?:{cues.any_of(cues.KIN)}|friend|our|called"
+    rf"|named|known as|aka|name|signed|caller|lady"
+    rf"|{cues.any_of(cues.POLITE_TITLES)})[ ,:(-]{{1,2}}$"
 )
 _NO_SURNAMES = VERBS | words(
     """and or but who whose that which the an his her their its my our your in on at to for from
@@ -175,7 +176,7 @@ def small_given(text: str, small: frozenset[str]) -> Iterator[Span]:
         last = _LAST.match(text, end)
         if last and last.group(1) in AFTER.get(word, ()):
             continue  # "a teddy bear"
-        if _KIN_BEFORE.search(text, max(0, start - 14), start):
+        if _KIN_BEFORE.search(text, max(0, start - 16), start):
             yield _person((start, last.end() if last and _surname(last.group(1)) else end), 0.6)
         elif text.endswith(_ONE_OF_MANY, 0, start):
             continue  # "a sherry"

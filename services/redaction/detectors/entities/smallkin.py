@@ -14,6 +14,7 @@ from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.context import judge
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.tables.word_uses import DEEDS, DONE
@@ -22,14 +23,11 @@ from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 
-_KIN = words(
-    """mum mam mom dad uncle aunt auntie aunty nan nana gran grandad grandma sister brother cousin
-    boyfriend girlfriend partner mate stepdad stepmum neighbour bf gf bro sis"""
-)
+_KIN = cues.KIN | cues.CHAT_KIN | words("mate neighbour")
 _STAFF = words("sw ssw hv fsw pc dc sgt dr cpn midwife teacher keyworker paramedic nurse")
 _RANKS = frozenset(("pc", "dc", "sgt", "dr"))
 watch("smallkin", {f"{word} ": word for word in _KIN | _STAFF})
-watch("smallsaid", {f" {verb}": verb for verb in ("said", "says", "told", "reckons", "texted")})
+watch("smallsaid", {f" {verb}": verb for verb in sorted(cues.SPEAKS | {"reckons"})})
 _SAYER = re.compile(r"(?<![\w@'-])([a-z]{3,})$")
 _SAID = 0.42
 _WORD_NAMES = (FORENAMES | WORD_NAMES) - LINKING
@@ -37,10 +35,11 @@ _OWN = re.compile(r"(?<![a-z])(?:my|his|her|their|our|ur|your|the|me|ya) $")
 _NAMED = re.compile(r"([a-z]{3,})(?:'s)?(?![\w@'-])")
 _THEN = re.compile(r" ([a-z']+)")
 _ENDS = re.compile(r" ?(?:[.,;:!?)\n&+]|$)")
-_ACTS = words(
-    """said says told tells was is has had did does came comes went goes rang rings lives lived asked asks texted called phoned
-    arrived wants wanted got gets woke wont won't doesnt didnt isnt wasnt hasnt cant can't will would can might should could hates
-    likes loves reckons thinks knows knew keeps kept took takes picked dropped hit attended attending attd desp on off and"""
+_ACTS = cues.SPEAKS | words(
+    """was is has had did does came comes went goes rings lives lived called arrived wants wanted
+    got gets woke wont won't doesnt didnt isnt wasnt hasnt cant can't will would can might
+    should could hates likes loves reckons thinks knows knew keeps kept took takes picked
+    dropped hit attended attending attd desp on off and"""
 )
 _PLACED = words("in from at with who whos and n round over down up")
 _NO_NAMES = words(

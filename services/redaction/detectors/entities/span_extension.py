@@ -19,7 +19,7 @@ from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.structured.ocr_repair import mended
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
@@ -30,7 +30,7 @@ _LINE_END = re.compile(
     rf"\.?[ \t]{{0,2}}\n[ \t>]{{0,4}}((?:(?:{'|'.join(sorted(p for p in PARTICLES if len(p) > 1))}) ){{0,2}})({CAPITAL}|[0158][a-z]{{2,}})(?![A-Za-z])"
 )
 # what stands behind a name: "SOLANKI, Dhruv (Master)", "Deborah Lanyon KC"
-_TITLE_LAST = re.compile(r" (?:\((?:Mr|Mrs|Ms|Miss|Mx|Master|Mstr|Dr)\.?\)|[KQ]C(?![\w]))")
+_TITLE_LAST = re.compile(rf" (?:\((?:{cues.TITLE_AS_WRITTEN}|Master|Mstr)\.?\)|[KQ]C(?![\w]))")
 # what a ward calls a child who has no first name yet: "Twin 2 Hart"
 _BORN = re.compile(
     r"(?<![A-Za-z])(?:Twin (?:[12]|II?|One|Two)|Triplet [1-3]|(?:Baby|Infant) (?:[Bb]oy|[Gg]irl)) $"
@@ -211,7 +211,7 @@ _MAY_LEAD = (
     - TITLES
     - WEEKDAYS
     - heads.PLAIN
-    - heads.RELATIONS
+    - cues.RELATIONS
     - VERBS
     - words("dear call chase page mark will grant sue ring bill christmas easter")
 )

@@ -11,7 +11,7 @@ from itertools import chain
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.context import busy
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES
@@ -45,7 +45,7 @@ _EVERYBODY = words(
     """all both team everyone everybody colleague colleagues sir madam mum dad folks guys parents parent carers carer there panel
     members member chair judge head me you unknown admin group number home work mobile new old girls boys ladies gents friends friend teams governors partners professionals applicant"""
 )
-_KNOWN = heads.FIELDS | heads.RELATIONS | frozenset(heads.ROLES)
+_KNOWN = heads.FIELDS | cues.RELATIONS | frozenset(heads.ROLES)
 _ANYBODY = _EVERYBODY | _KNOWN
 _SHORTEST_CHAT = 2
 
@@ -99,7 +99,7 @@ def _is_remark(sender: re.Match[str]) -> bool:
 def _somebody(label: str) -> bool:
     """Whether a label can only stand for a person: kin, a given name, a word that is no word."""
     return any(
-        low in heads.RELATIONS or _no_word(low) for low in map(str.lower, _NAMED.findall(label))
+        low in cues.RELATIONS or _no_word(low) for low in map(str.lower, _NAMED.findall(label))
     )
 
 

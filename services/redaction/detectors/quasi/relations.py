@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import by_word, leading
@@ -22,12 +23,8 @@ _NUMBER = (
     r"(?:[1-9]|1[0-9]|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen)"
 )
 _ORDER = r"(?:first|second|third|fourth|fifth|sixth|seventh|eighth|ninth|tenth|eldest|oldest|youngest|middle|last|1st|2nd|3rd|[4-9]th)"
-_NEAR_KIN = r"(?:mother|father|mum|mam|mom|dad|parents?|brother|sister|siblings?|son|daughter|child|children|partner|husband|wife|twin|baby)"
-_FAR_KIN = (
-    r"(?:(?:great[- ]?)?(?:grandmother|grandfather|grandparents?|grandma|grandad|granddad|grandson|granddaughter|grandchild(?:ren)?)"
-    r"|gran|granny|nan|nanna|nana|aunt(?:ie|y)?s?|great[- ]aunts?|great[- ]uncles?|uncles?|cousins?|nieces?|nephews?"
-    r"|girlfriend|boyfriend|fianc(?:e|ee)|godmother|godfather|lodger|neighbour)"
-)
+_NEAR_KIN = rf"(?:{cues.any_of(cues.NEAR_KIN)}|parents?|siblings|child|children)"
+_FAR_KIN = rf"(?:(?:great[- ]?)?(?:{cues.any_of(cues.FAR_KIN)}s?|grandchildren)|lodger|neighbour)"
 _PAST = r"(?:ex[- ](?:partners?|husband|wife|boyfriend|girlfriend)|exes|(?:former|previous|late|estranged|new|current|then) (?:partners?|husband|wife|boyfriend|girlfriend))"
 _MIXED = r"(?:(?:step|half)[- ]?(?:mother|father|mum|dad|brothers?|sisters?|siblings?|son|daughter|child(?:ren)?|grandmother|grandfather)|in(?:-laws?| laws)|(?:mother|father|brother|sister|son|daughter)[- ]in[- ]law)"
 _SIDE = r"(?:maternal|paternal|adoptive|biological|birth|natural)"
@@ -50,7 +47,7 @@ _HALVES = re.compile(
     rf"(?i)(?:(?:his|her|their|an?|the|{_NUMBER}) )?(?:(?:younger|older|elder|maternal|paternal) )?{_MIXED}(?![A-Za-z])"
 )
 _HELD = re.compile(
-    rf"(?i)(?:his|her|their|my|the child's|(?:mother|father|mum|dad){_S}) (?:(?:maternal|paternal|great|late|elderly|older|younger) ){{0,2}}{_FAR_KIN}(?![A-Za-z])"
+    rf"(?i)(?:his|her|their|my|the child's|{cues.any_of(cues.PARENTS)}{_S}) (?:(?:maternal|paternal|great|late|elderly|older|younger) ){{0,2}}{_FAR_KIN}(?![A-Za-z])"
 )
 _TWIN = re.compile(
     r"(?i)(?:(?:his|her|their|a|the|an?) )?(?:(?:identical|non-identical|surviving|unborn|older|younger|other|fraternal) )?(?:twins?|triplets?|quadruplets?)(?: (?:brothers?|sisters?|boys?|girls?|siblings?|babies|pregnancy|birth))?(?![A-Za-z])"
@@ -95,7 +92,7 @@ _RULES: dict[str, tuple[tuple[re.Pattern[str], int, float], ...]] = {
     "short": ((_SHORT, 0, 0.4),),
 }
 _KEYS: dict[str, tuple[str, ...]] = {
-    "chain": (*tuple(f"{k}{s}" for k in ("mother", "father", "mum", "dad", "brother", "sister", "sibling", "partner", "husband", "wife", "son", "daughter") for s in ("'s ", "s' ")), "parents' ", "parent's ", "child's ", "friend's ", "aunt's ", "uncle's ", "cousin's ", "boyfriend's ", "girlfriend's ", "twin's "),
+    "chain": (*tuple(f"{k}{s}" for k in sorted(cues.KIN) for s in ("'s ", "s' ")), "parents' ", "parent's ", "child's ", "friend's "),
     "side": ("maternal ", "paternal "),
     "blood": ("adoptive ", "biological ", "birth mother", "birth father", "birth parent", "birth sibling", "birth family", "natural mother", "natural father"),
     "mixed": ("half-", "half brother", "half sister", "half sibling", "stepm", "stepf", "stepd", "stepb", "steps", "step-", "step m", "step f", "step d", "-in-law", " in law"),

@@ -15,6 +15,7 @@ from services.redaction.detectors.scoring.context import VERBS
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.never_names import is_when
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
@@ -58,21 +59,18 @@ _BETWEEN = re.compile(
     r"|[\s,_+/\-(]{0,4}|[ \t\n]{1,2}(?:[a-z]\.? ?){1,2}[\s,]{0,2}|[._]|\) ?"
 )
 _LEAD = re.compile(
-    r"(?<![a-z0-9])(?:(?:mr|mrs|ms|miss|mx|dr|prof|professor|sir|lady|lord|dame|rev|master|mme|herr"
-    r"|frau)\.?[ \n\t]{1,2})?(?:[a-z]\.?[ -]?){0,3}\Z"
+    rf"(?<![a-z0-9])(?:{cues.any_of(cues.FORMAL_TITLES)}\.?[ \n\t]{{1,2}})?"
+    r"(?:[a-z]\.?[ -]?){0,3}\Z"
 )
-_TITLED = re.compile(r"(?<![a-z])(?:mr|mrs|ms|miss|mx|dr|prof)\.?[ \n\t]{1,2}\Z")
+_TITLED = re.compile(rf"(?<![a-z])(?:{cues.any_of(cues.PLAIN_TITLES)}|prof)\.?[ \n\t]{{1,2}}\Z")
 _WHOLE = frozenset((FormKind.FULL, FormKind.JOINED))
 _CAPITAL = re.compile(r"[A-Z]")
-_SMALL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|dr)\.? ([a-z]\.? )?")
+_SMALL_TITLE = re.compile(rf"{cues.any_of(cues.PLAIN_TITLES)}\.? ([a-z]\.? )?")
 _VERB_AFTER = re.compile(r" ([a-z]+)")
 _SHOUTS_ON = re.compile(r" [A-Z]{2}")
 _SMALL_LEADS = frozenset(("a", "i", "s", "m", "d"))
 _NO_INITIALS = 4  # letters in a row: more than initials are
-_TITLE_ENDS = frozenset(
-    title[-_NO_INITIALS:]
-    for title in ("miss", "prof", "professor", "lady", "lord", "dame", "master", "herr", "frau")
-)
+_TITLE_ENDS = frozenset(title[-_NO_INITIALS:] for title in cues.FORMAL_TITLES)
 _FARTHEST = 10  # "Khalid bin al Walid": two particles between
 # Short words that no initials are read from, whatever their letters: "KNOCKED ON WOOD".
 _WORDS = words(

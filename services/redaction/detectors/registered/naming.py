@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from services.redaction.detectors.registered.mentions import PERSONAL, Hit
 from services.redaction.detectors.registered.variants import FormKind
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Entry, EntryKind
 from services.redaction.domain.roles import is_professional
@@ -45,10 +46,8 @@ _TITLE_ALONE = re.compile(r"(?i)[a-z]+\.?\s+(?![a-z][. ])")
 _WHOSE = re.compile(r"[a-z]+(?: [a-z0-9])?['\u2019]s\b|\b(?:of|to|for)\b[^;]*")
 _YOUNG = words("child baby")
 _NOBODY: frozenset[int] = frozenset()
-_MALE = words("father dad grandfather brother uncle son husband stepfather boyfriend nephew male")
-_FEMALE = words(
-    "mother mum grandmother sister aunt daughter wife stepmother girlfriend niece female"
-)
+_MALE = cues.MALE_KIN | {"male"}
+_FEMALE = cues.FEMALE_KIN | {"female"}
 
 
 class Naming:

@@ -6,6 +6,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.text.windows import places
 from services.redaction.detectors.wordlist import words
 
@@ -18,9 +19,9 @@ _CUE = re.compile(
     r"|dear|love from|named|like|said|with|to|for|and|is)[ :\"'(]{1,3}$"
 )
 _THEN = re.compile(r" ([a-z]+)")
-_ACTS = words(
-    """said says told talked spoke asked wants wanted went came rang phoned texted cried laughed smiled shouted ran felt
-    feels thinks thought likes loves hates refused stated disclosed described agreed lives lived plays played"""
+_ACTS = cues.SPEAKS | words(
+    """talked spoke wants wanted went came cried laughed smiled ran felt feels thinks thought likes
+    loves hates refused described agreed lives lived plays played"""
 )
 _CALLED = ("called ", "known as ")
 _TWO = re.compile(r"[\"']?([A-Z][a-z])(?![A-Za-z])")

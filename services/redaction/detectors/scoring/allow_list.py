@@ -17,7 +17,7 @@ from itertools import accumulate
 from services.redaction.detectors.scoring.case_citations import authorities
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.helplines import PRINTED
 from services.redaction.detectors.tables.household_names import HOUSEHOLD
@@ -151,11 +151,11 @@ _REPORTED = re.compile(r"r(?<=[^'s] r)eport(?:ed)? (?:on|into|that)")
 _REVIEWED = re.compile(r"(?:'s)?[a-z ,]{0,20} reviews?(?![a-z])")  # "the Munro and Casey reviews"
 _CITED = re.compile(r"'?s?,? \(?(?:1[89]|20)\d\d[a-c]?\)?|,? et al\b| and colleagues\b")
 _BEFORE = re.compile(r"([A-Za-z'-]+)\.? $")
-_POLITE = words("mr mrs ms miss dr")  # before a registered surname they mean that person
+_POLITE = cues.PLAIN_TITLES  # before a registered surname they mean that person
 _FIRST_NAME = re.compile(
     r"(?<![\w.'-])(?:(?P<word>[A-Z][a-z]{2,})|(?<![a-z] )(?P<initial>[A-Z]\.)) \Z"
 )
-_LED = TITLES | GIVEN_NAMES | heads.RELATIONS | frozenset(heads.ROLES)
+_LED = TITLES | GIVEN_NAMES | cues.RELATIONS | frozenset(heads.ROLES)
 _GIVEN_OR_WORDS = GIVEN_NAMES | WORD_NAMES
 _ALSO_GIVEN = frozenset(
     name for name in PUBLIC | TRADE if name.removesuffix("'s") in _GIVEN_OR_WORDS

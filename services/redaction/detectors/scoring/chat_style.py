@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_uses import AFTER, DEEDS, DONE, LEADS, QUALITIES
 from services.redaction.detectors.wordlist import words
@@ -70,18 +71,21 @@ _TAKEN = words("in out off back home up down over away from on round to at for i
 _INSIDE = words(
     "in into inside without per during through throughout across under within via amid despite"
 )
-_FEARED = words(
-    """scared afraid sick tired care proud terrified hold photo photos pic pics picture pictures jealous instead ahead rid
-    frightened mum dad friend mate mates custody think thinking thought heard hear front because cos behind nan because.
-    out fond wary parent parents brother sister mother father carer worker fault sake house statement account"""
+_FEARED = cues.KIN | words(
+    """scared afraid sick tired care proud terrified hold photo photos pic pics picture pictures
+    jealous instead ahead rid frightened friend mate mates custody think thinking thought heard
+    hear front because cos behind because. out fond wary parent parents carer worker fault sake
+    house statement account"""
 )
-_FINITE = words(
-    """said says told tells was is are were has had did does came went comes goes rang rings hit hits cried lives lived asked asks texted
-    called calls phoned refused arrived wants wanted got gets woke wakes ran runs shouted shouts punched kicked slapped threatened
-    stayed slept sleeps hates likes loves feels felt thinks knows knew keeps kept needs seems seemed looked looks took takes made makes gave
-    gives threw throws broke saw sees left leaves started starts stopped stops ate eats drank bit bites grabbed smashed reckons
-    doesn didn isn wasn hasn don won doesnt didnt isnt wasnt hasnt doesn't didn't isn't wasn't hasn't aint ain't cant can't wont won't
-    couldnt wouldnt would could should must might can will still never always only not n and wasn't"""
+_FINITE = cues.SPEAKS | words(
+    """was is are were has had did does came went comes goes rings hit hits cried lives lived
+    called calls refused arrived wants wanted got gets woke wakes ran runs shouts punched kicked
+    slapped threatened stayed slept sleeps hates likes loves feels felt thinks knows knew keeps
+    kept needs seems seemed looked looks took takes made makes gave gives threw throws broke saw
+    sees left leaves started starts stopped stops ate eats drank bit bites grabbed smashed
+    reckons doesn didn isn wasn hasn don won doesnt didnt isnt wasnt hasnt doesn't didn't isn't
+    wasn't hasn't aint ain't cant can't wont won't couldnt wouldnt would could should must might
+    can will still never always only not n and"""
 )
 _ACTS = _FINITE - words("and n not still only always never")
 _MAY_END = words(
@@ -97,8 +101,10 @@ _BY_NAME = words(
     "not and n about on for at with in from that when if not so but today tonight yesterday tomorrow again now later who please pls plz xx first"
 )
 _ALONE = words("will may")
-_CALLED = words(
-    "tell told ask asked ring rang call called text texted txt msg phone phoned see seen saw with got from for hi hey hello miss love luv hate wheres whos hows its is was give give. bro mum dad nan uncle aunty auntie cousin n wiv wid wit w w/ wi"
+_CALLED = cues.KIN_TITLES | words(
+    """tell told ask asked ring rang call called text texted txt msg phone phoned see seen saw with
+    got from for hi hey hello miss love luv hate wheres whos hows its is was give give. bro n
+    wiv wid wit w w/ wi"""
 )
 
 

@@ -11,42 +11,40 @@ from services.redaction.detectors.scoring.lowercase import SPOKE_TO, small_name
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS, never_name
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed, ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.word_uses import AFTER
 from services.redaction.detectors.text.windows import places
 from services.redaction.detectors.wordlist import words
 
-VERBS = words(
-    """said says told tells stated states reported reports disclosed discloses described
-    describes denied denies admitted admits alleged alleges confirmed confirms explained
-    explains asked asks replied replies answered added was were is has had does did do lives
-    lived attended attends presented presents appeared appears arrived arrives left leaves
-    went goes came comes became becomes ran runs moved moves stayed stays slept refused
-    refuses agreed agrees felt feels seemed seems looked looks wanted wants needs needed likes
-    liked loves loved hates hated enjoys enjoyed cried cries hit hits kicked punched slapped
-    pushed shouted screamed swore threatened texted phoned rang called messaged contacted
-    emailed visited met spoke speaks talked talks engaged disengaged missed collected dropped
-    brought took takes gave gives got gets made makes told moved started starts stopped
-    continues continued remains remained shared shares can could would should must might wore
-    wears sustained suffered died born turned turns played plays sat stood walked woke ate
-    drank used uses struggles struggled raised raises completed spent returned returns reached
-    believes believed thinks thought knows knew saw sees heard hears worries worried whose who
-    aged outlined summarised noted advised suggested clarified highlighted updated informed
-    recommended requested proposed offered acknowledged apologised disagreed emphasised observed
-    chaired queried wrote writes drew kept sent bought threw grabbed declined insisted claimed commented mentioned remarked complained
-    reviewed examined assessed weighed measured checked praised reminded noticed supported escorted drove drives fetched held
-    holds cut found shows showed works worked prescribed administered supervised supervises cancelled booked completed emailed
-    texts rings visits collects brings keeps helped helps cooked tidied searched handed signed opened closed locked carried
-    followed chased interviewed arrested cautioned searched restrained comforted changed fed bathed dressed hugged"""
+VERBS = cues.SPEECH | words(
+    """was were is has had does did do lives lived attended attends presented presents appeared
+    appears arrived arrives left leaves went goes came comes became becomes ran runs moved moves
+    stayed stays slept refused refuses agreed agrees felt feels seemed seems looked looks wanted
+    wants needs needed likes liked loves loved hates hated enjoys enjoyed cried cries hit hits
+    kicked punched slapped pushed screamed swore threatened visited met spoke speaks talked
+    talks engaged disengaged missed collected dropped brought took takes gave gives got gets
+    made makes started starts stopped continues continued remains remained shared shares can
+    could would should must might wore wears sustained suffered died born turned turns played
+    plays sat stood walked woke ate drank used uses struggles struggled raised raises completed
+    spent returned returns reached believes believed thinks thought knows knew saw sees heard
+    hears worries worried whose who aged outlined summarised noted advised suggested clarified
+    highlighted updated recommended requested proposed offered acknowledged apologised disagreed
+    emphasised observed chaired queried wrote writes drew kept sent bought threw grabbed
+    declined insisted claimed commented mentioned remarked complained reviewed examined assessed
+    weighed measured checked praised reminded noticed supported escorted drove drives fetched
+    held holds cut found shows showed works worked prescribed administered supervised supervises
+    cancelled booked texts rings visits collects brings keeps helped helps cooked tidied
+    searched handed signed opened closed locked carried followed chased interviewed arrested
+    cautioned restrained comforted changed fed bathed dressed hugged"""
 )
-BEFORE_PERSON = words(
-    """with to from by and for that saw told asked met visited called named contacted phoned rang
-    spoke about of called texted said mother mum father dad brother sister child baby son
-    daughter aunt uncle nan gran grandmother grandfather cousin partner boyfriend girlfriend
-    husband wife friend twin sibling pupil patient applicant boy girl niece nephew stepfather
-    stepmother hi hello dear re name forename surname known as informed notified alerted emailed messaged
-    texted reminded thanked briefed interviewed"""
+BEFORE_PERSON = (
+    cues.KIN
+    | cues.SPEAKS_TO
+    | words("""with to from by and for that saw met visited named spoke about of said child friend pupil
+    patient applicant boy girl hi hello dear re name forename surname known as notified alerted
+    reminded thanked briefed interviewed""")
 )
 _DETERMINERS = words(
     """the a an this that these those my your his her its our their no any some every each in of
@@ -185,8 +183,8 @@ _NOT_THERE = re.compile(
 )
 # "Stones mother": what only somebody has, after a name without its apostrophe
 OWNS = re.compile(
-    r" (?:mum|mother|mam|dad|father|nan|gran|brother|sister|partner|boyfriend|girlfriend|house|flat|room|phone|bike|bedroom|school|teacher"
-    r"|birthday|bag|coat|cot|inhaler|son|daughter|baby)(?![a-z])"
+    rf" (?:{cues.any_of(cues.KIN)}|house|flat|room|phone|bike|bedroom|school|teacher"
+    r"|birthday|bag|coat|cot|inhaler)(?![a-z])"
 )
 _OWNERS_AFTER = words("its it's off with from at by on of for hi is")  # "hi its hopes mum"
 # "Hope in at 8.50 no coat"
@@ -195,7 +193,7 @@ _CAME_OR_WENT = re.compile(
 )
 _MEANT = re.compile(
     r"(?:number|address|details|concern|concerns|concerned|worried|worries|worry|birthday|referral|appointment|place|medication"
-    r"|mother|father|mum|dad|nan|carer|carers|parents|message|letter|email|account|taken|statement|call|text|looking|caring|cares?"
+    rf"|{cues.any_of(cues.KIN)}|carer|carers|parents|message|letter|email|account|taken|statement|call|text|looking|caring|cares?"
     r"|collected|seen|told|asked|spoken|present|cot|bed|clothes|home|contact) (?:for|from|to|by|about|around|and) $"
 )
 
@@ -495,25 +493,15 @@ _POSTS = words(  # people as well: "GP rang" says nothing of somebody registered
 )
 _TOLD = re.compile(r"(?i)(?<![a-z])(?:spoken? to|told|asked|saw|hugged|hit) $")
 _ONLY_A_PERSON = re.compile(
-    r" (?:said|says|told|asked|pushed|hit|kicked|bit|cried|laughed|ran|slept|woke|ate|refused|wants|wanted"
+    rf" (?:{cues.any_of(cues.SPEAKS)}|pushed|hit|kicked|bit|cried|laughed|ran|slept|woke|ate|refused|wants|wanted"
     r"|thinks|feels|felt|went|came|lives|lived|stayed|played|alone|ok(?:ay)?|upset|tearful|asleep|awake)(?![a-z])"
-    r"|'s (?:mum|dad|mother|father|sister|brother|nan|gran|aunt|uncle|partner|room|coat|bag|phone|bed|teacher)(?![a-z])"
+    rf"|'s (?:{cues.any_of(cues.KIN)}|room|coat|bag|phone|bed|teacher)(?![a-z])"
 )
 _CLIENT = re.compile(r"(?i)(?<![a-z])(?:client|patient|pupil|child|yp):? $")
 _WITH_CHILDREN = re.compile(
     r" (?:\+|&|and) (?:\d |her |his |their )?(?:kids|children|baby|chn?)(?![a-z])"
 )
-_SPEAKS = (
-    " said",
-    " says",
-    " told",
-    " stated",
-    " disclosed",
-    " reported",
-    " asked",
-    " refused",
-    " wants",
-)
+_SPEAKS = tuple(f" {verb}" for verb in sorted(cues.SPEAKS | {"reported", "refused", "wants"}))
 _SMALL_INITIALS = re.compile(r"(?<![\w.'/@-])[a-z]{2,3}$")
 
 

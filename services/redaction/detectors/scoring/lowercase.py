@@ -12,32 +12,27 @@ import re
 from services.redaction.detectors.scoring.chat_style import addressed, apart, is_word, unkempt
 from services.redaction.detectors.scoring.never_names import never_name
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.word_uses import AFTER, DEEDS, SETS
 from services.redaction.detectors.wordlist import words
 
 DOUBTFUL = 0.45
 _PRESUMED = 0.35
-_KIN = words(
-    """mum mother dad father brother sister aunt auntie uncle nan gran nana grandma grandad son
-    daughter baby partner boyfriend girlfriend husband wife friend cousin twin sibling stepdad
-    stepmum stepfather stepmother niece nephew ex child pupil mate"""
+_KIN = cues.KIN | words("friend ex child pupil mate")
+_DOES_TO = cues.SPEAKS_TO | words(
+    "met saw named visited hit slapped kicked hugged collected dropped nicknamed ask tell kiss"
 )
-_DOES_TO = words(
-    """told asked met saw called named texted phoned rang messaged visited hit slapped kicked
-    contacted emailed hugged collected dropped nicknamed ask tell kiss"""
-)
-_DOES = words(
-    """said says told tells disclosed stated reported was is has had did came went rang hit cried
-    lives lived asked texted called phoned refused arrived attended wants wanted got woke ran
-    shouted punched kicked slapped threatened stayed slept hates likes loves feels felt thinks
-    rings phones texts calls goes comes picked picks takes gets doesn didn isn wasn hasn doesnt didnt isnt wasnt hasnt keeps kept needs seems seemed looked"""
+_DOES = cues.SPEAKS | words(
+    """reported was is has had did came went hit cried lives lived called refused arrived attended
+    wants wanted got woke ran punched kicked slapped threatened stayed slept hates likes loves
+    feels felt thinks rings phones texts calls goes comes picked picks takes gets doesn didn isn
+    wasn hasn doesnt didnt isnt wasnt hasnt keeps kept needs seems seemed looked"""
 )
 _OPENERS = words(
     """and but so when then if because as while noted said says where today yesterday after
     before later re for about with from by on think thinks thought whether why how"""
 )
 _STATES = words("needed required based related expressed offered provided received shared faded")
-_TITLES = words("mr mrs ms miss mx")
 _RANKS = words("dr pc dc wpc sgt prof cllr")
 _PRESENT = words("at today was is has had when who because yesterday tonight now")
 _NOT_BEFORE = words(
@@ -207,7 +202,7 @@ def _in_kempt(  # noqa: C901, PLR0911, PLR0912 - one line a reading
     prior = prior.lstrip("([{'\"")
     if len(form) == 3 and form not in MONTH_NAMES and not ordinary(form):  # noqa: PLR2004
         return 0.5
-    if prior in _TITLES or (prior in _RANKS and (form not in _MODALS or then in _DOES)):
+    if prior in cues.POLITE_TITLES or (prior in _RANKS and (form not in _MODALS or then in _DOES)):
         return 0.85 if marks_before in {" ", ". "} else DOUBTFUL
     if form in _DOES:
         return DOUBTFUL if _verb_is_name(text, start, end, form, around) else 0.0

@@ -7,17 +7,13 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
 from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.wordlist import words
 
-TITLES = words(
-    """mr mrs ms miss mx dr prof professor sir lady lord dame rev reverend revd fr father sr
-    sister master mstr madam madame mme mlle herr frau hon judge justice hhj dj ddj sgt
-    sergeant insp inspector supt pc dc ds di dci dsu wpc wdc pcso cllr councillor imam rabbi
-    canon captain capt major col colonel lieutenant lt"""
-)
-TITLE = re.compile(r"(?i:mrs?|ms|mx|miss|dr)\b")
+TITLES = cues.TITLES
+TITLE = re.compile(rf"(?i:{cues.any_of(cues.PLAIN_TITLES)})\b")
 """The titles that are nothing else."""
 PARTICLES = words(
     """de del della der den di da dos das do du la le les van von zu af av al el ul ur bin ibn
@@ -26,9 +22,7 @@ PARTICLES = words(
 )
 _POST = words("""jr snr sr junior senior ii iii obe mbe qc kc phd md ba bsc msc esq""")
 # Titles and letters after a name that are names as well: "Major Shepherd", "Di Lee", "John Senior".
-_NAMES_TOO = words(
-    "major captain justice judge master canon lady lord dame sister imam rabbi di col hon senior junior ba"
-)
+_NAMES_TOO = cues.NAME_TITLES | words("senior junior ba")
 _UMLAUTS = str.maketrans(
     {"ä": "ae", "ö": "oe", "ü": "ue", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "å": "aa", "Å": "Aa",
      "ø": "oe", "Ø": "Oe"}
@@ -56,10 +50,7 @@ _GAELIC = frozenset(
 
 
 # "Uncle Sunday", "Baby Warsame": how somebody is called at home, no given name
-_KIN_FIRST = re.compile(
-    r"^ ?(?:baby|mummy|mum|mam|mammy|daddy|dad|uncle|aunt|aunty|auntie|nan|nana|nanny|gran|granny|grandma|grandad|granddad|grandpa"
-    r"|cousin|big|little|lil)(?= [a-z]{3,})"
-)
+_KIN_FIRST = re.compile(rf"^ ?(?:{cues.any_of(cues.KIN_TITLES)}|big|little|lil)(?= [a-z]{{3,}})")
 
 
 def plain(value: str) -> str:

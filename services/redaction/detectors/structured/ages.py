@@ -6,6 +6,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import from_first
 from services.redaction.domain.spans import Category, Reason, Span
@@ -47,7 +48,7 @@ _DECADE = re.compile(
     r"(?i)(?:in|into|entering) (?:his|her|their) (?:(?:early|mid|late)[- ]|early to mid[- ])?(?:teens|twenties|thirties|forties|fifties|sixties|seventies|eighties|nineties|[2-9]0'?s)"
 )
 _KIN_BEFORE = re.compile(
-    r"(?i)(?<![A-Za-z])(?:mother|father|mum|dad|brother|sister|sibling|twin|son|daughter|child|boy|girl|male|female|man|woman|partner|uncle|aunt|cousin)(?: [0-9A-Z])?,? \(?$"
+    rf"(?i)(?<![A-Za-z])(?:{cues.any_of(cues.KIN)}|child|boy|girl|male|female|man|woman)(?: [0-9A-Z])?,? \(?$"
 )
 # Figures alone: "5y 3m", "16yo", "7 y/o", "5/12 old", "38+2".
 _SHORT = re.compile(
@@ -97,7 +98,7 @@ def ages(text: str, low: str) -> Iterator[Span]:
             yield from _closing(text, low[start:end], start, end)
     for match in from_first(_SHORT, text):
         start = match.start()
-        if match.lastgroup != "kin" or _KIN_BEFORE.search(text, max(0, start - 16), start):
+        if match.lastgroup != "kin" or _KIN_BEFORE.search(text, max(0, start - 20), start):
             yield _age(*match.span())
 
 

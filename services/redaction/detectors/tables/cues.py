@@ -1,0 +1,58 @@
+"""Kinship terms, titles and speech verbs: the words that show a person beside them.
+
+A rule takes a whole list or a part that is named here. The trained model keeps lists of its own
+(``model/word_classes.py`` and ``heads.RELATIONS``), which change only when it is trained.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from services.redaction.detectors.tables import heads
+from services.redaction.detectors.wordlist import WordFile
+
+_FILE = WordFile("cues")
+
+
+def _tagged(section: str, tag: str | None = None) -> frozenset[str]:
+    groups = _FILE.words_by_key(section).items()
+    return frozenset(
+        word for tags, group in groups if tag in {None, *tags.split()} for word in group
+    )
+
+
+def any_of(terms: Iterable[str]) -> str:
+    """A regular expression for any of the terms, the longest first."""
+    return f"(?:{'|'.join(map(re.escape, sorted(terms, key=lambda term: (-len(term), term))))})"
+
+
+CHAT_KIN = _tagged("kin", "chat")
+"""Short forms that are initials or other words outside notes and messages: "bf", "sis"."""
+KIN = _tagged("kin") - CHAT_KIN
+PARENTS = _tagged("kin", "parent")
+NEAR_KIN = _tagged("kin", "near")
+FAR_KIN = _tagged("kin", "far")
+FEMALE_KIN = _tagged("kin", "female")
+MALE_KIN = _tagged("kin", "male")
+KIN_TITLES = _tagged("kin", "address")
+"""What stands before a given name at home: "Auntie Jo", "Baby Warsame"."""
+RELATIONS = KIN | heads.RELATIONS
+"""Kin, and whatever else one person is to another: "lodger", "witness"."""
+
+TITLES = _tagged("titles")
+POLITE_TITLES = _tagged("titles", "polite")
+PLAIN_TITLES = _tagged("titles", "plain")
+"""The titles that are nothing else."""
+TITLE_AS_WRITTEN = any_of(title.capitalize() for title in PLAIN_TITLES)
+"""A regular expression for those, with their capital."""
+FORMAL_TITLES = _tagged("titles", "formal")
+"""Those that are taken out together with a registered name; a rank or an office stays."""
+NAME_TITLES = _tagged("titles", "name")
+"""Those that are names as well: "Major Shepherd", "Di Lee"."""
+
+SPEECH = _tagged("speech")
+SPEAKS = SPEECH - _tagged("speech", "ambiguous")
+"""Verbs that only a person does, for rules that have little else to go by."""
+SPEAKS_TO = _tagged("speech", "to")
+"""Verbs whose object is a person: "told Karen"."""
