@@ -1,1 +1,1 @@
-"""Word lists, model-written or counted by script: facts about names, places and ordinary words."""
+"""Word lists. The words are in ``data/*.txt``, each file with its source and licence."""
