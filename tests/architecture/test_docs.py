@@ -151,9 +151,8 @@ def test_every_class_of_the_account_is_in_the_runbook() -> None:
 
 
 def test_every_dependency_has_its_reason() -> None:
-    """Decision 0002 has a row for each requirement of the services or the demo, and no other."""
-    files = (PROJECT / "requirements" / name for name in ("base.in", "demo.in"))
-    listed = [line for file in files for line in file.read_text().splitlines() if line[:1] != "-"]
+    """Decision 0002 has a row for each runtime requirement and for nothing else."""
+    listed = (PROJECT / "requirements" / "base.in").read_text().splitlines()
     wanted = {re.split(r"[\[<>=!~ #]", line, maxsplit=1)[0] for line in listed} - {""}
     table = text_of("decisions/0002-dependencies.md").partition("| package |")[2]
     assert set(re.findall(r"^\| ([a-z0-9.-]+) \| \S", table, re.MULTILINE)) == wanted
