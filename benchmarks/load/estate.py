@@ -31,10 +31,10 @@ _MOST_ERRORS = 20
 _TICKS = os.sysconf("SC_CLK_TCK")
 _PAGE = os.sysconf("SC_PAGE_SIZE")
 _ANSWERED = re.compile(
-    r'lockgate_http_requests_total\{method="([^"]*)",route="([^"]*)"[^}]*\} (\d+)'
+    r'lockgate_http_requests_total\{method="([^"]*)",route="([^"]*)"[^}]*\} (\S+)'
 )
 _WAITING = re.compile(
-    r'^lockgate_(outbox_waiting|queue_depth|deliveries(?=.*state="waiting"))\{[^}]*\} (\d+)$',
+    r'^lockgate_(outbox_waiting|queue_depth|deliveries(?=.*state="waiting"))\{[^}]*\} (\S+)$',
     re.MULTILINE,
 )
 
@@ -130,7 +130,7 @@ class Estate:
         """How many requests a service has answered so far, by method and route."""
         found = Counter[str]()
         for method, route, count in _ANSWERED.findall(self._figures(service, "web")):
-            found[f"{method} {route}"] += int(count)
+            found[f"{method} {route}"] += int(float(count))
         return found
 
     def _figures(self, service: str, place: str) -> str:
@@ -153,7 +153,7 @@ def waiting(figures: str) -> Counter[str]:
     """What a worker's figures say that it has still to do: events, messages, deliveries."""
     found = Counter[str]()
     for what, count in _WAITING.findall(figures):
-        found[what] += int(count)
+        found[what] += int(float(count))
     return found
 
 

@@ -1,4 +1,4 @@
-"""Counters, gauges and durations in the Prometheus text format, with listed label names only.
+"""Counters, gauges and durations kept by prometheus-client, with listed label names only.
 
 Label values are names of services, queues, routes, states, codes and event types: never ids of
 people or cases. Every figure has its row in docs/metrics.md, which a test compares with the code.
@@ -6,9 +6,12 @@ people or cases. Every figure has its row in docs/metrics.md, which a test compa
 
 from __future__ import annotations
 
-import bisect
 import threading
-from collections.abc import Sequence
+from collections.abc import Iterable
+from typing import Any, TypeVar, cast
+
+from prometheus_client import Counter, Gauge, Histogram, Metric, generate_latest
+from prometheus_client.metrics import MetricWrapperBase
 
 LABELS = frozenset(
     {
@@ -18,89 +21,55 @@ LABELS = frozenset(
 )  # fmt: skip
 SECONDS = (0.005, 0.01, 0.05, 0.1, 0.3, 0.5, 1.0, 5.0, 30.0, 120.0)
 
-_Key = tuple[tuple[str, str], ...]
+_Kind = TypeVar("_Kind", bound=MetricWrapperBase)
 
 
 class Metrics:
-    """A registry. Safe to use from several threads."""
+    """A registry; a metric is declared by its first use. Safe to use from several threads."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._help: dict[str, tuple[str, str]] = {}
-        self._values: dict[str, dict[_Key, float]] = {}
-        self._buckets: dict[str, dict[_Key, list[float]]] = {}
+        self._declared: dict[tuple[str, ...], MetricWrapperBase] = {}
 
     def count(self, name: str, text: str, amount: float = 1.0, **labels: str) -> None:
         """Add to a counter; its name ends in ``_total``."""
-        key = _key(labels)
-        with self._lock:
-            self._help[name] = ("counter", text)
-            series = self._values.setdefault(name, {})
-            series[key] = series.get(key, 0.0) + amount
+        self._series(Counter, name, text, labels).inc(amount)
 
     def gauge(self, name: str, text: str, value: float, **labels: str) -> None:
         """Set a gauge."""
-        key = _key(labels)
-        with self._lock:
-            self._help[name] = ("gauge", text)
-            self._values.setdefault(name, {})[key] = value
+        self._series(Gauge, name, text, labels).set(value)
 
     def observe(self, name: str, text: str, seconds: float, **labels: str) -> None:
         """Add a duration to a histogram; its name ends in ``_seconds``."""
-        key = _key(labels)
-        with self._lock:
-            self._help[name] = ("histogram", text)
-            series = self._buckets.setdefault(name, {})
-            row = series.setdefault(key, [0.0] * (len(SECONDS) + 2))
-            row[bisect.bisect_left(SECONDS, seconds)] += 1
-            row[-1] += seconds
+        self._series(Histogram, name, text, labels, buckets=SECONDS).observe(seconds)
 
     def render(self) -> str:
         """Everything, in the text format."""
+        return generate_latest(self).decode()
+
+    def collect(self) -> Iterable[Metric]:
+        """One family for each name, whatever labels it was used with; no ``_created`` series."""
         with self._lock:
-            lines: list[str] = []
-            for name, (kind, text) in sorted(self._help.items()):
-                lines += [f"# HELP {name} {text}", f"# TYPE {name} {kind}"]
-                for key, value in sorted(self._values.get(name, {}).items()):
-                    lines.append(f"{name}{_shown(key)} {_number(value)}")
-                for key, row in sorted(self._buckets.get(name, {}).items()):
-                    lines += _histogram(name, key, row)
-            return "\n".join([*lines, ""])
+            declared = sorted(self._declared.items())
+        families: dict[str, Metric] = {}
+        for (name, *_), metric in declared:
+            for part in metric.collect():
+                family = families.setdefault(name, Metric(part.name, part.documentation, part.type))
+                family.samples += [s for s in part.samples if s.name != f"{part.name}_created"]
+        return families.values()
 
-
-def _key(labels: dict[str, str]) -> _Key:
-    unknown = labels.keys() - LABELS
-    if unknown:
-        raise ValueError(f"label names not listed: {sorted(unknown)}")
-    return tuple(sorted(labels.items()))
-
-
-def _shown(key: _Key) -> str:
-    if not key:
-        return ""
-    pairs = ",".join(f'{name}="{_escaped(value)}"' for name, value in key)
-    return "{" + pairs + "}"
-
-
-def _number(value: float) -> str:
-    """All its digits: a counter that is rounded no longer seems to grow."""
-    return str(int(value)) if float(value).is_integer() else repr(float(value))
-
-
-def _escaped(value: str) -> str:
-    return value.replace("\\", r"\\").replace('"', r"\"").replace("\n", r"\n")
-
-
-def _histogram(name: str, key: _Key, row: Sequence[float]) -> list[str]:
-    lines, running = [], 0.0
-    for bound, hits in zip([*map(str, SECONDS), "+Inf"], row[:-1], strict=True):
-        running += hits
-        lines.append(f"{name}_bucket{_shown((*key, ('le', bound)))} {_number(running)}")
-    return [
-        *lines,
-        f"{name}_sum{_shown(key)} {_number(row[-1])}",
-        f"{name}_count{_shown(key)} {_number(running)}",
-    ]
+    def _series(
+        self, kind: type[_Kind], name: str, text: str, labels: dict[str, str], **options: Any
+    ) -> _Kind:
+        unknown = labels.keys() - LABELS
+        if unknown:
+            raise ValueError(f"label names not listed: {sorted(unknown)}")
+        key = (name, *sorted(labels))
+        with self._lock:
+            if key not in self._declared:
+                self._declared[key] = kind(name, text, key[1:], registry=None, **options)
+            metric = cast(_Kind, self._declared[key])
+        return metric.labels(**labels) if labels else metric
 
 
 METRICS = Metrics()

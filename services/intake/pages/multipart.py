@@ -1,17 +1,22 @@
 """Reading a form with files as it streams in, so that no byte is put on disk in clear.
 
 The framework's form reader spools files to temporary files, and its streaming decoder (Werkzeug
-3.1.9) adds a carriage return to a file when a network read ends inside the closing delimiter. This
-one knows only what browsers send: parts between delimiters, each with a Content-Disposition. It
-holds one read and one delimiter in memory, and anything unexpected refuses the whole form.
+3.1.9) adds a carriage return to a file when a network read ends inside the closing delimiter. So
+python-multipart's push parser finds the parts, and the limits are set here. One read is held in
+memory, and anything unexpected refuses the whole form.
 """
 
 from __future__ import annotations
 
+import logging
+import math
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import IO
 
+from python_multipart import MultipartParser
+from python_multipart.exceptions import FormParserError
 from werkzeug.http import parse_options_header
 
 from shared.domain.errors import Invalid
@@ -21,8 +26,9 @@ MAX_HEADERS = 1 << 14
 MAX_FIELD = 1 << 16
 MAX_PARTS = 50
 MAX_BOUNDARY = 200
-_BREAK = b"\r\n"
-_END = b"--"
+_Event = tuple[str, bytes]
+_UNHEARD = logging.Logger(__name__)  # noqa: LOG001 - outside the tree, where no handler reaches it
+_UNHEARD.disabled = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,92 +49,87 @@ def file_parts(untrusted: IO[bytes], boundary: str) -> Iterator[FilePart]:
     """
     if not 0 < len(boundary) <= MAX_BOUNDARY or not boundary.isascii():
         raise _malformed()
-    reader = _Reader(untrusted, _BREAK + _END + boundary.encode())
-    _skip(reader.until_delimiter(), MAX_FIELD)
+    events = _events(untrusted, boundary)
     for _ in range(MAX_PARTS):
-        if not reader.has_another():
+        if _next(events)[0] == "end":
             return
-        name, file_name = _disposition(reader.headers())
-        chunks = reader.until_delimiter()
-        if file_name is None:
-            _skip(chunks, MAX_FIELD)
-            continue
-        yield FilePart(name, file_name, chunks)
+        name, file_name = _disposition(events)
+        limit = MAX_FIELD if file_name is None else math.inf
+        chunks = (piece for _, piece in _until("part_end", events, limit))
+        if file_name is not None:
+            yield FilePart(name, file_name, chunks)
         for _ in chunks:  # whatever the caller did not read
             pass
-    if reader.has_another():
+    if _next(events)[0] != "end":
         raise _malformed()
 
 
-class _Reader:
-    """The body, read piece by piece; ``held`` is what was read and not handed on."""
+def _events(untrusted: IO[bytes], boundary: str) -> Iterator[_Event]:
+    """The parser's callbacks in order, each with its bytes.
 
-    def __init__(self, untrusted: IO[bytes], delimiter: bytes) -> None:
-        self._untrusted = untrusted
-        self._delimiter = delimiter
-        self._held = bytearray(_BREAK)  # the first delimiter stands without a line break before it
+    Stops where the body breaks off or the parser refuses it. The parser's log lines and errors
+    quote bytes of the body, so neither gets out.
+    """
+    found: list[_Event] = []
 
-    def until_delimiter(self) -> Iterator[bytes]:
-        """The bytes up to the next delimiter, which is read over."""
-        kept = len(self._delimiter) - 1
-        while (at := self._held.find(self._delimiter)) < 0:
-            if len(self._held) > kept:
-                yield self._take(len(self._held) - kept)
-            self._more()
-        if at:
-            yield self._take(at)
-        self._take(len(self._delimiter))
+    room = MAX_FIELD + len(f"--{boundary}\r\n")  # what may be read without any event
+    with suppress(FormParserError):
+        parser = MultipartParser(
+            boundary,
+            {
+                "on_part_begin": lambda: found.append(("part_begin", b"")),
+                "on_header_field": lambda piece, at, end: found.append(("name", piece[at:end])),
+                "on_header_value": lambda piece, at, end: found.append(("value", piece[at:end])),
+                "on_header_end": lambda: found.append(("header_end", b"")),
+                "on_headers_finished": lambda: found.append(("headers_finished", b"")),
+                "on_part_data": lambda piece, at, end: found.append(("data", piece[at:end])),
+                "on_part_end": lambda: found.append(("part_end", b"")),
+                "on_end": lambda: found.append(("end", b"")),
+            },
+            max_header_count=MAX_HEADERS,
+            max_header_size=MAX_HEADERS,
+        )
+        parser.logger = _UNHEARD
+        while room > 0 and (piece := untrusted.read(min(room, PIECE))):
+            parser.write(piece)
+            room = PIECE if found else room - len(piece)
+            yield from found
+            found.clear()
 
-    def has_another(self) -> bool:
-        """Whether a part follows the delimiter just read, or the form ends there."""
-        while len(self._held) < len(_END):
-            self._more()
-        ending = self._take(len(_END))
-        if ending not in {_BREAK, _END}:
+
+def _until(last: str, events: Iterator[_Event], limit: float = math.inf) -> Iterator[_Event]:
+    """The events before the next of this kind, with at most ``limit`` bytes between them."""
+    while (event := _next(events))[0] != last:
+        limit -= len(event[1])
+        if limit < 0:
             raise _malformed()
-        return ending == _BREAK
-
-    def headers(self) -> str:
-        """The header lines of a part."""
-        while (at := self._held.find(_BREAK + _BREAK)) < 0:
-            if len(self._held) > MAX_HEADERS:
-                raise _malformed()
-            self._more()
-        taken = self._take(at)
-        self._take(2 * len(_BREAK))
-        try:
-            return taken.decode()
-        except UnicodeDecodeError as error:
-            raise _malformed() from error
-
-    def _take(self, count: int) -> bytes:
-        taken = bytes(self._held[:count])
-        del self._held[:count]
-        return taken
-
-    def _more(self) -> None:
-        piece = self._untrusted.read(PIECE)
-        if not piece:
-            raise _malformed()
-        self._held += piece
+        yield event
 
 
-def _disposition(headers: str) -> tuple[str, str | None]:
-    for line in headers.split("\r\n"):
-        name, _, value = line.partition(":")
-        if name.strip().lower() == "content-disposition":
-            _, options = parse_options_header(value)
-            if "name" in options:
-                return options["name"], options.get("filename")
+def _next(events: Iterator[_Event]) -> _Event:
+    event = next(events, None)
+    if event is None:
+        raise _malformed()
+    return event
+
+
+def _disposition(events: Iterator[_Event]) -> tuple[str, str | None]:
+    """The field's name and the file's, from the headers of a part."""
+    headers: list[tuple[bytes, bytes]] = []
+    line = {"name": b"", "value": b""}
+    for kind, piece in _until("headers_finished", events, MAX_HEADERS):
+        if kind == "header_end":
+            headers.append((line["name"].lower(), line["value"]))
+            line = {"name": b"", "value": b""}
+        else:
+            line[kind] += piece
+    with suppress(UnicodeDecodeError):
+        for name, value in headers:
+            if name == b"content-disposition":
+                _, options = parse_options_header(value.decode())
+                if "name" in options:
+                    return options["name"], options.get("filename")
     raise _malformed()
-
-
-def _skip(chunks: Iterator[bytes], limit: int) -> None:
-    seen = 0
-    for chunk in chunks:
-        seen += len(chunk)
-        if seen > limit:
-            raise _malformed()
 
 
 def _malformed() -> Invalid:

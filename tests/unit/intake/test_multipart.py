@@ -1,12 +1,13 @@
 """Reading a form with files as it streams in."""
 
 import io
+import traceback
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.intake.pages.multipart import MAX_PARTS, PIECE, file_parts
+from services.intake.pages.multipart import MAX_FIELD, MAX_HEADERS, MAX_PARTS, PIECE, file_parts
 from shared.domain.errors import Invalid
 
 BOUNDARY = "xyz"
@@ -32,7 +33,7 @@ class Slow(io.RawIOBase):
     def read(self, size=-1):
         """The next few bytes."""
         self.biggest = max(self.biggest, size)
-        piece = self.data[self.at : self.at + self.step]
+        piece = self.data[self.at : self.at + min(self.step, size)]
         self.at += len(piece)
         return piece
 
@@ -104,3 +105,41 @@ def test_a_form_without_boundary_or_with_too_many_parts_is_refused():
     flood = body(*[("file", "a", b"") for _ in range(MAX_PARTS + 1)])
     with pytest.raises(Invalid, match="form-malformed"):
         read(flood)
+
+
+@pytest.mark.parametrize("step", [1, 2, 3, 5, 7, 11, 1000])
+@pytest.mark.parametrize("data", [b"", b"\r", b"--", b"a\r\n--xy", b"\r\n-\r\n--x\r\n", b"a--xyz"])
+def test_what_resembles_a_delimiter_stays_in_the_file(data, step):
+    """Wherever a read ends."""
+    assert read(body(("f", "é.txt", data), ("g", "b", data)), step) == [
+        ("f", "é.txt", data),
+        ("g", "b", data),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("limit", "form"),
+    [
+        (MAX_FIELD - 2, lambda size: b"x" * size + b"\r\n" + body(("f", "a", b"1"))),
+        (MAX_FIELD, lambda size: body(("note", None, b"x" * size), ("f", "a", b"1"))),
+        (
+            (MAX_HEADERS - 100) // 2,
+            lambda size: body(("f", "a", b"1")).replace(b"\r\n", b"\r\n" + b"A: b\r\n" * size, 1),
+        ),
+    ],
+    ids=["preamble", "field", "headers"],
+)
+def test_whole_forms_are_taken_up_to_each_limit(limit, form):
+    """And refused beyond it."""
+    assert read(form(limit)) == [("f", "a", b"1")]
+    with pytest.raises(Invalid, match="form-malformed"):
+        read(form(limit + 100))
+
+
+def test_no_byte_of_a_refused_form_is_logged_or_raised(caplog, capsys):
+    """The parser's own messages name the byte at which it stopped."""
+    caplog.set_level(0)
+    with pytest.raises(Invalid) as refused:
+        read(b"--xyz\r\nTilly Doyle: x\r\n\r\n\r\n--xyz--")
+    assert (caplog.records, capsys.readouterr().err) == ([], "")
+    assert "invalid character" not in "".join(traceback.format_exception(refused.value))

@@ -6,6 +6,7 @@ import ast
 import io
 import json
 import logging
+import re
 from pathlib import Path
 
 import pytest
@@ -149,11 +150,28 @@ def test_metrics_in_text_form():
     text = metrics.render()
 
     assert 'a_total{queue="q"} 3' in text
-    assert "\nb 7\n" in text
-    assert 'c_seconds_bucket{queue="q\\"\\n",le="0.05"} 1' in text
-    assert 'c_seconds_bucket{queue="q\\"\\n",le="0.01"} 0' in text
+    assert "\nb 7.0\n" in text
+    assert 'c_seconds_bucket{le="0.05",queue="q\\"\\n"} 1.0' in text
+    assert 'c_seconds_bucket{le="0.01",queue="q\\"\\n"} 0.0' in text
     assert 'c_seconds_count{queue="q\\"\\n"} 1' in text
     assert "# TYPE c_seconds histogram" in text
+    assert "_created" not in text
+    assert re.findall(r'le="([^"]+)"', text) == (
+        "0.005 0.01 0.05 0.1 0.3 0.5 1.0 5.0 30.0 120.0 +Inf".split()
+    )
+
+
+def test_one_metric_may_be_used_with_different_labels():
+    """It stays one family: a second TYPE line would spoil the whole scrape."""
+    metrics = Metrics()
+    metrics.count("a_total", "All a.", queue="q")
+    metrics.count("a_total", "All a.")
+
+    assert metrics.render().splitlines()[1:] == [
+        "# TYPE a_total counter",
+        "a_total 1.0",
+        'a_total{queue="q"} 1.0',
+    ]
 
 
 def test_metric_labels_are_listed():
@@ -169,8 +187,8 @@ def test_large_figures_keep_their_digits():
     metrics.count("a_total", "All a.")
     metrics.gauge("b_seconds", "Now b.", 1_795_420_245.25)
 
-    assert "a_total 12345679\n" in metrics.render()
-    assert "b_seconds 1795420245.25\n" in metrics.render()
+    shown = [line.split()[1] for line in metrics.render().splitlines() if line[0] != "#"]
+    assert [*map(float, shown)] == [12_345_679, 1_795_420_245.25]
 
 
 @pytest.fixture
