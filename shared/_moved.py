@@ -67,6 +67,7 @@ MODULES = {
     ("shared.adapters", "shared.adapters"): ("sandbox_mould>sandbox_fork_server"),
     ("shared.observe", "shared.observe"): ("steady>log_file"),
     ("shared.runtime", "shared.runtime"): ("figures>metrics"),
+    ("services.intake.handlers", "shared.ports"): ("lasting>retry"),
     ("shared.web", "shared.web"): ("again>retry"),
     ("services.intake.api", "services.intake.review.api"): ("cases decisions"),
     ("services.intake.domain", "services.intake.review.domain"): (
@@ -95,5 +96,10 @@ NAMES = {
     },
     "services.storage.handlers.releases": {
         "recall_all": "services.storage.transparency.release_entries:recall_all"
+    },
+    "shared.ports.retry": {"RACES": "COMMIT_RACES", "lasting": "commit_with_retry"},
+    "shared.ports.unit_of_work": {
+        "RACES": "shared.ports.retry:DEFAULT_RACES",
+        "after_races": "shared.ports.retry:retry_transaction",
     },
 }

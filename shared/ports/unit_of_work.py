@@ -6,17 +6,11 @@ them in its ``tables`` module, which maps each to one table.
 
 from __future__ import annotations
 
-import random
-import time
 from collections.abc import Callable, Mapping, Sequence
 from types import TracebackType
 from typing import Any, Protocol, Self, TypeVar
 
-from shared.domain.errors import Unavailable
-
 T = TypeVar("T")
-RACES = 3
-"""How many races in the database ``after_races`` lets a piece of work lose, unless told."""
 
 
 class UnitOfWork(Protocol):
@@ -111,26 +105,3 @@ class UnitOfWork(Protocol):
 
 
 UnitOfWorkFactory = Callable[[], UnitOfWork]
-
-
-def after_races(
-    work: Callable[[], T],
-    *,
-    races: int = RACES,
-    pause: float = 0.0,
-    may: Callable[[], bool] = lambda: True,
-) -> T:
-    """What ``work`` answers, begun again where it lost a race: ``database-busy``.
-
-    ``work`` opens its own unit, may lose so many ``races``, and is begun again only if ``may`` says
-    so. Before that passes a random moment of up to ``pause`` seconds, twice as long each time, so
-    that those who met do not meet again. Raises what its last attempt raised.
-    """
-    for lost in range(races):
-        try:
-            return work()
-        except Unavailable as error:
-            if error.code != "database-busy" or not may():
-                raise
-        time.sleep(random.uniform(0, pause * 2**lost))  # noqa: S311 - no secret
-    return work()

@@ -23,7 +23,7 @@ from shared.observe.metrics import METRICS
 from shared.observe.trace import Kind, Step, step
 from shared.ports.bus import Bus, Outcome, Received, Verdict
 from shared.ports.messaging import AlreadyHandled, Units
-from shared.ports.unit_of_work import after_races
+from shared.ports.retry import retry_transaction
 from shared.runtime.verdicts import Patience, verdict_for
 from shared.service import Consumer, Service
 
@@ -105,7 +105,7 @@ class ConsumerLoop:
     ) -> tuple[Outcome, Exception | None]:
         try:
             # A lost race is run again here: the bus would take a second to bring the event back.
-            return after_races(lambda: self._effect(checked, received)), None
+            return retry_transaction(lambda: self._effect(checked, received)), None
         except Exception as error:  # noqa: BLE001 - every error becomes a verdict from the table
             return verdict_for(error, received, self.patience, self.jitter()), error
 

@@ -19,7 +19,7 @@ from flask.typing import ResponseReturnValue
 
 from shared.observe.changes import changes
 from shared.observe.metrics import METRICS
-from shared.ports.unit_of_work import after_races
+from shared.ports.retry import retry_transaction
 
 T = TypeVar("T")
 RACES = 5
@@ -51,4 +51,4 @@ def while_nothing_stands(work: Callable[[], T]) -> T:
         METRICS.count("lockgate_requests_again_total", "Requests begun again after a race.")
         return True
 
-    return after_races(work, races=RACES, pause=_PAUSE, may=may)
+    return retry_transaction(work, races=RACES, pause=_PAUSE, may=may)

@@ -10,7 +10,6 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 
 from services.commands.demo.people import PLAYERS, sign_ins
-from services.intake.handlers.lasting import lasting
 from services.intake.people.domain import index_form
 from services.intake.people.handlers import sessions, sign_in
 from services.intake.people.handlers.sessions import SignedIn
@@ -19,6 +18,7 @@ from services.intake.people.records import Person
 from shared.domain.errors import Refused
 from shared.domain.ids import new_id
 from shared.domain.loopback import is_loopback
+from shared.ports.retry import commit_with_retry
 from shared.ports.vault import LogEntry
 from shared.settings import Settings
 
@@ -62,7 +62,7 @@ class Trial:
             raise Refused("own-password", "This person's password was changed. Sign in with it.")
         desk.vault.log(LogEntry(new_id("try"), "trial-signed-in", "", {"actor": person.id}))
         uow = desk.uow_factory()
-        return person.id, lasting(
+        return person.id, commit_with_retry(
             lambda: sessions.begin(person, uow=uow, key=desk.key, clock=desk.clock, sign=desk.sign),
             uow,
         )

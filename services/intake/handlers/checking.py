@@ -25,7 +25,6 @@ from services.intake.domain.documents import (
 from services.intake.domain.uploads import PartState, Upload, UploadPart, UploadState
 from services.intake.handlers.agency_forms import form_context, is_form
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
-from services.intake.handlers.lasting import lasting
 from services.intake.handlers.naming import name_document
 from services.intake.handlers.receipts import ReceiptFacts, make_receipt
 from services.intake.handlers.requests import settle_request
@@ -34,6 +33,7 @@ from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
 from shared.domain.errors import Corrupt
 from shared.domain.ids import new_id
+from shared.ports.retry import commit_with_retry
 from shared.ports.scanner import ScanReport, ScanResult
 from shared.ports.source import BytesSource, Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -135,7 +135,7 @@ def check_upload(
             log_facts(upload) | {"type": found.file_type},
         )
         # A race that is lost here must not have the whole file scanned and inspected again.
-        lasting(lambda: _accept(upload, sealed, found, uow=uow, desk=desk), uow)
+        commit_with_retry(lambda: _accept(upload, sealed, found, uow=uow, desk=desk), uow)
 
 
 def _read(

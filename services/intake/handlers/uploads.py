@@ -29,13 +29,13 @@ from services.intake.domain.uploads import (
 )
 from services.intake.handlers.answering import check_guest_replaces
 from services.intake.handlers.desk import Desk, service_actor
-from services.intake.handlers.lasting import lasting
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
 from services.intake.review.domain.cases import check_key
 from services.intake.review.handlers.deadlines import open_case_record
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id, scattered_id
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext
 
@@ -220,11 +220,13 @@ def _check_room(upload: Upload, size: int, most: int) -> None:
 
 
 def _store(upload_id: str, offset: int, piece: bytes, uow: UnitOfWork, desk: Desk) -> Upload:
-    upload, part = lasting(lambda: _announce(upload_id, offset, len(piece), uow, desk), uow)
+    upload, part = commit_with_retry(
+        lambda: _announce(upload_id, offset, len(piece), uow, desk), uow
+    )
     facts = {"agency": upload.agency, "request": upload.request}
     actor = Actor(upload.person, "upload")
     desk.vault.seal(part.id, part_context(part), [piece], actor, facts)
-    now, counted = lasting(lambda: _count(part, uow, desk), uow)
+    now, counted = commit_with_retry(lambda: _count(part, uow, desk), uow)
     if not counted:
         discard([part], desk)
         raise wrong_offset(now.received)

@@ -28,7 +28,8 @@ from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.mail import Attachment, Mail, MailSender
 from shared.ports.panel import Mailbox
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory, after_races
+from shared.ports.retry import retry_transaction
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
 
 _SENDER = Actor("notification", "deliver-pack")
@@ -74,7 +75,7 @@ def carry_by_mail(delivery: Delivery, *, mailer: Mailer) -> None:
     facts = {"pack": pack.id, "way": way.value, "sha256": pack.sha256}
     sent_at = mailer.clock.now()
     mailer.vault.log(LogEntry(f"{pack.object}.sent", "pack-sent", pack.case, facts))
-    after_races(lambda: _record_sent(pack, way, sent_at, mailer))
+    retry_transaction(lambda: _record_sent(pack, way, sent_at, mailer))
 
 
 def _send(pack: Pack, mailer: Mailer) -> Way:

@@ -30,7 +30,8 @@ from shared.domain.policy import Role
 from shared.lease import Lease
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail, MailSender
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory, after_races
+from shared.ports.retry import retry_transaction
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 Carry = Callable[[Delivery], None]
@@ -132,7 +133,7 @@ def _carrier(delivery: Delivery, post: Post) -> Carry:
 
 def _record_arrival(delivery: Delivery, post: Post) -> None:
     """What arrived must not be sent again because its record lost a race."""
-    _log_arrival(after_races(lambda: _arrived(delivery, post)), post)
+    _log_arrival(retry_transaction(lambda: _arrived(delivery, post)), post)
 
 
 def _arrived(delivery: Delivery, post: Post) -> Delivery:

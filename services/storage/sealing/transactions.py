@@ -7,13 +7,14 @@ repetition converges.
 
 from __future__ import annotations
 
-import random
+import math
 import threading
 import time
 from collections.abc import Callable
 from typing import TypeVar
 
-from shared.domain.errors import Conflict, LockgateError, Unavailable
+from shared.domain.errors import LockgateError, Unavailable
+from shared.ports.retry import is_serialization_failure, is_write_conflict, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 T = TypeVar("T")
@@ -38,28 +39,28 @@ class Turns:
 
     def _transaction(self, work: Callable[[UnitOfWork], T], *, commit: bool) -> T:
         give_up = time.monotonic() + PATIENCE_SECONDS
-        attempt = 0
-        while True:
-            try:
-                with self._units() as uow:
-                    answer = work(uow)
-                    if commit:
-                        uow.commit()
-            except (Conflict, Unavailable) as error:
-                if not _is_race(error):
-                    raise
-                if time.monotonic() > give_up:
-                    raise Unavailable("vault-busy", "Too many write at once. Try again.") from error
-                _let_others_pass(attempt)
-                attempt += 1
-            else:
-                return answer
+
+        def once() -> T:
+            with self._units() as uow:
+                answer = work(uow)
+                if commit:
+                    uow.commit()
+            return answer
+
+        try:
+            return retry_transaction(
+                once,
+                races=math.inf,
+                pause=0.002,
+                longest_pause=0.128,
+                is_race=_is_race,
+                may=lambda: time.monotonic() <= give_up,
+            )
+        except LockgateError as error:
+            if _is_race(error):
+                raise Unavailable("vault-busy", "Too many write at once. Try again.") from error
+            raise
 
 
 def _is_race(error: LockgateError) -> bool:
-    return error.code == "database-busy" or error.code.endswith(("-stale", "-exists"))
-
-
-def _let_others_pass(attempt: int) -> None:
-    """Wait a random moment, longer each time, so that writers do not collide in step."""
-    time.sleep(random.uniform(0, 0.002 * 2 ** min(attempt, 6)))  # noqa: S311 - no secret
+    return is_serialization_failure(error) or is_write_conflict(error)

@@ -23,6 +23,7 @@ from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Subject, Target
 from shared.ports.clock import Clock
+from shared.ports.retry import is_write_conflict
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -284,7 +285,7 @@ class Desk:
                 answer = work(uow)
                 uow.commit()
         except Conflict as conflict:
-            if conflict.code.endswith(("-stale", "-exists")):
+            if is_write_conflict(conflict):
                 raise Unavailable("storage-busy", "Somebody else was faster. Try again.") from None
             raise
         return answer

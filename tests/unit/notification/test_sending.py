@@ -13,7 +13,7 @@ from services.notification.handlers import sending
 from services.notification.handlers.telling import TELLINGS
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Conflict, Invalid, Unavailable
-from shared.ports.unit_of_work import RACES
+from shared.ports.retry import DEFAULT_RACES
 from tests.platform_kit import START
 from tests.unit.notification.room import Room
 
@@ -323,13 +323,13 @@ def test_races_lost_after_sending_do_not_send_again(room: Room, monkeypatch):
     commit, lost = SqlUnitOfWork.commit, []
 
     def racing(uow):
-        if room.mail.sent and len(lost) < RACES:
+        if room.mail.sent and len(lost) < DEFAULT_RACES:
             lost.append(uow)
             raise Unavailable("database-busy", "somebody was faster")
         commit(uow)
 
     monkeypatch.setattr(SqlUnitOfWork, "commit", racing)
-    assert (room.turn(), len(lost)) == (1, RACES)
+    assert (room.turn(), len(lost)) == (1, DEFAULT_RACES)
     room.turn(60)
     assert len(room.mail.sent) == 1
 

@@ -11,7 +11,7 @@ from shared.contracts.envelope import signed, to_bytes
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.observe.trace import hand_to, trace_id
 from shared.ports.bus import Message, Outcome, Received, Verdict
-from shared.ports.unit_of_work import RACES
+from shared.ports.retry import DEFAULT_RACES
 from shared.runtime.consumer import ConsumerLoop
 from shared.runtime.verdicts import Patience, verdict_for
 from shared.service import Service
@@ -76,7 +76,8 @@ def test_effect_and_inbox_are_one(units):
 
 
 @pytest.mark.parametrize(
-    ("lost", "verdict", "effects"), [(RACES, Verdict.DONE, 1), (RACES + 1, Verdict.RETRY, 0)]
+    ("lost", "verdict", "effects"),
+    [(DEFAULT_RACES, Verdict.DONE, 1), (DEFAULT_RACES + 1, Verdict.RETRY, 0)],
 )
 def test_a_lost_race_does_not_wait_for_the_bus(units, lost, verdict, effects):
     """The effect is tried again at once, from its beginning, but not for ever."""
@@ -90,7 +91,7 @@ def test_a_lost_race_does_not_wait_for_the_bus(units, lost, verdict, effects):
 
     assert loop(units, racing).handle(given(event())).verdict is verdict
     assert rows(units) == effects
-    assert len(tries) == RACES + 1
+    assert len(tries) == DEFAULT_RACES + 1
 
 
 def test_competitor_that_was_faster_wins(units):

@@ -7,7 +7,6 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
-from services.intake.handlers.lasting import lasting
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
 from services.intake.people.guest import Guest
@@ -34,6 +33,7 @@ from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
 from shared.ports.clock import Clock
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, ObjectContext, Vault
 
@@ -512,7 +512,7 @@ def change_password(
         links.stop(clock.now(), uow, vault, by=person_id, person=person_id)
         sessions.end_all(person_id, uow=uow, clock=clock)
 
-    lasting(change, uow)
+    commit_with_retry(change, uow)
 
 
 # --- roles on cases ---------------------------------------------------------------------------

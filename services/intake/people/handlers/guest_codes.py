@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from services.intake.handlers.lasting import lasting
 from services.intake.log_entries import log_made_again
 from services.intake.people.domain import MAX_FAILURES, network_of
 from services.intake.people.guest import ASKING_LIMITS, MOST_WRONG, Guest
@@ -17,6 +16,7 @@ from services.intake.review.handlers.notices import send_notice
 from shared.domain import one_time_codes
 from shared.domain.errors import Conflict, LockgateError, Refused
 from shared.domain.policy import Role
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -61,14 +61,14 @@ def ask(untrusted_secret: str, desk: Desk) -> bool:
             _ask_for_call(guest, "no-texts", uow, desk)
         return guest, code
 
-    guest, code = lasting(count, uow)
+    guest, code = commit_with_retry(count, uow)
     if not code or desk.texter is None:
         return False
     try:
         desk.texter.send_code(guest_links.mobile_of(guest, desk.vault), code, reference=guest.id)
     except LockgateError as error:
         reason = error.code
-        lasting(lambda: _ask_for_call(uow.get(Guest, guest.id), reason, uow, desk), uow)
+        commit_with_retry(lambda: _ask_for_call(uow.get(Guest, guest.id), reason, uow, desk), uow)
         return False
     return True
 
@@ -111,7 +111,7 @@ def enter(untrusted_secret: str, untrusted_code: str, *, address: str, desk: Des
         person = uow.get(Person, guest.id)
         return sessions.begin(person, uow=uow, key=desk.key, clock=desk.clock, sign=desk.sign)
 
-    signed_in = lasting(judge, uow)
+    signed_in = commit_with_retry(judge, uow)
     if signed_in is None:
         raise Refused("code-failed", "That code did not work. Check it, or get a new code.")
     return signed_in

@@ -13,7 +13,6 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, replace
 
-from services.intake.handlers.lasting import lasting
 from services.intake.people.domain import (
     MAX_CODE_FAILURES,
     MAX_FAILURES,
@@ -35,6 +34,7 @@ from services.intake.people.second_factor import (
 from shared.domain.access_tokens import Sign
 from shared.domain.errors import Conflict, Refused
 from shared.ports.clock import Clock
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
@@ -101,7 +101,7 @@ def check_password(
         ):
             uow.save(replace(stored, password_hash=stronger))
 
-    lasting(keep, uow)
+    commit_with_retry(keep, uow)
     return Proven(person.id, person.totp_on, person.access_revision)
 
 
@@ -147,7 +147,7 @@ def check_code(
         throttle.give_back(uow, buckets, mark)
         return sessions.begin(person, uow=uow, key=key, clock=clock, sign=sign)
 
-    return lasting(enter, uow)
+    return commit_with_retry(enter, uow)
 
 
 def confirm_presence(
@@ -176,7 +176,7 @@ def confirm_presence(
         uow.save(person)
         throttle.give_back(uow, buckets, mark)
 
-    lasting(use, uow)
+    commit_with_retry(use, uow)
 
 
 def presence_token(person: Person, key: DirectoryKey, clock: Clock) -> str:
@@ -289,7 +289,7 @@ def finish_enrolment(
         throttle.give_back(uow, buckets, mark)
         return sessions.begin(ready, uow=uow, key=key, clock=clock, sign=sign)
 
-    return lasting(enrol, uow), codes
+    return commit_with_retry(enrol, uow), codes
 
 
 def note_device(

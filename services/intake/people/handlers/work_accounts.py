@@ -16,7 +16,6 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from services.intake.handlers.lasting import lasting
 from services.intake.people.domain import index_form
 from services.intake.people.handlers import agreements, changes, links, sessions, sign_in
 from services.intake.people.handlers.sessions import SignedIn
@@ -34,6 +33,7 @@ from shared.domain.errors import Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
 from shared.ports.identity_provider import Authenticated
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
@@ -68,7 +68,7 @@ def arrive(who: Authenticated, desk: Desk) -> Arrival:
         log("work-account-signed-in", desk, actor=person.id)
         return Arrival(person.id, account, signed_in)
 
-    return lasting(enter, uow)
+    return commit_with_retry(enter, uow)
 
 
 def connect(account: str, proven: sign_in.Proven, desk: Desk) -> None:
@@ -82,7 +82,7 @@ def connect(account: str, proven: sign_in.Proven, desk: Desk) -> None:
         sign_in.still_proven(proven.person, proven.revision, uow)
         _keep(account, _staff(uow, id=proven.person), uow, desk, only=False)
 
-    lasting(keep, uow)
+    commit_with_retry(keep, uow)
 
 
 def confirm(who: Authenticated, person_id: str, asked_at: datetime, desk: Desk) -> str:

@@ -8,7 +8,6 @@ from typing import Any, cast
 from flask import Blueprint, Response, flash, make_response, redirect, render_template, request
 from marshmallow import Schema, fields, validate
 
-from services.intake.handlers.lasting import lasting
 from services.intake.people import domain
 from services.intake.people.handlers import agreements, api_tokens, directory, links, sessions
 from services.intake.people.handlers.api_tokens import TokenView
@@ -17,6 +16,7 @@ from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, ApiToken
 from shared.domain.errors import Conflict, Invalid, LockgateError
 from shared.domain.policy import Action, Role, Target
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, identity, may
@@ -299,7 +299,7 @@ def _add_tokens(pages: Blueprint, desk: Desk) -> None:
             makers = directory.names_of({one.made_by for one in listed}, uow=uow, vault=desk.vault)
             return uow.get(Agency, agency).name, listed, makers
 
-        name, tokens, makers = lasting(look, uow)  # a fresh token is shown this once
+        name, tokens, makers = commit_with_retry(look, uow)  # a fresh token is shown this once
         return render_template(
             "people/tokens.html",
             agency=agency,

@@ -8,7 +8,6 @@ from typing import Any, cast
 from flask import Blueprint, Response, flash, make_response, redirect, render_template
 from marshmallow import Schema, fields, validate
 
-from services.intake.handlers.lasting import lasting
 from services.intake.people import domain
 from services.intake.people.handlers import agreements, changes, directory, links, sign_in
 from services.intake.people.handlers.overview import SHOWN_FOR, overview
@@ -17,6 +16,7 @@ from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership, Invitation, Person
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Target
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, subject
@@ -99,7 +99,7 @@ def _add_link(pages: Blueprint, desk: Desk) -> None:
             agreements.agree(found, by=me, uow=uow, vault=desk.vault, clock=desk.clock)
             return bool(agreements.waiting(found, desk.clock.now(), uow))
 
-        waits = lasting(agree, uow)  # the code is used up
+        waits = commit_with_retry(agree, uow)  # the code is used up
         then = "The link still waits for another case." if waits else "The link works now."
         flash(f"You have agreed. {then}", "success")
         return cast(Response, redirect(CHANGES_PAGE, 303))

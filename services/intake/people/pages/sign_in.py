@@ -12,7 +12,6 @@ from flask import (
 )
 from marshmallow import Schema, fields, validate
 
-from services.intake.handlers.lasting import lasting
 from services.intake.people import domain
 from services.intake.people.handlers import agreements, directory, sign_in
 from services.intake.people.handlers.sessions import SignedIn
@@ -21,6 +20,7 @@ from services.intake.people.ports import Desk
 from services.intake.people.records import Person
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused
 from shared.domain.policy import Action
+from shared.ports.retry import commit_with_retry
 from shared.web.forms import Form, read_form
 from shared.web.guard import guarded, identity
 from shared.web.paths import SIGN_IN, safe_next
@@ -275,7 +275,7 @@ def _proven(desk: Desk) -> sign_in.Proven | None:
 def enter(desk: Desk, person: str, signed_in: SignedIn, response: Response) -> Response:
     """``response`` with the cookies of a session that has just begun."""
     uow, known = desk.uow_factory(), device_of(desk)
-    device = lasting(
+    device = commit_with_retry(
         lambda: sign_in.note_device(person, known, uow=uow, key=desk.key, clock=desk.clock), uow
     )
     session.clear()

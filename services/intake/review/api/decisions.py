@@ -12,7 +12,6 @@ from marshmallow import Schema, fields, validate
 
 from services.intake.api import schemas
 from services.intake.front import Front, actor
-from services.intake.handlers.lasting import lasting
 from services.intake.review.domain.decisions import (
     Answer,
     Content,
@@ -25,6 +24,7 @@ from services.intake.review.handlers import decisions, marks, seating, seats, si
 from shared.contracts.marks import MAX_MARKS
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
+from shared.ports.retry import commit_with_retry
 from shared.web.guard import guarded, subject
 
 
@@ -132,7 +132,9 @@ def _signing(api: Blueprint, front: Front) -> None:
         )
         front.confirm(code)
         uow = front.units()
-        return lasting(lambda: signing.sign_decision(given, uow=uow, desk=front.desk), uow)
+        return commit_with_retry(
+            lambda: signing.sign_decision(given, uow=uow, desk=front.desk), uow
+        )
 
     @api.post("/cases/<case>/signatories")
     @guarded(Action.CASE_MANAGE, target=front.of_case)

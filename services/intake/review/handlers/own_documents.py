@@ -17,7 +17,6 @@ from services.intake.domain.documents import (
 )
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers import uploads
-from services.intake.handlers.lasting import lasting
 from services.intake.handlers.naming import names_of
 from services.intake.people.records import CaseMembership
 from services.intake.review.domain.drafts import SentDraft
@@ -28,6 +27,7 @@ from shared.domain.document_names import OTHER_PAPER, title_of
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
+from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
@@ -143,9 +143,9 @@ def send_file(
     """
     uow, desk = at.uow, at.desk
     uow.commit()
-    upload = lasting(lambda: _begin(sending, name, made_of, at), uow)
+    upload = commit_with_retry(lambda: _begin(sending, name, made_of, at), uow)
     uploads.append(upload.id, 0, chunks, uow=uow, desk=desk)
-    return lasting(lambda: _finish(upload, sending, at), uow)
+    return commit_with_retry(lambda: _finish(upload, sending, at), uow)
 
 
 def _begin(sending: Sending, name: str, made_of: str, at: Recording) -> Upload:

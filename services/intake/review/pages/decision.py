@@ -7,7 +7,6 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.front import Front, actor
-from services.intake.handlers.lasting import lasting
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.clocks import FactKind, c5, headline
 from services.intake.review.domain.decisions import Decision, DecisionState, texts_of
@@ -24,6 +23,7 @@ from services.intake.review.pages.decision_form import (  # noqa: F401 - names o
 from services.intake.review.pages.decision_words import STAGES, STATES, paragraphs, why
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Role, Target
+from shared.ports.retry import commit_with_retry
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 
@@ -177,7 +177,7 @@ def _sign(front: Front, decision: str) -> Any:
         )
         front.confirm(sent.get("code", ""))
         uow = front.units()
-        lasting(lambda: signing.sign_decision(given, uow=uow, desk=front.desk), uow)
+        commit_with_retry(lambda: signing.sign_decision(given, uow=uow, desk=front.desk), uow)
     except (Invalid, Conflict, Refused) as error:
         form = Form({}, typed, {_sign_field(error.code): error.message})
         return _page(front, found.case, form, 422)
