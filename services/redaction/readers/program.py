@@ -8,19 +8,25 @@ page, its size as an object and then its pixels. Ends in a result or in a refusa
 from __future__ import annotations
 
 import gc
-import importlib
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from typing import Any
 
 from services.redaction.readers.assemble import Assembly
+from services.redaction.readers.protocols import (
+    ReaderName,
+    RendererName,
+    load_reader,
+    load_renderer,
+)
 from shared.domain.filetypes import identify
 from shared.domain.refusals import refusal_of
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource, ProgramStopped
 
 _HERE = "services.redaction.readers"
 
-READERS = {
+READERS: dict[str, ReaderName] = {
     "pdf": "pdf",
     "docx": "word_document",
     "eml": "mail",
@@ -38,7 +44,12 @@ READERS = {
 
 The slowest to load stands last."""
 
-RENDERERS = {"pdf": "pdf_render", "png": "pictures", "jpeg": "pictures", "tiff": "pictures"}
+RENDERERS: dict[str, RendererName] = {
+    "pdf": "pdf_render",
+    "png": "pictures",
+    "jpeg": "pictures",
+    "tiff": "pictures",
+}
 """File type to the module that draws its pages."""
 
 AHEAD = tuple(f"{_HERE}.{name}" for name in dict.fromkeys((*READERS.values(), *RENDERERS.values())))
@@ -48,19 +59,27 @@ AHEAD = tuple(f"{_HERE}.{name}" for name in dict.fromkeys((*READERS.values(), *R
 def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Read or render the file. Raises ProgramRefusal; anything a parser trips over is damage."""
     os.environ["OMP_THREAD_LIMIT"] = "1"
-    gc.set_threshold(50_000, 20, 50)  # a page of words is no reason to look for rubbish
+    gc.set_threshold(50_000, 20, 50)  # a page of words is no reason to collect garbage
     file_type = identify(source.size, source.read_at, str(request.get("hint", "")))
     modules = RENDERERS if request["task"] == "render" else READERS
     if file_type not in modules:
         raise ProgramRefusal(refusal_of(file_type))
-    module = importlib.import_module(f"{_HERE}.{modules[file_type]}")
-    try:
-        if request["task"] == "render":
-            module.render(source, emit, int(request["dpi"]), request.get("pages"))
-        else:
+    if request["task"] == "render":
+        renderer = load_renderer(RENDERERS[file_type])
+        with _errors_as_damage():
+            renderer.render(source, emit, int(request["dpi"]), request.get("pages"))
+    else:
+        reader = load_reader(READERS[file_type])
+        with _errors_as_damage():
             assembly = Assembly(emit, file_type)
-            module.read(source, assembly, ocr=bool(request.get("ocr")))
+            reader.read(source, assembly, ocr=bool(request.get("ocr")))
             assembly.finish()
+
+
+@contextmanager
+def _errors_as_damage() -> Iterator[None]:
+    try:
+        yield
     except (ProgramRefusal, ProgramStopped, MemoryError, RecursionError, BrokenPipeError):
         raise
     except Exception as error:  # parsers raise anything on damaged input, by design of the border
