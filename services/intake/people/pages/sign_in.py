@@ -97,7 +97,7 @@ def _add_password(pages: Blueprint, desk: Desk) -> None:
         if not form.ok:
             return _again("people/sign_in.html", form, 422)
         try:
-            proven = _prove(desk, form)
+            proven = check_password(desk, form.values["email"], form.values["password"])
         except Refused as error:
             return _again("people/sign_in.html", _failed(form, "email", error), _status(error))
         _remember(proven, desk)
@@ -123,26 +123,32 @@ def _add_code(pages: Blueprint, desk: Desk) -> None:
         if not form.ok:
             return _again("people/code.html", form, 422)
         try:
-            signed_in = sign_in.check_code(
-                proven.person,
-                form.values["code"],
-                untrusted_device=device_of(desk),
-                uow_factory=desk.uow_factory,
-                vault=desk.vault,
-                key=desk.key,
-                clock=desk.clock,
-                sign=desk.sign,
-                revision=proven.revision,
-            )
+            signed_in = check_code(desk, proven, form.values["code"])
         except (Refused, Conflict) as error:
             return _again("people/code.html", _failed(form, "code", error), _status(error))
         return enter(desk, proven.person, signed_in, go(_next()))
 
 
-def _prove(desk: Desk, form: Form) -> sign_in.Proven:
+def check_code(desk: Desk, proven: sign_in.Proven, code: str) -> SignedIn:
+    """Check the second factor of whoever sends this request."""
+    return sign_in.check_code(
+        proven.person,
+        code,
+        untrusted_device=device_of(desk),
+        uow_factory=desk.uow_factory,
+        vault=desk.vault,
+        key=desk.key,
+        clock=desk.clock,
+        sign=desk.sign,
+        revision=proven.revision,
+    )
+
+
+def check_password(desk: Desk, email: str, password: str) -> sign_in.Proven:
+    """Check the password of whoever sends this request."""
     return sign_in.check_password(
-        form.values["email"],
-        form.values["password"],
+        email,
+        password,
         address=request.remote_addr or "",
         untrusted_device=device_of(desk),
         uow_factory=desk.uow_factory,

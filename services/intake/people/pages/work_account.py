@@ -17,7 +17,12 @@ from marshmallow import Schema, fields, validate
 
 from services.intake.people.handlers import directory, sign_in, work_accounts
 from services.intake.people.pages.session import go
-from services.intake.people.pages.sign_in import PROVEN_FOR, device_of, enter
+from services.intake.people.pages.sign_in import (
+    PROVEN_FOR,
+    check_code,
+    check_password,
+    enter,
+)
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
 from shared.domain.errors import Refused, Unavailable
@@ -167,27 +172,8 @@ def _add_connecting(pages: Blueprint, desk: Desk) -> None:
 def _connect(
     waiting: dict[str, Any], email: str, form: Form, desk: Desk, onward: Response
 ) -> Response:
-    proven = sign_in.check_password(
-        email,
-        form.values["password"],
-        address=request.remote_addr or "",
-        untrusted_device=device_of(desk),
-        uow_factory=desk.uow_factory,
-        key=desk.key,
-        passwords=desk.passwords,
-        clock=desk.clock,
-    )
-    signed_in = sign_in.check_code(
-        proven.person,
-        form.values["code"],
-        untrusted_device=device_of(desk),
-        uow_factory=desk.uow_factory,
-        vault=desk.vault,
-        key=desk.key,
-        clock=desk.clock,
-        sign=desk.sign,
-        revision=proven.revision,
-    )
+    proven = check_password(desk, email, form.values["password"])
+    signed_in = check_code(desk, proven, form.values["code"])
     work_accounts.connect(waiting["account"], proven, desk)
     return enter(desk, proven.person, signed_in, onward)
 
