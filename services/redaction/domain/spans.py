@@ -67,13 +67,10 @@ BY_HAND = "person"
 """The detector of what a person added."""
 
 
-def _without_rule(compare: Callable[[Any, Any], bool]) -> Callable[[Any, object], Any]:
-    def compared(span: Span, other: object) -> Any:
-        if not isinstance(other, tuple):
-            return NotImplemented
-        return compare(span[:-1], other[:-1] if isinstance(other, Span) else other)
-
-    return compared
+def _compared(compare: Callable[[Any, Any], bool], span: Span, other: object) -> Any:
+    if not isinstance(other, tuple):
+        return NotImplemented
+    return compare(span[:-1], other[:-1] if isinstance(other, Span) else other)
 
 
 class Span(NamedTuple):
@@ -97,12 +94,29 @@ class Span(NamedTuple):
     entry: str = ""
     rule: str = ""
 
-    __eq__ = _without_rule(operator.eq)
-    __ne__ = _without_rule(operator.ne)
-    __lt__ = _without_rule(operator.lt)
-    __le__ = _without_rule(operator.le)
-    __gt__ = _without_rule(operator.gt)
-    __ge__ = _without_rule(operator.ge)
+    def __eq__(self, other: object) -> Any:
+        """Without the rule."""
+        return _compared(operator.eq, self, other)
+
+    def __ne__(self, other: object) -> Any:
+        """Without the rule."""
+        return _compared(operator.ne, self, other)
+
+    def __lt__(self, other: object) -> Any:
+        """Without the rule."""
+        return _compared(operator.lt, self, other)
+
+    def __le__(self, other: object) -> Any:
+        """Without the rule."""
+        return _compared(operator.le, self, other)
+
+    def __gt__(self, other: object) -> Any:
+        """Without the rule."""
+        return _compared(operator.gt, self, other)
+
+    def __ge__(self, other: object) -> Any:
+        """Without the rule."""
+        return _compared(operator.ge, self, other)
 
     def __hash__(self) -> int:
         """Of everything but the rule."""
