@@ -364,6 +364,8 @@ _cue(
     " the mechanic| the gardener| the farmer| the coach| the bouncer| the lollipop",
 )
 watch("cued", _KEYS)
+RULES = {kind: f"cued.{kind}" for kind in _KINDS}
+"""Each kind of cue is a rule with a name of its own."""
 
 
 def cued(text: str, public: Ranges) -> Iterator[Span]:
@@ -406,7 +408,8 @@ def _read(text: str, kind: str, start: int, end: int, public: Ranges) -> Iterato
         first = lowered(text).rindex("n", start, end)
     if kind == "nick" and not found.group("v").isalpha():
         category, label = _C.ORGANISATION, "Organisation"
-    yield Span(first, last, category, label, _REASONS.get(category, Reason.QUASI_ID), NAME, sure)
+    reason = _REASONS.get(category, Reason.QUASI_ID)
+    yield Span(first, last, category, label, reason, NAME, sure, rule=RULES[kind])
 
 
 _REASONS = {

@@ -22,7 +22,7 @@ from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Reason, Span, stamped
 
 CAPITAL = r"[A-Z][A-Za-z0-9]*(?:[-'][A-Za-z]+)*"
 _LINKS = (
@@ -92,8 +92,8 @@ def linked(text: str) -> Iterator[Span]:
     for start, end, kinds in standing("linked", lowered(text)):
         for cue, kind in kinds:
             if text.startswith(cue, start):
-                yield from _READ[kind](text, start, end)
-    yield from _placed(text)
+                yield from stamped(RULES[kind], _READ[kind](text, start, end))
+    yield from stamped(RULES["placed"], _placed(text))
 
 
 def _joined(text: str, start: int, end: int) -> Iterator[Span]:
@@ -219,6 +219,8 @@ _READ: dict[str, Callable[[str, int, int], Iterator[Span]]] = {
     "login": _login,
     "slot": _in_slot,
 }
+RULES = {kind: f"linked.{kind.replace(' ', '-')}" for kind in (*_READ, "placed")}
+"""Each way to read a cue is a rule with a name of its own."""
 _CUES: dict[str, tuple[str, ...]] = {
     "joined": tuple(f" {link} " for link in _LINKS),
     "titled link": ("c an ",),

@@ -14,9 +14,11 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
+from services.redaction.detectors.entities.cued import RULES as CUED_RULES
 from services.redaction.detectors.entities.cued import cued
 from services.redaction.detectors.entities.initials import initialled, introduced
 from services.redaction.detectors.entities.lettered import letters_for_people
+from services.redaction.detectors.entities.linked import RULES as LINKED_RULES
 from services.redaction.detectors.entities.linked import linked
 from services.redaction.detectors.entities.messages import named_in_messages
 from services.redaction.detectors.entities.name_lists import listed_people
@@ -287,5 +289,8 @@ _IN_A_RUN: dict[str, Callable[[Reader, int], int]] = {
     for name in ("titled", "body", "two_syllables", "place", "people", "named")
 }
 
-RULE_TABLES = (_IN_A_RUN, _SAID, _BY_CONTEXT, _WHOLE, _SECOND_LOOK)
-"""The name rules, for measuring what each adds."""
+RULES = (
+    "run.also_known", *_IN_A_RUN, *_SAID, *CUED_RULES.values(), "placed_names",
+    *LINKED_RULES.values(), *_SECOND_LOOK,
+)  # fmt: skip
+"""Every name that a span of this detector can carry."""
