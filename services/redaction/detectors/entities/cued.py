@@ -197,7 +197,6 @@ _KINDS: Mapping[str, tuple[re.Pattern[str], Category, str, float]] = {
     "rank": (_RANKED, _C.STAFF, "Police Officer", 0.8),
     "post": (_POST, _C.STAFF, "Professional", 0.55),
     "told": (_POST, _C.PERSON, "Person", 0.5),
-    "owner": (_OWNER, _C.PERSON, "Person", 0.6),
     "trade": (_OWNER, _C.PERSON, "Person", 0.5),
     "served": (_SERVED, _C.ORGANISATION, "Organisation", 0.5),
     "exhibit": (_EXHIBIT, _C.POLICE_NUMBER, "exhibit reference", 0.8),
@@ -354,8 +353,6 @@ _cue("typed", "ref|reference|signed|dictated by|typed by")
 _cue("by", " by")
 _cue("by-letters", " by")
 _cue("with", " with| by| told| rang| spoke to")
-_cue("owner", "|".join(f"'s {kin}" for kin in sorted(cues.KIN)))
-_cue("owner", "'s house|'s flat|'s mate|'s friend|'s parents")
 _cue(
     "trade",
     " the roofer| the plumber| the builder| the landlord| the dealer| the lodger|"
@@ -418,7 +415,7 @@ _REASONS = {
     _C.ADDRESS: Reason.DIRECT_ID,
     _C.SCHOOL: Reason.DIRECT_ID,
 }
-_BACK = frozenset(("owner", "pet-before", "trade", "patrol-before"))
+_BACK = frozenset(("pet-before", "trade", "patrol-before"))
 _CAPITALS = frozenset(string.ascii_uppercase)
 # What a name may begin with, one character after its cue; those of other kinds with anything.
 _AHEAD = {
@@ -566,11 +563,6 @@ def _fits_post(text: str, start: int, found: re.Match[str]) -> bool:  # noqa: AR
     return (word in WORD_NAMES or word in GIVEN_NAMES) and word not in NOBODY
 
 
-def _fits_owner(text: str, start: int, found: re.Match[str]) -> bool:  # noqa: ARG001 - as the others
-    word = found.group("v").lower()
-    return word not in _WORK_OR_EVER and (not ordinary(word) or word in GIVEN_NAMES)
-
-
 def _fits_trade(text: str, start: int, found: re.Match[str]) -> bool:  # noqa: ARG001 - as the others
     word = found.group("v").lower()
     opens = _STARTS.search(text, max(0, found.start("v") - 3), found.start("v"))
@@ -660,7 +652,6 @@ _FITS = {
     "rank": _fits_rank,
     "post": _fits_post,
     "told": _fits_post,
-    "owner": _fits_owner,
     "trade": _fits_trade,
     "served": _fits_served,
     "with": _fits_with,
