@@ -296,7 +296,10 @@ def test_the_pages_of_redaction_say_no_jargon_and_no_long_id(site: Site):
 def test_no_template_of_redaction_or_storage_holds_jargon():
     """Also in states that no other test shows."""
     root = Path(services.__file__).parent
-    templates = [*root.glob("redaction/templates/*/*.html"), *root.glob("storage/templates/*/*")]
+    templates = [
+        *root.glob("redaction/templates/*/*.html"),
+        *root.glob("storage/web/templates/*/*"),
+    ]
     assert len(templates) > 20
     for one in templates:
         words = re.sub(r"(?s)\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}", " ", one.read_text())
