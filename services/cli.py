@@ -307,8 +307,7 @@ def redact(
     """Rebuild files without what identifies somebody, and prove it. Takes all that is proposed."""
     import shutil
 
-    from services.redaction.detectors.plugged import detecting
-    from services.redaction.disputed import with_disputed
+    from services.redaction.detection import detection
     from services.redaction.domain.register import load_register
     from services.redaction.offline import Run
     from services.redaction.offline import redact as rebuild
@@ -328,7 +327,7 @@ def redact(
         out=out,
         ocr=not no_ocr and shutil.which("tesseract") is not None,
         now=SystemClock().now(),
-        find=with_disputed(detecting(settings.detectors)),
+        find=detection(settings.detectors),
         dpi=settings.page_dpi,
     )
     rows = rebuild(run_, files, lambda line: click.echo(line, err=True))

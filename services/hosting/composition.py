@@ -40,8 +40,7 @@ from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.review.handlers.sections_file import load_sections
-from services.redaction.detectors.plugged import detecting
-from services.redaction.disputed import with_disputed
+from services.redaction.detection import detection
 from services.redaction.signing import signed_pdf
 from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
@@ -313,7 +312,7 @@ def build_redaction(ground: Ground, units: SqlUnits, vault: Vault, sandbox: Sand
         sign_pdf=partial(signed_pdf, signer=document_key(ground.settings, ground.identity)),
         web=ground.web(redaction.MOUNT),
         verify=ground.identity.verify,
-        detect=with_disputed(detecting(ground.settings.detectors)),
+        detect=detection(ground.settings.detectors),
         page_dpi=ground.settings.page_dpi,
     )
 

@@ -18,7 +18,7 @@ from services.redaction.detectors import detect
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import EntryKind, Register
-from services.redaction.domain.spans import Category, Detect, Reason, Span
+from services.redaction.domain.spans import Category, Detect, Reason, Span, made_by
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.needles import derive
 from services.redaction.proof.register import Value, Values
@@ -43,7 +43,7 @@ def with_disputed(find: Detect) -> Detect:
     def both(text: str, register: Register) -> list[Span]:
         spans = find(text, register)
         more = (
-            Span(start, end, Category.PERSON, LABEL, Reason.DIRECT_ID, NAME, DROP_BELOW, rule=RULE)
+            made_by(RULE)(start, end, Category.PERSON, LABEL, Reason.DIRECT_ID, NAME, DROP_BELOW)
             for start, end in _apart(_disputed(_left(text, spans), _sought(register)), spans)
         )
         return sorted([*spans, *more])

@@ -44,9 +44,9 @@ def moved(span: Span, start: int, end: int) -> Span:
     """The same finding over another range."""
     if start == span.start and end == span.end:
         return span
-    return Span(
+    return type(span)(
         start, end, span.category, span.label, span.reason, span.detector, span.confidence,
-        span.entry, span.rule,
+        span.entry,
     )  # fmt: skip
 
 
@@ -87,7 +87,7 @@ def _adopted(span: Span, first: Span | None, last: Span) -> Span:
     if owner is None:
         return span
     sure = max(owner.confidence, min(span.confidence, 0.9))
-    return owner._replace(start=span.start, end=span.end, confidence=sure, rule=span.rule)
+    return type(span)._make(owner._replace(start=span.start, end=span.end, confidence=sure))
 
 
 def _groups(spans: Iterable[Span]) -> Iterator[list[Span]]:

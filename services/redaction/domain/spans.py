@@ -6,10 +6,10 @@ editions replace them; this module holds the shapes and the pure rules for combi
 
 from __future__ import annotations
 
-import operator
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import cache
 from typing import Any, NamedTuple
 
 from services.redaction.domain.register import Register
@@ -67,21 +67,12 @@ BY_HAND = "person"
 """The detector of what a person added."""
 
 
-def _compared(compare: Callable[[Any, Any], bool], span: Span, other: object) -> Any:
-    if not isinstance(other, tuple):
-        return NotImplemented
-    return compare(span[:-1], other[:-1] if isinstance(other, Span) else other)
-
-
 class Span(NamedTuple):
     """A proposal: range, category, the label to show, reason, detector, confidence 0 to 1.
 
     ``entry`` is the register label the span belongs to ("Child A"), empty when unregistered.
     ``label`` is what stands in its place when labelled: the register label for a person, else a
     plain description such as "NHS number". A named tuple, since detectors make very many.
-
-    ``rule`` names the rule that made it, for whoever looks into a wrong proposal. It is not stored
-    and takes no part in comparison, hash or ``repr``, of which certificates hold a digest.
     """
 
     start: int
@@ -92,45 +83,31 @@ class Span(NamedTuple):
     detector: str
     confidence: float
     entry: str = ""
-    rule: str = ""
 
-    def __eq__(self, other: object) -> Any:
-        """Without the rule."""
-        return _compared(operator.eq, self, other)
+    @property
+    def rule(self) -> str:
+        """The rule that made it. It is not stored, and no field: equal spans may differ in it."""
+        return ""
 
-    def __ne__(self, other: object) -> Any:
-        """Without the rule."""
-        return _compared(operator.ne, self, other)
 
-    def __lt__(self, other: object) -> Any:
-        """Without the rule."""
-        return _compared(operator.lt, self, other)
+@cache
+def made_by(rule: str) -> type[Span]:
+    """The class of the spans that one rule makes; ``_replace`` keeps it."""
 
-    def __le__(self, other: object) -> Any:
-        """Without the rule."""
-        return _compared(operator.le, self, other)
+    def pickled(span: Span) -> tuple[Any, ...]:
+        return _unpickled, (rule, *span)
 
-    def __gt__(self, other: object) -> Any:
-        """Without the rule."""
-        return _compared(operator.gt, self, other)
+    return type("Span", (Span,), {"__slots__": (), "rule": rule, "__reduce__": pickled})
 
-    def __ge__(self, other: object) -> Any:
-        """Without the rule."""
-        return _compared(operator.ge, self, other)
 
-    def __hash__(self) -> int:
-        """Of everything but the rule."""
-        return hash(self[:-1])
-
-    def __repr__(self) -> str:
-        """Everything but the rule."""
-        fields = zip(self._fields, self[:-1], strict=False)
-        return f"Span({', '.join(f'{name}={value!r}' for name, value in fields)})"
+def _unpickled(rule: str, *fields: Any) -> Span:
+    return made_by(rule)(*fields)
 
 
 def stamped(rule: str, spans: Iterable[Span]) -> list[Span]:
     """The spans, with ``rule`` on each that names no rule yet."""
-    return [span if span.rule else Span._make((*span[:-1], rule)) for span in spans]
+    make = made_by(rule)._make
+    return [span if span.rule else make(span) for span in spans]
 
 
 Detect = Callable[[str, Register], list[Span]]

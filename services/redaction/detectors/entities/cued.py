@@ -29,7 +29,7 @@ from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Reason, Span, made_by
 
 _C = Category
 _CAP = r"[A-Z][A-Za-z]*(?:['-][A-Za-z]+)*"
@@ -406,7 +406,7 @@ def _read(text: str, kind: str, start: int, end: int, public: Ranges) -> Iterato
     if kind == "nick" and not found.group("v").isalpha():
         category, label = _C.ORGANISATION, "Organisation"
     reason = _REASONS.get(category, Reason.QUASI_ID)
-    yield Span(first, last, category, label, reason, NAME, sure, rule=RULES[kind])
+    yield made_by(RULES[kind])(first, last, category, label, reason, NAME, sure)
 
 
 _REASONS = {

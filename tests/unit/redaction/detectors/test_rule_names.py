@@ -1,5 +1,7 @@
 """Every span names the rule that made it, and the name changes nothing else."""
 
+import copy
+
 from benchmarks.uk_cases.generate import cases
 from benchmarks.uk_cases.stock import noisy_stock
 from services.redaction.detectors import detect
@@ -7,7 +9,7 @@ from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.disputed import DETECT
 from services.redaction.domain.decisions import proposal_id
 from services.redaction.domain.overlap import resolve
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Reason, Span, made_by
 from tests.unit.redaction.detectors.case_register import CASE, EMPTY
 
 PLAIN = Span(0, 5, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", 0.5)
@@ -40,9 +42,11 @@ def test_a_second_reading_of_the_register_has_its_own_name():
 
 def test_the_rule_is_no_part_of_a_spans_identity():
     """Equality, order, hash, id and the form that certificates digest are those without it."""
-    a, z = PLAIN._replace(rule="a"), PLAIN._replace(rule="z")
+    a, z = made_by("a")(*PLAIN), made_by("z")(*PLAIN)
     assert (a == z, a != z, a < z, z > a, z <= a, a >= z) == (True, False, False, False, True, True)
-    assert len({a, z, PLAIN, tuple(PLAIN)[:8]}) == 1
+    assert len({a, z, PLAIN, tuple(PLAIN)}) == 1
+    assert len(z) == 8  # programs unpack it
+    assert copy.deepcopy(z._replace(end=6)).rule == "z"
     assert z != a._replace(entry="Child A")
     assert z < a._replace(end=6)
     assert proposal_id("item", a) == proposal_id("item", z)
@@ -52,5 +56,5 @@ def test_the_rule_is_no_part_of_a_spans_identity():
 def test_the_rule_does_not_decide_which_span_wins():
     """Of two that are otherwise equal the earlier stays."""
     for rules in ("az", "za"):
-        spans = [PLAIN._replace(rule=rule) for rule in rules]
+        spans = [made_by(rule)(*PLAIN) for rule in rules]
         assert [span.rule for span in resolve(spans, "Karen")] == [rules[0]]
