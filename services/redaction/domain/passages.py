@@ -1,0 +1,156 @@
+"""Passages that are withheld from chosen recipients, and what their editions write instead.
+
+A passage is a range of one file's text, or the whole document. The same words elsewhere in the
+document go with it, since a reply quotes a message and an attachment repeats it. Relatives and the
+public read that something was withheld and never why: "an informant" would say who spoke. This
+module does no I/O.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import accumulate
+
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Replacement
+from shared.domain.audience import Audience, AudienceKind
+
+REASONS = {
+    "third-party": "Third-party information",
+    "disclosure": "A child's disclosure",
+    "informant": "An informant",
+    "privilege": "Legal privilege",
+    "proceedings": "Proceedings",
+}
+EVERY_RELATIVE = str(AudienceKind.FAMILY)
+"""Among a passage's audiences: all relatives, those who are added later too."""
+TO_THE_END = 2**31 - 1
+"""The end of a passage that takes the rest of its file, however long that is."""
+WITHHELD = "[Withheld]"
+_NOT_TOLD_WHY = frozenset((AudienceKind.FAMILY, AudienceKind.PUBLIC))
+_REPEATED_FROM = 4  # words: fewer stand elsewhere by chance
+_WORD = re.compile(r"[^\W_]+")
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """What is withheld from ``audiences``: a range of ``item``, or all files if ``whole``.
+
+    ``at_approval``: the second reader withheld it. ``lost``: its words are not in this version as
+    they were in the one before, so the whole document is withheld until a person has looked.
+    """
+
+    id: str
+    item: str
+    document: str
+    case: str
+    version: int
+    start: int
+    end: int
+    whole: bool
+    audiences: tuple[str, ...]
+    reason: str
+    withheld_by: str
+    withheld_at: datetime
+    at_approval: bool = False
+    lost: bool = False
+
+
+def concerns(passage: Passage, audience: Audience, register: Register) -> bool:
+    """Whether a passage is withheld from this audience.
+
+    One that names a relative whom the register no longer has is withheld from every relative:
+    they may be there under another label.
+    """
+    if str(audience) in passage.audiences:
+        return True
+    named = [one.partition(":") for one in passage.audiences]
+    return audience.kind is AudienceKind.FAMILY and any(
+        kind == EVERY_RELATIVE and register.entry(label) is None for kind, _, label in named
+    )
+
+
+def withheld_in(
+    item: str, passages: Iterable[Passage], audience: Audience, texts: Mapping[str, str]
+) -> list[Replacement]:
+    """What the passages take from one file: sorted, not overlapping, each with its mark.
+
+    ``texts`` has the text of that file and of every file that a passage was chosen in.
+    """
+    text, found = texts[item], []
+    for passage in passages:
+        mark = _mark(passage, audience)
+        if passage.whole or (passage.item == item and passage.end - passage.start == TO_THE_END):
+            return [Replacement(0, TO_THE_END, mark)]
+        if passage.item == item:
+            found.append(Replacement(passage.start, min(passage.end, len(text)), mark))
+        words = texts[passage.item][passage.start : passage.end]
+        if len(_WORD.findall(words)) >= _REPEATED_FROM:
+            found += [Replacement(start, end, mark) for start, end in repeats(words, text)]
+    return _joined(text, [one for one in found if one.start < one.end])
+
+
+def is_everything(withheld: Sequence[Replacement]) -> bool:
+    """Whether nothing at all of the file is shown."""
+    return bool(withheld) and withheld[0].end == TO_THE_END
+
+
+def repeats(words: str, text: str) -> list[tuple[int, int]]:
+    """Where the words stand in a text, whatever the case and the signs between them."""
+    wanted = [word.casefold() for word in _WORD.findall(words)]
+    found = list(_WORD.finditer(text))
+    folded = [word[0].casefold() for word in found]
+    starts = [0, *accumulate(len(word) + 1 for word in folded)]
+    within, sought = f" {' '.join(folded)} ", f" {' '.join(wanted)} "
+    places = []
+    at = within.find(sought) if wanted else -1
+    while at >= 0:
+        first = bisect_left(starts, at)
+        places.append((found[first].start(), found[first + len(wanted) - 1].end()))
+        at = within.find(sought, at + len(sought) - 1)
+    return places
+
+
+def with_withheld(
+    text: str, labels: Sequence[Replacement], withheld: Sequence[Replacement]
+) -> list[Replacement]:
+    """Labels and withheld passages together; a label that a passage touches goes with it."""
+    made: list[Replacement] = []
+    ranges = [Replacement(one.start, min(one.end, len(text)), one.text) for one in withheld]
+    marks = set(ranges)
+    for one in sorted([*labels, *(one for one in ranges if one.start < one.end)]):
+        if made and one.start < made[-1].end:
+            last = made.pop()
+            written = one.text if one in marks else last.text
+            made.append(Replacement(last.start, max(last.end, one.end), written))
+        else:
+            made.append(one)
+    return made
+
+
+def _mark(passage: Passage, audience: Audience) -> str:
+    if audience.kind in _NOT_TOLD_WHY:
+        return WITHHELD
+    return f"[Withheld: {REASONS[passage.reason].lower()}]"
+
+
+def _joined(text: str, found: Iterable[Replacement]) -> list[Replacement]:
+    """Whole words, and neighbours as one: the number of marks must not count the sentences."""
+    made: list[Replacement] = []
+    for one in sorted(found):
+        start, end = one.start, one.end
+        while start and text[start - 1 : start + 1].isalnum():
+            start -= 1
+        while end < len(text) and text[end - 1 : end + 1].isalnum():
+            end += 1
+        if made and not text[made[-1].end : start].strip():
+            last = made.pop()
+            mark = last.text if last.text == one.text else WITHHELD
+            made.append(Replacement(last.start, max(last.end, end), mark))
+        else:
+            made.append(Replacement(start, end, one.text))
+    return made

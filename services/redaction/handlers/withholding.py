@@ -1,0 +1,181 @@
+"""Withholding a passage from chosen recipients, giving it back, and keeping it in a new version.
+
+The officer withholds while a document is open. The second reader may withhold more while it waits
+for them, and take back only that: so nobody alone shows a recipient what another person withheld.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+
+from services.redaction.domain.passages import (
+    EVERY_RELATIVE,
+    REASONS,
+    TO_THE_END,
+    Passage,
+    concerns,
+    repeats,
+    withheld_in,
+)
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Edition,
+    EditionState,
+    Item,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Replacement
+from services.redaction.handlers.reviews import current_items
+from services.redaction.handlers.withdrawals import withdraw_edition
+from shared.contracts.envelope import canonical
+from shared.domain.audience import Audience
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork
+
+MOST_AUDIENCES = 50
+
+
+def withhold(
+    passage_id: str,
+    document: str,
+    *,
+    item: str = "",
+    start: int = 0,
+    end: int = 0,
+    whole: bool = False,
+    audiences: Sequence[str | Audience],
+    reason: str,
+    person: str,
+    uow: UnitOfWork,
+    clock: Clock,
+    at_approval: bool = False,
+) -> int:
+    """Withhold a range of a file, or the whole document; return 0 if it was done already.
+
+    Editions that these audiences have, or are about to get, are withdrawn at once.
+
+    Raises Conflict ``review-not-open``; Invalid ``withhold-reason``, ``withhold-audiences``,
+    ``audience-unknown``, ``item-missing`` or ``passage-range``.
+    """
+    review = _changeable(document, uow, at_approval=at_approval)
+    if reason not in REASONS:
+        raise Invalid("withhold-reason", "Choose why it is withheld.")
+    if not 0 < len(audiences) <= MOST_AUDIENCES:
+        raise Invalid("withhold-audiences", "Choose whom it is withheld from.")
+    named = {
+        one if one == EVERY_RELATIVE else str(Audience.parse(one)) for one in map(str, audiences)
+    }
+    files = [one.id for one in current_items(review, uow) if one.state == "read"]
+    if whole and files:
+        item, start, end = files[0], 0, 0
+    if item not in files:
+        raise Invalid("item-missing", "There is no such file in this document.")
+    if not whole and not 0 <= start < end <= TO_THE_END:
+        raise Invalid("passage-range", "Choose the words to withhold.")
+    if uow.count(Passage, id=passage_id):
+        return 0
+    passage = Passage(
+        passage_id, item, document, review.case, review.version, start, end, whole,
+        tuple(sorted(named)), reason, person, clock.now(), at_approval,
+    )  # fmt: skip
+    uow.add(passage)
+    live = (EditionState.APPROVED, EditionState.PROVED)
+    for edition in uow.find(Edition, document=document, state=live):
+        if _names(passage, edition.audience):
+            withdraw_edition(edition, "replaced", uow)
+    return 1
+
+
+def unwithhold(
+    document: str, passage_id: str, *, person: str, uow: UnitOfWork, at_approval: bool = False
+) -> Passage:
+    """Stop withholding a passage and return it. Editions show it once they are approved again.
+
+    Raises Conflict ``review-not-open``; Invalid ``passage-missing``.
+    """
+    review = _changeable(document, uow, at_approval=at_approval)
+    found = uow.find(Passage, id=passage_id, document=document, version=review.version)
+    if not found:
+        raise Invalid("passage-missing", "This passage is not withheld in this document.")
+    if at_approval and not (found[0].at_approval and found[0].withheld_by == person):
+        raise Conflict(
+            "review-not-open", "Somebody else withheld this. Send the document back to change it."
+        )
+    uow.remove(Passage, passage_id)
+    return found[0]
+
+
+def _changeable(document: str, uow: UnitOfWork, *, at_approval: bool) -> Review:
+    review = uow.get(Review, document)
+    if review.state not in (UNDER_REVIEW if at_approval else (ReviewState.PROPOSED,)):
+        raise Conflict("review-not-open", "This document is not open for decisions.")
+    if at_approval:
+        uow.save(review)  # an approval made from an earlier look at it is refused
+    return review
+
+
+def _names(passage: Passage, audience: str) -> bool:
+    return not {audience, audience.partition(":")[0]}.isdisjoint(passage.audiences)
+
+
+def passages_of(review: Review, uow: UnitOfWork) -> list[Passage]:
+    """What is withheld in the version under review, in the order of the text."""
+    found = uow.find(Passage, document=review.id, version=review.version)
+    return sorted(found, key=lambda one: (not one.whole, one.item, one.start, one.id))
+
+
+def withheld_hash(review: Review, audience: str, uow: UnitOfWork) -> tuple[str, ...]:
+    """What to add to the hash of decisions for one audience: nothing if nothing is withheld."""
+    body = sorted(
+        [one.item, one.start, one.end, one.whole, one.reason]
+        for one in passages_of(review, uow)
+        if _names(one, audience)
+    )
+    return (
+        (f"withheld-{hashlib.sha256(canonical({'passages': body})).hexdigest()}",) if body else ()
+    )
+
+
+def withheld_from(
+    audience: Audience,
+    item: str,
+    passages: Sequence[Passage],
+    register: Register,
+    text_of: Callable[[str], str],
+) -> list[Replacement]:
+    """What an audience does not get of one file; ``text_of`` opens a file's text by its id."""
+    theirs = [one for one in passages if concerns(one, audience, register)]
+    if not theirs:
+        return []
+    files = {item, *(one.item for one in theirs if not one.whole)}
+    return withheld_in(item, theirs, audience, {one: text_of(one) for one in files})
+
+
+def carried(
+    passages: Sequence[Passage], before: Mapping[str, str], now: Sequence[tuple[Item, str]]
+) -> list[Passage]:
+    """The passages of the version before, placed in the files of a new one, given with their texts.
+
+    ``before`` has the earlier texts by item. Where the words cannot be found again, the whole
+    document is withheld from the same recipients.
+    """
+    made = []
+    for passage in passages if now else ():
+        words = "" if passage.whole else before[passage.item][passage.start : passage.end]
+        places = [(item, *place) for item, text in now for place in repeats(words, text)]
+        if passage.end == TO_THE_END:
+            places = [(item, 0, TO_THE_END) for item, _, _ in places]
+        for item, start, end in places or [(now[0][0], 0, 0)]:
+            key = hashlib.sha256(f"{passage.id}|{item.id}|{start}".encode()).hexdigest()[:32]
+            moved = replace(
+                passage, id=f"passage-{key}", item=item.id, document=item.document,
+                version=item.version, start=start, end=end, whole=not places,
+                lost=passage.lost or not (places or passage.whole),
+            )  # fmt: skip
+            made.append(moved)
+    return list({one.id: one for one in made}.values())
