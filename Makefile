@@ -12,7 +12,7 @@ WORKERS ?= $(shell echo $$(($$(nproc) + 1)))
 PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --durations=15
 
 .DEFAULT_GOAL := help
-.PHONY: help venv dev assets run demo test test-fast test-long bench load faults runbooks fuzz check lint types imports format lock clean up down logs mail administrator sbom \
+.PHONY: help venv dev assets run demo test test-fast test-long bench load faults runbooks fuzz check lint lint-js types imports format lock clean up down logs mail administrator sbom \
   journey-compose
 
 help: ## Show this list
@@ -112,11 +112,16 @@ journey-compose: dev ## Play the journeys against containers; needs Docker
 fuzz: dev ## Read 20,000 damaged files in the sandbox (about ten minutes)
 	@$(BIN)/python -m tests.fuzz.run --count 20000 --keep build/fuzz
 
-check: lint types imports ## Style, types and the direction of dependencies
+check: lint lint-js types imports ## Style, types and the direction of dependencies
 
 lint: dev
 	@$(BIN)/ruff check .
 	@$(BIN)/ruff format --check --quiet .
+
+# Node.js is the machine's, or the one that `make assets` put into the virtual environment.
+lint-js: $(AXE)
+	@PATH="$$PATH:$(abspath $(BIN))" tests/browser/node_modules/.bin/eslint --max-warnings 0 \
+	  --config tests/browser/eslint.config.mjs shared tests/browser
 
 types: dev
 	@$(BIN)/mypy
