@@ -1,0 +1,62 @@
+"""What the workbench keeps: pages shown, decisions for the whole case, and changes made."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from shared.ports.records import Record
+
+
+@dataclass(frozen=True, slots=True)
+class PageViews:
+    """Which of a file's ``pages`` an officer was shown. ``id`` is the item's."""
+
+    id: str
+    document: str
+    case: str
+    pages: int
+    seen: tuple[int, ...]
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class CaseDecision:
+    """A decision on a value "everywhere", which holds for the documents that come later.
+
+    ``sealed_words`` are the words that a person selected, since no detector may propose them;
+    ``category`` and ``label`` are then what they gave them. All three are empty otherwise.
+    """
+
+    id: str
+    case: str
+    fingerprint: str
+    take_out: bool
+    decided_by: str
+    decided_at: datetime
+    sealed_words: bytes = b""
+    category: str = ""
+    label: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class AppliedChange:
+    """A change that took effect: its answer for a repeat, and the undo log of its rows."""
+
+    id: str
+    document: str
+    case: str
+    person: str
+    applied_at: datetime
+    changed: int
+    conflicts: tuple[str, ...]
+    rows: tuple[Mapping[str, Any], ...]
+
+
+WORKBENCH_RECORDS = (
+    Record(PageViews, "page_views", indexed=(("document",),)),
+    Record(CaseDecision, "case_decision", indexed=(("case",),)),
+    Record(AppliedChange, "applied_change", indexed=(("document",),)),
+)
