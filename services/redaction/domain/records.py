@@ -15,6 +15,7 @@ from enum import StrEnum
 
 from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
+from services.redaction.domain.passages import Passage
 from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.workbench_records import WORKBENCH_RECORDS
 from shared.ports.records import Record
@@ -305,6 +306,7 @@ RECORDS = (
     Record(RiskAnswer, "risk_answer", indexed=(("document", "version"),)),
     Record(CheckedText, "checked_text", indexed=(("case",),)),
     Record(PassedWords, "passed_words", indexed=(("case",),)),
+    Record(Passage, "passage", indexed=(("document", "version"),)),
     *WORKBENCH_RECORDS,
     Record(
         Edition,

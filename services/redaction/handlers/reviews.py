@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from services.redaction.domain.decisions import authors
+from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.reading_json import from_bytes
 from services.redaction.domain.records import (
@@ -74,7 +75,8 @@ def current_proposals(review: Review, uow: UnitOfWork) -> list[Proposal]:
 def document_authors(review: Review, uow: UnitOfWork) -> set[str]:
     """Whose work the version under review is."""
     items = tuple(item.id for item in current_items(review, uow))
-    return authors(
+    withheld = uow.find(Passage, document=review.id, version=review.version, at_approval=False)
+    return {one.withheld_by for one in withheld} | authors(
         review,
         current_proposals(review, uow),
         uow.find(Region, item=items) if items else [],
