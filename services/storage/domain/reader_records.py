@@ -1,0 +1,92 @@
+"""What the reader keeps. Text is sealed under the case's key; the rest is ids and numbers."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from shared.ports.records import Record
+
+
+class IndexState(StrEnum):
+    """How far an edition's text is. FAILED: the sandbox could not read it."""
+
+    WAITING = "waiting"
+    DONE = "done"
+    FAILED = "failed"
+
+
+@dataclass(frozen=True, slots=True)
+class SearchIndex:
+    """Of the edition ``id``, ``done`` of ``pages`` pages can be searched; 0 pages: not counted."""
+
+    id: str
+    case: str
+    state: IndexState = IndexState.WAITING
+    pages: int = 0
+    done: int = 0
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class IndexSegment:
+    """The text of some pages of an edition, from page ``first`` on."""
+
+    id: str
+    edition: str
+    first: int
+    sealed_text: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class ReaderNote:
+    """What a recipient noted of one page, for themselves alone; emptied, never removed."""
+
+    id: str
+    release: str
+    item: str
+    document: str
+    page: int
+    sealed_text: bytes
+    saved_at: datetime
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class ReadingPlace:
+    """Where the recipient stopped in the item ``id``; ``passage`` counts from the page's top."""
+
+    id: str
+    release: str
+    page: int
+    passage: int
+    kept_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class DownloadRule:
+    """Whether files may be downloaded; ``id`` is a release, or ``<case>/<kind of audience>``."""
+
+    id: str
+    allowed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class PackFact:
+    """The editions in the Panel's pack ``id``, as last heard; none while it is held back."""
+
+    id: str
+    case: str
+    editions: tuple[str, ...]
+    sequence: int
+
+
+RECORDS: tuple[Record, ...] = (
+    Record(SearchIndex, "search_index", indexed=(("state",),)),
+    Record(IndexSegment, "index_segment", indexed=(("edition",),)),
+    Record(ReaderNote, "reader_note", indexed=(("release",),)),
+    Record(ReadingPlace, "reading_place", indexed=(("release",),)),
+    Record(DownloadRule, "download_rule"),
+    Record(PackFact, "pack_fact", indexed=(("case",),)),
+)
