@@ -8,6 +8,7 @@ from functools import partial
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask import Blueprint
 
+from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.handlers import facts, viewings
@@ -51,7 +52,7 @@ from shared.web.settings import WebSettings
 
 NAME = "storage"
 MOUNT = "/library"
-RECORDS = (*OWN_RECORDS, *projection.RECORDS, *titles.RECORDS)
+RECORDS = (*OWN_RECORDS, *READER_RECORDS, *projection.RECORDS, *titles.RECORDS)
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
 KEY_JOBS_SECONDS = 5.0
