@@ -36,6 +36,7 @@ from services.redaction.handlers.reviews import (
     unreadable,
 )
 from services.redaction.handlers.withdrawals import announce_submitted, withdraw_edition
+from services.redaction.handlers.withholding import withheld_hash
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
@@ -128,8 +129,8 @@ def approve(
     for item in current_items(review, uow):
         if item.state != "read":
             continue
-        decisions = item_decisions(item, review, policy_version, uow)
         for audience in audiences:
+            decisions = item_decisions(item, review, policy_version, uow, str(audience))
             edition = _edition(review, item, audience, decisions, person, clock)
             edition = replace(edition, answers=answers[str(audience)])
             made += _order(edition, uow, vault)
@@ -144,14 +145,17 @@ def _tell_stage(review: Review, stage: str, uow: UnitOfWork) -> None:
     uow.emit("document.progress", case=review.case, aggregate=review.id, body=body)
 
 
-def item_decisions(item: Item, review: Review, policy_version: str, uow: UnitOfWork) -> str:
-    """The hash of everything decided about one file."""
+def item_decisions(
+    item: Item, review: Review, policy_version: str, uow: UnitOfWork, audience: str = ""
+) -> str:
+    """The hash of everything decided about one file, with what is withheld from ``audience``."""
+    withheld = withheld_hash(review, audience, uow) if audience else ()
     return decisions_hash(
         item,
         uow.find(Proposal, item=item.id),
         uow.find(Region, item=item.id),
         uow.find(PageCheck, document=review.id, item=item.id),
-        (f"register-{review.register_version}", f"policy-{policy_version}"),
+        (f"register-{review.register_version}", f"policy-{policy_version}", *withheld),
     )
 
 
