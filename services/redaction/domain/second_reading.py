@@ -1,0 +1,88 @@
+"""What is kept of the second reading of a document, and of the deadlines that it works to."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from shared.ports.records import Record
+
+
+@dataclass(frozen=True, slots=True)
+class Approval:
+    """For whom a document was last approved; ``id`` is the document's.
+
+    It ``stands`` until the document is sent on again. ``is_return`` is false for the partnership's
+    own documents, whose recipients say nothing about those of the next document.
+    """
+
+    id: str
+    case: str
+    audiences: tuple[str, ...]
+    is_return: bool
+    stands: bool
+    approved_at: datetime
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class SendBack:
+    """The last time a document was sent back; ``id`` is the document's.
+
+    It is ``answered`` once the document was sent on again.
+    """
+
+    id: str
+    case: str
+    sealed_note: bytes
+    sent_by: str
+    sent_at: datetime
+    answered: bool = False
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Look:
+    """The decisions as one second reader last saw them, and as they saw them ``before``.
+
+    Both hold places, never words. ``before`` is empty at a first look.
+    """
+
+    id: str
+    document: str
+    case: str
+    person: str
+    seen: tuple[str, ...]
+    before: tuple[str, ...]
+    looked_at: datetime
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Holder:
+    """Who last opened a document to work on it, and in which ``state``; ``id`` is its own."""
+
+    id: str
+    case: str
+    person: str
+    state: str
+
+
+@dataclass(frozen=True, slots=True)
+class Deadline:
+    """One clock of a case as the front desk last told it; ``due_on`` is None unless it runs."""
+
+    id: str
+    case: str
+    code: str
+    due_on: date | None
+    sequence: int
+
+
+RECORDS = (
+    Record(Approval, "approval", indexed=(("case",),)),
+    Record(SendBack, "send_back", indexed=(("case",),)),
+    Record(Look, "last_look", indexed=(("case",),)),
+    Record(Holder, "holder", indexed=(("case",),)),
+    Record(Deadline, "deadline", indexed=(("case",),)),
+)

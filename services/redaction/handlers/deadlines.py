@@ -1,0 +1,33 @@
+"""The next deadline of a case, as far as the front desk has told it."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from services.redaction.domain.second_reading import Deadline
+from shared.contracts.envelope import Event
+from shared.ports.unit_of_work import UnitOfWork
+
+DUTIES = {"C5": "Rapid review to the Panel", "C10": "Local review published"}
+"""The clocks that wait for redacted documents, by code."""
+
+
+def on_clock_changed(event: Event, uow: UnitOfWork) -> None:
+    """Keep the newest that was heard of a clock, in whatever order it is heard."""
+    body = event.body
+    if body["code"] not in DUTIES:
+        return
+    runs = body["due_on"] and body["state"] not in {"stopped", "not-started"}
+    due_on = date.fromisoformat(body["due_on"]) if runs else None
+    heard = Deadline(body["clock"], event.case, body["code"], due_on, event.sequence)
+    known = uow.find(Deadline, id=heard.id)
+    if not known:
+        uow.add(heard)
+    elif heard.sequence > known[0].sequence:
+        uow.save(heard)
+
+
+def next_deadline(case: str, uow: UnitOfWork) -> tuple[date, str] | None:
+    """The earliest day on which something is due, and what."""
+    clocks = uow.find(Deadline, case=case)
+    return min(((one.due_on, DUTIES[one.code]) for one in clocks if one.due_on), default=None)
