@@ -6,7 +6,7 @@ from functools import partial
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake import api, inner_api, pages
+from services.intake import api, inner_api, pages, queue_names
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
@@ -90,10 +90,17 @@ def build(
     )
     front = Front(units, desk, staff, people, viewers)
     entrance = front_desk(people, identity_provider)
+    names = queue_names.blueprint(people)
     inner = [inner_api.blueprint(people)] if serve_inner else []
     application = create_app(
         NAME,
-        blueprints=[*entrance.blueprints, pages.blueprint(front), api.blueprint(front), *inner],
+        blueprints=[
+            *entrance.blueprints,
+            pages.blueprint(front),
+            api.blueprint(front),
+            names,
+            *inner,
+        ],
         access=entrance.access,
         settings=web,
         verify=verify,

@@ -13,10 +13,12 @@ from services.redaction import api, pages, pipeline
 from services.redaction.desk import Desk
 from services.redaction.disputed import DETECT
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
+from services.redaction.domain.second_reading import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers import (
     authorship,
     case_reading,
+    deadlines,
     decision_texts,
     editions,
     readings,
@@ -40,7 +42,7 @@ from shared.web.settings import WebSettings
 
 NAME = "redaction"
 MOUNT = "/redaction"
-RECORDS = (*OWN_RECORDS, *projection.RECORDS, *titles.RECORDS)
+RECORDS = (*OWN_RECORDS, *SECOND_READING, *projection.RECORDS, *titles.RECORDS)
 
 
 def build(
@@ -110,6 +112,7 @@ def _consumers(
             readings.on_document_accepted, units=units, vault=vault, read=read, detect=detect
         ),
         "document.named": titles.on_document_named,
+        "clock.changed": deadlines.on_clock_changed,
         "reading.chosen": case_reading.on_reading_chosen,
         "document.withdrawn": reviews.on_document_withdrawn,
         "document.written": authorship.on_document_written,

@@ -211,7 +211,7 @@ _event(
 _event(
     "clock.changed",
     "intake",
-    ("notification.facts",),
+    ("notification.facts", "redaction.facts"),
     clock=_id(),
     code=_id(),
     state=_code(),

@@ -97,7 +97,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "case.destroyed": ("intake.facts",),
     "case.notice": ("notification.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),
-    "clock.changed": ("notification.facts",),
+    "clock.changed": ("notification.facts", "redaction.facts"),
     "decision.blocked": ("intake.work", "notification.work"),
     "decision.cleared": ("intake.work", "notification.work"),
     "decision.completed": ("notification.work",),

@@ -59,6 +59,7 @@ KINDS = {
     "destruction.stopped": "Destruction of case stopped by a legal hold",
     "destruction.certified": "Destruction of case certified",
     "log.exported": "Log downloaded",
+    "review-sent-back": "Document sent back for more decisions",
     "edition-approved": "Redacted copy approved",
     "edition-proved": "Redacted copy passed its check",
     "edition-blocked": "Redacted copy stopped",
