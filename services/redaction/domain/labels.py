@@ -2,14 +2,15 @@
 
 One value gets one label in the whole case. The caller keeps ``Labeller.assigned`` (normalised value
 to label; it holds what labels hide, so it is sealed like the register). Numbers count in the order
-of meeting and say nothing about age, birth order or initials.
+of meeting and say nothing about age, birth order or initials. People are labelled through
+``person_labels``, which knows the forms of a name.
 """
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import StrEnum
 from itertools import filterfalse
 
@@ -41,6 +42,7 @@ class Labeller:
     def __init__(self, assigned: Mapping[str, str] | None = None) -> None:
         self.assigned: dict[str, str] = dict(assigned or {})
         self._count: dict[str, int] = {}
+        self._avoided: set[str] = set()
         self._last: dict[tuple[str, str], set[str]] = {}
         self._full: set[tuple[str, str]] = set()
         for key, label in self.assigned.items():
@@ -51,11 +53,26 @@ class Labeller:
         key = f"{base}|{normal(value)}"
         known = self.assigned.get(key) or self._same_person(base, normal(value))
         if known is None:
-            known = f"{base} {self._count.get(base, 0) + 1}"
+            known = self.unused(base)
         if key not in self.assigned:
-            self.assigned[key] = known
-            self._note(key, known)
+            self.keep(key, known)
         return known
+
+    def avoid(self, labels: Iterable[str]) -> None:
+        """Hand out none of these: the register, or a person, gave them to somebody."""
+        self._avoided.update(label.casefold() for label in labels)
+
+    def unused(self, base: str) -> str:
+        """The next label that begins with ``base``."""
+        number = self._count.get(base, 0) + 1
+        while f"{base} {number}".casefold() in self._avoided:
+            number += 1
+        return f"{base} {number}"
+
+    def keep(self, key: str, label: str) -> None:
+        """Remember a label under a key."""
+        self.assigned[key] = label
+        self._note(key, label)
 
     def _same_person(self, base: str, value: str) -> str | None:
         """A surname alone belongs to the one full name that ends with it, and the other way."""
@@ -73,7 +90,8 @@ class Labeller:
         base, _, value = key.partition("|")
         number = _NUMBERED.search(label)
         if number:
-            self._count[base] = max(self._count.get(base, 0), int(number.group()))
+            role = without_number(label)
+            self._count[role] = max(self._count.get(role, 0), int(number.group()))
         if " " in value:
             self._full.add((base, value.split()[-1]))
         if value:

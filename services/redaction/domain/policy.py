@@ -4,6 +4,7 @@ KEEP leaves it, LABEL writes its label, GENERALISE writes something broader (mon
 band, the outward code), REMOVE writes nothing. The table is data; the exceptions are below it:
 
 * a recipient's own data, and entries whose ``keep_for`` names the audience, are kept;
+* of a child whose ``name_for`` names a relative, that relative reads the name and nothing else;
 * what a person took out by hand gets the label that they gave it, for everybody;
 * dates follow ``DATE_STYLES``: as they are, counted from the incident, month and year, or season;
   a register may ask for coarser ones, never for finer ones;
@@ -16,13 +17,15 @@ What is written never depends on the length of what it hides.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date
 from enum import StrEnum
 
 from services.redaction.domain.dates import PartialDate, parse_age, parse_date
 from services.redaction.domain.labels import Labeller, without_number
-from services.redaction.domain.overlap import resolve
+from services.redaction.domain.overlap import PEOPLE, resolve
+from services.redaction.domain.person_labels import Mention, forms_in, label_people
 from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, Category, Replacement, Span
 from shared.domain.audience import Audience, AudienceKind
@@ -135,12 +138,16 @@ def outdates_dates(before: Register, after: Register, audience: Audience) -> boo
 def is_own(span: Span, audience: Audience, register: Register) -> bool:
     """Whether the span shows this audience only what is theirs, or kept for them."""
     entry = register.entry(span.entry) if span.entry else None
+    if entry is not None and span.detector == BY_HAND:
+        entry = replace(entry, name_for=())  # what a person took out may be more than a name
     return entry is not None and may_stay(entry, span.category, audience)
 
 
 def may_stay(entry: Entry, category: Category, audience: Audience) -> bool:
     """Whether this entry's data of a category may stay for this audience."""
     if audience.kind is AudienceKind.FAMILY and entry.label == audience.label:
+        return True
+    if category is Category.PERSON and audience in entry.name_for:
         return True
     if audience not in entry.keep_for:
         return False
@@ -185,18 +192,49 @@ def replacements(
     Every span given is taken; a caller with decisions passes only those that were accepted.
     """
     made: list[Replacement] = []
-    for span in resolve(spans, text, threshold=0.0):
+    for span in labelled(text, resolve(spans, text, threshold=0.0), register, labeller):
         how = treatment(span, audience, register)
         value = text[span.start : span.end]
         if how is Treatment.KEEP or _already_broad(value, span, audience, register):
             continue
-        written = _written(value, span, how, audience, register, labeller)
+        written = _written(value, span, how, audience, register)
         last = made[-1] if made else None
         if last and last.text == written and _goes_on(text[last.end : span.start], span, written):
             made[-1] = Replacement(last.start, span.end, written)
         else:
             made.append(Replacement(span.start, span.end, written))
     return made
+
+
+def labelled(
+    text: str, spans: Sequence[Span], register: Register, labeller: Labeller
+) -> list[Span]:
+    """The spans of a text, which are in order, each with its whole label: "Health Visitor 2".
+
+    Who is staff in one place of the text is staff in all.
+    """
+    labeller.avoid(entry.label for entry in register.entries)
+    labeller.avoid(span.label for span in spans if span.detector == BY_HAND)
+    made = list(spans)
+    people = []
+    for at, span in enumerate(spans):
+        if is_numbered(span) and span.category in PEOPLE:
+            people.append(at)
+        elif is_numbered(span):
+            made[at] = span._replace(label=labeller.label(span.label, text[span.start : span.end]))
+    forms = forms_in(text, [spans[at][:2] for at in people])
+    mentions = [Mention(form, spans[at].label) for at, form in zip(people, forms, strict=True)]
+    labels = dict(zip(people, label_people(mentions, labeller), strict=True))
+    staff = {label for at, label in labels.items() if spans[at].category is Category.STAFF}
+    for at, label in labels.items():
+        category = Category.STAFF if label in staff else Category.PERSON
+        made[at] = spans[at]._replace(label=label, category=category)
+    return made
+
+
+def is_numbered(span: Span) -> bool:
+    """Whether a span's label is only a role or a kind so far, to which the case adds a number."""
+    return not span.entry and span.category in _NUMBERED and span.detector not in _LABELLED
 
 
 def _goes_on(between: str, span: Span, written: str) -> bool:
@@ -221,32 +259,17 @@ def _already_broad(value: str, span: Span, audience: Audience, register: Registe
     return date_style(audience, register) is not DateStyle.SEASON
 
 
-def _written(
-    value: str,
-    span: Span,
-    how: Treatment,
-    audience: Audience,
-    register: Register,
-    labeller: Labeller,
-) -> str:
+def _written(value: str, span: Span, how: Treatment, audience: Audience, register: Register) -> str:
     if how is Treatment.REMOVE:
         return ""
     if how is Treatment.GENERALISE:
-        return f"[{_broader(value, span, audience, register, labeller)}]"
-    return f"[{_label(value, span, labeller)}]"
-
-
-def _label(value: str, span: Span, labeller: Labeller) -> str:
+        return f"[{_broader(value, span, audience, register)}]"
     if span.category is Category.DATE_OF_BIRTH:
-        return span.label.partition(" (")[0]
-    if span.entry or span.category not in _NUMBERED or span.detector in _LABELLED:
-        return span.label
-    return labeller.label(span.label, value)
+        return f"[{span.label.partition(' (')[0]}]"
+    return f"[{span.label}]"
 
 
-def _broader(
-    value: str, span: Span, audience: Audience, register: Register, labeller: Labeller
-) -> str:
+def _broader(value: str, span: Span, audience: Audience, register: Register) -> str:
     if span.category is Category.AGE:
         return age_band(value)
     if span.category is Category.DATE:
@@ -257,7 +280,7 @@ def _broader(
         return f"date of birth: {shown}" if shown else "date of birth"
     if span.category in {Category.ADDRESS, Category.POSTCODE}:
         return _area(value, span)
-    return without_number(_label(value, span, labeller))
+    return without_number(span.label)
 
 
 def _date(value: str, style: DateStyle, register: Register) -> str:

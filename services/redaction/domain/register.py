@@ -22,6 +22,7 @@ from shared.domain.errors import Invalid
 MAX_LABEL = 40
 MAX_VALUE = 400
 MAX_ENTRIES = 20_000
+CHILDREN = frozenset({"child", "sibling"})
 _RELATIVES = frozenset({"parent", "carer", "relative"})
 
 
@@ -72,6 +73,13 @@ class Entry:
     handles: tuple[str, ...] = ()
     identifiers: tuple[Identifier, ...] = ()
     keep_for: tuple[Audience, ...] = ()
+    name_for: tuple[Audience, ...] = ()
+    """The relatives who may read this child's names, and nothing else of the entry."""
+
+    @property
+    def is_child(self) -> bool:
+        """Whether this is a child of the family."""
+        return self.kind is EntryKind.PERSON and self.role in CHILDREN
 
     @property
     def is_relative(self) -> bool:
@@ -100,7 +108,7 @@ class Register:
 _TOP_KEYS = ("case", "entries", "incident", "dates")
 _ENTRY_KEYS = (
     "label", "kind", "role", "names", "dob", "addresses", "phones", "emails", "handles",
-    "identifiers", "keep_for",
+    "identifiers", "keep_for", "name_for",
 )  # fmt: skip
 _LABEL = re.compile(r"(?=.*[^\W\d_])[\w][\w '’()/.&+-]*")  # noqa: RUF001 - a typed apostrophe
 _KEY_SHOWN = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,29}")
@@ -174,8 +182,9 @@ def _plain(entry: Entry) -> dict[str, Any]:
         plain["dob"] = entry.dob.isoformat()
     if entry.identifiers:
         plain["identifiers"] = [{"type": i.type, "value": i.value} for i in entry.identifiers]
-    if entry.keep_for:
-        plain["keep_for"] = [str(audience) for audience in entry.keep_for]
+    for key in ("keep_for", "name_for"):
+        if audiences := getattr(entry, key):
+            plain[key] = [str(audience) for audience in audiences]
     return plain
 
 
@@ -197,7 +206,10 @@ def _entry(raw: object, place: str) -> Entry:
         handles=typed.apart(_texts(item, "handles", place), typed.handles),
         identifiers=_identifiers(item.get("identifiers", []), f"{place}.identifiers"),
         keep_for=_audiences(item.get("keep_for", []), f"{place}.keep_for"),
+        name_for=_audiences(item.get("name_for", []), f"{place}.name_for"),
     )
+    if not all(entry.is_child and one.kind is AudienceKind.FAMILY for one in entry.name_for):
+        raise _wrong(f"{place}.name_for", "relatives such as FAMILY:Mother, on a child or sibling")
     _label_hides_names(entry, place)
     return entry
 

@@ -15,6 +15,7 @@ from datetime import date
 
 from services.redaction.domain.dates import month_number
 from services.redaction.domain.register import (
+    CHILDREN,
     MAX_VALUE,
     Entry,
     EntryKind,
@@ -204,7 +205,7 @@ def _with_cell(entry: Entry, column: str, text: str) -> Entry:
         case "role" if text not in ROLES:
             raise _cell("Choose a role")
         case "role":
-            return replace(entry, role=text)
+            return replace(entry, role=text, name_for=entry.name_for if text in CHILDREN else ())
         case "names":
             return replace(entry, names=values)
         case "addresses":

@@ -1,0 +1,166 @@
+"""One label for each person whom nobody registered, whatever role a sentence gives them.
+
+The forms of a name in one text are gathered first (see ``name_forms``). The person then keeps the
+label that the case knows for them, or gets the next of the role that the text gives them most. A
+first name or initials alone are never matched with a name in another text.
+
+All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies:
+
+* ``@|sam okafor|f``: the label of a form; ``?|hill|``: of a form that may be several people's;
+* ``=Person 2|sam|``: the label of a form that an officer parted from Person 2;
+* ``#|Person 5``: a label that is given up, and goes to nobody else;
+* ``!|Person 7``: a label of which an officer said that it is no person's.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
+from typing import NamedTuple
+
+from services.redaction.domain.labels import Labeller, normal, without_number
+from services.redaction.domain.name_forms import NameForm, name_form, owners, shortens
+from services.redaction.domain.register import Entry, Register
+
+_BEFORE = 16
+_VAGUE = {"Person": 2, "Professional": 1, "Author": 1}
+"""Roles that yield to any that says more."""
+
+
+class Mention(NamedTuple):
+    """A name in a text, and the role that its sentence gives it: "Person", "Health Visitor"."""
+
+    form: NameForm
+    base: str
+
+
+def forms_in(text: str, places: Sequence[tuple[int, int]]) -> list[NameForm]:
+    """The form of the name at each place; two halves of a name that the text has are that name."""
+    forms = [name_form(text[a:b], text[max(0, a - _BEFORE) : a]) for a, b in places]
+    whole = {form.words for form in forms}
+    for at in range(1, len(places)):
+        words = forms[at - 1].words + forms[at].words
+        if words in whole and text[places[at - 1][1] : places[at][0]] in {" ", "\n"}:
+            forms[at - 1] = forms[at] = NameForm(words, forms[at - 1].sex)
+    return forms
+
+
+def label_people(mentions: Sequence[Mention], labeller: Labeller) -> list[str]:
+    """The label of each mention of one text; the labeller remembers those that are new."""
+    homes = owners(one.form for one in mentions)
+    people: dict[str, list[Mention]] = {}
+    for one in mentions:
+        home = homes[one.form]
+        people.setdefault(f"@|{home.key}" if home else f"?|{one.form.key}", []).append(one)
+    known = _Known(labeller, people)
+    labels: dict[NameForm, str] = {}
+    for key, own in people.items():
+        label = labeller.assigned.get(key) or known.meet(key, own)
+        for one in own:
+            labels[one.form] = labeller.assigned.get(f"={label}|{one.form.key}", label)
+    return [labels[one.form] for one in mentions]
+
+
+class _Known:
+    """The people whom the case met in other texts than this one, by surname."""
+
+    def __init__(self, labeller: Labeller, here: Collection[str]) -> None:
+        self._labeller = labeller
+        self._present = {labeller.assigned.get(key) for key in here}
+        self._by_surname: dict[str, list[tuple[NameForm, str]]] = {}
+        for key, label in labeller.assigned.items():
+            if key.startswith("@|"):
+                form = NameForm.from_key(key[2:])
+                self._by_surname.setdefault(form.words[-1], []).append((form, label))
+        self._rivals = Counter(NameForm.from_key(key[2:]).words[-1] for key in here)
+
+    def meet(self, key: str, own: Sequence[Mention]) -> str:
+        """The label of somebody whose fullest form is new to the case."""
+        form = NameForm.from_key(key[2:])
+        sexes = {one.form.sex for one in own} - {""}
+        counted = Counter(one.base for one in own)
+        bases = sorted(counted, key=lambda base: (_VAGUE.get(base, 0), -counted[base]))
+        told = form._replace(sex=min(sexes, default=""))
+        met = [self._elsewhere(told)] if key.startswith("@") else []
+        # Release 0.1.0 kept a label for each role of a name.
+        met += [self._labeller.assigned.get(f"{base}|{' '.join(form.words)}", "") for base in bases]
+        free = (label for label in met if label and label not in self._present)
+        label = next(free, "") or self._labeller.unused(bases[0])
+        self._present.add(label)
+        self._labeller.keep(key, label)
+        if told != form and f"@|{told.key}" not in self._labeller.assigned:
+            self._labeller.keep(f"@|{told.key}", label)
+        return label
+
+    def _elsewhere(self, form: NameForm) -> str:
+        """The label of the one person of other texts who can be meant, or nothing."""
+        surname = form.words[-1]
+        namesakes = self._by_surname.get(surname, []) if len(surname) > 1 else []
+        fuller = {label for other, label in namesakes if shortens(form, other)}
+        shorter = {
+            label
+            for other, label in namesakes
+            if shortens(other, form) and (len(other.words) > 1 or self._rivals[surname] == 1)
+        }
+        others = {
+            label
+            for other, label in namesakes
+            if not shortens(form, other) and not shortens(other, form)
+        }
+        fitting = (fuller or shorter) - others
+        return fitting.pop() if len(fitting) == 1 else ""
+
+
+def join(labeller: Labeller, label: str, into: str) -> None:
+    """Everybody under ``label`` is the person under ``into`` from now on."""
+    for key, known in list(labeller.assigned.items()):
+        if known == label and not key.startswith(("#|", "!|")):
+            labeller.keep(key, into)
+        if key.startswith(f"={label}|"):
+            labeller.keep(key.replace(label, into, 1), labeller.assigned.pop(key))
+    labeller.keep(f"#|{label}", label)
+
+
+def part(labeller: Labeller, label: str, forms: Iterable[str], base: str) -> str:
+    """Give the forms with these keys, where they have ``label``, a new one; answers that."""
+    new = labeller.unused(base)
+    for form in forms:
+        for key, known in list(labeller.assigned.items()):
+            if known == label and key.startswith("=") and key.partition("|")[2] == form:
+                labeller.keep(key, new)
+        labeller.keep(f"={label}|{form}", new)
+    return new
+
+
+def set_dismissed(labeller: Labeller, label: str, *, dismissed: bool) -> None:
+    """Note that a label is no person's, or that it is after all."""
+    labeller.assigned.pop(f"!|{label}", None)
+    if dismissed:
+        labeller.keep(f"!|{label}", label)
+
+
+def is_dismissed(labeller: Labeller, label: str) -> bool:
+    """Whether an officer said that a label is no person's."""
+    return f"!|{label}" in labeller.assigned
+
+
+def make_way(labeller: Labeller, register: Register) -> None:
+    """Give another label to whoever has one that the register gives to somebody else."""
+    entries = {entry.label.casefold(): entry for entry in register.entries}
+    labeller.avoid(entries)
+    moved: dict[str, str] = {}
+    for key, label in list(labeller.assigned.items()):
+        entry = entries.get(label.casefold())
+        if entry and not key.startswith(("#|", "!|")) and not _names(entry, key.split("|")[1]):
+            if label not in moved:
+                moved[label] = labeller.unused(without_number(label))
+            labeller.keep(key, moved[label])
+    for key in [key for key in labeller.assigned if key.startswith("=")]:
+        label, _, form = key[1:].partition("|")
+        if label in moved:
+            labeller.keep(f"={moved[label]}|{form}", labeller.assigned[key])
+
+
+def _names(entry: Entry, value: str) -> bool:
+    form = NameForm(tuple(value.split(" ")))
+    return any(normal(name) == value or shortens(form, name_form(name)) for name in entry.names)

@@ -1,0 +1,86 @@
+"""The case's labels for what nobody registered: kept sealed, and the same wherever they are shown.
+
+A label is kept when it is first shown to anybody, so the workbench, a preview and every edition
+agree, and two that are made side by side never give one label to two people.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import TypeVar
+
+from services.redaction.domain.decisions import span_of
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.policy import labelled
+from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
+from services.redaction.domain.register import Register
+from shared.domain.errors import Conflict
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+LABELS = "redaction-labels"
+_ATTEMPTS = 5
+T = TypeVar("T")
+
+
+def open_labels(record: CaseRegister, vault: Vault) -> Labeller:
+    """The labels that the case has handed out."""
+    if not record.sealed_labels:
+        return Labeller()
+    return Labeller(json.loads(vault.open_value(record.id, LABELS, record.sealed_labels)))
+
+
+def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
+    """The record with these labels, to be saved."""
+    text = json.dumps(labeller.assigned, sort_keys=True, ensure_ascii=False)
+    return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))
+
+
+def reserving(
+    case: str, use: Callable[[Labeller], T], *, units: UnitOfWorkFactory, vault: Vault
+) -> T:
+    """What ``use`` makes with the case's labels; those that it needed anew are kept first.
+
+    Raises Conflict ``labels-busy`` when others kept changing them meanwhile.
+    """
+    for _ in range(_ATTEMPTS):
+        with units() as uow:
+            record = uow.get(CaseRegister, case)
+        labeller = open_labels(record, vault)
+        before = dict(labeller.assigned)
+        made = use(labeller)
+        if labeller.assigned == before:
+            return made
+        changed = with_labels(record, labeller, vault)
+        try:
+            with units() as uow:
+                uow.save(changed)
+                uow.commit()
+        except Conflict:
+            continue
+        return made
+    raise Conflict("labels-busy", "Others are changing the labels of this case. Try again.")
+
+
+def proposal_labels(
+    text: str, proposals: Sequence[Proposal], register: Register, labeller: Labeller
+) -> dict[str, str]:
+    """By id, the label that editions write for each proposal of one file, once it is taken out."""
+    ordered = sorted(proposals, key=lambda one: (one.start, one.end))
+    out = [one for one in ordered if one.state is not ProposalState.REJECTED]
+    labels = _labels(text, out, register, labeller)
+    if len(out) == len(ordered):
+        return labels
+    # What is kept uses up no number.
+    known = set(labeller.assigned.values())
+    would = _labels(text, ordered, register, Labeller(labeller.assigned))
+    return {p.id: would[p.id] if would[p.id] in known else p.label for p in ordered} | labels
+
+
+def _labels(
+    text: str, proposals: Sequence[Proposal], register: Register, labeller: Labeller
+) -> dict[str, str]:
+    spans = labelled(text, [span_of(one) for one in proposals], register, labeller)
+    return {one.id: span.label for one, span in zip(proposals, spans, strict=True)}
