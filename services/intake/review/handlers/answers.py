@@ -1,0 +1,108 @@
+"""A manager answers a reader's message. The answer shows only while redaction's check stands."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.intake.domain.register_people import RegisterNote
+from services.intake.handlers import register_people
+from services.intake.handlers.desk import SERVICE, Desk
+from services.intake.review.domain.messages import UNANSWERED, Message, MessageState, clean_text
+from services.intake.review.handlers.deadlines import open_case_record
+from services.intake.review.handlers.messages import PURPOSE, log_step
+from services.intake.review.handlers.notices import send_notice
+from shared.contracts.envelope import Event
+from shared.domain.errors import Conflict
+from shared.domain.ids import new_id
+from shared.domain.policy import Role
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, ObjectContext
+
+
+def answer(message_id: str, untrusted: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Message:
+    """Have an answer checked, in the place of any earlier one.
+
+    Raises WrongFields and Conflict ``case-destroyed``.
+    """
+    message = uow.get(Message, message_id)
+    open_case_record(message.case, uow)
+    text, sealed = clean_text("answer", untrusted), new_id("ans")
+    context = ObjectContext(message.case, message.id, 1, "answer")
+    desk.vault.seal(sealed, context, [text.encode()], Actor(by, "answer-message"))
+    written = replace(
+        message,
+        sealed_answer=desk.seal_text(message.case, PURPOSE, text),
+        answer_object=sealed,
+        answered_by=by,
+        answered_at=desk.clock.now(),
+        marks=(),
+        passed=(),
+        register_version=0,
+        told=False,
+    )
+    return _check(written, uow)
+
+
+def send_anyway(message_id: str, seen: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Message:
+    """Pass the marked words of the answer ``seen`` (its object), and have it checked again.
+
+    Raises Conflict ``answer-changed``, also while a value of the register is among them.
+    """
+    message = uow.get(Message, message_id)
+    open_case_record(message.case, uow)
+    if message.answer_object != seen or not message.passable:
+        raise Conflict("answer-changed", "This answer cannot be sent as it is. Read it again.")
+    log_step("answer-words-passed", message, by, desk, object=seen, marks=",".join(message.marks))
+    return _check(replace(message, passed=message.marks), uow)
+
+
+def close(message_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Message:
+    """Record that a message was answered another way; raises Conflict ``answer-changed``."""
+    message = uow.get(Message, message_id)
+    open_case_record(message.case, uow)
+    if message.state not in UNANSWERED:
+        raise Conflict("answer-changed", "This message was answered meanwhile.")
+    closed = replace(
+        message, state=MessageState.CLOSED, answered_by=by, answered_at=desk.clock.now()
+    )
+    uow.save(closed)
+    log_step("message-closed", message, by, desk)
+    return closed
+
+
+def _check(message: Message, uow: UnitOfWork) -> Message:
+    checking = replace(message, state=MessageState.CHECKING)
+    uow.save(checking)
+    body = {"message": message.id, "object": message.answer_object, "audience": message.audience}
+    uow.emit("answer.written", case=message.case, aggregate=message.id, body=body)
+    return checking
+
+
+def on_answer_checked(event: Event, uow: UnitOfWork, desk: Desk) -> None:
+    """``answer.checked``: show the answer and tell the sender, or tell the managers why not."""
+    body = event.body
+    message = uow.get(Message, body["message"])
+    if message.state is not MessageState.CHECKING or message.answer_object != body["object"]:
+        return
+    version = body["register_version"]
+    if any(version < note.version for note in uow.find(RegisterNote, id=message.case)):
+        _check(message, uow)
+        return
+    message = replace(message, marks=tuple(body["marks"]), register_version=version)
+    facts = {"object": body["object"], "register": version, "places": len(message.found)}
+    log_step("answer-checked", message, SERVICE, desk, **facts)
+    if message.found:
+        uow.save(replace(message, state=MessageState.STOPPED))
+        send_notice("answer-stopped", message.case, message.id, uow, roles=[Role.MANAGER])
+        return
+    uow.save(replace(message, state=MessageState.ANSWERED, told=True))
+    if not message.told:
+        send_notice("message-answered", message.case, message.id, uow, people=[message.person])
+
+
+def on_people_listed(event: Event, uow: UnitOfWork) -> None:
+    """``register.people-listed``: keep it, and hide each answer until it is checked against it."""
+    register_people.on_people_listed(event, uow)
+    for message in uow.find(Message, case=event.case, state=MessageState.ANSWERED):
+        if message.register_version < event.body["version"]:
+            _check(message, uow)

@@ -1,0 +1,33 @@
+"""The telephone number that relatives are given for their contact."""
+
+from __future__ import annotations
+
+import re
+
+from services.intake.review.domain.case_records import Field, Values, WrongFields
+from services.intake.review.handlers.case_records import Kind, Recording
+from shared.domain.policy import Action
+
+_NUMBER = re.compile(r"\+?(?:[ ()-]{0,2}[0-9]){10,15}")
+
+
+def _check(values: Values, _: Recording) -> None:
+    if values["telephone"] and not _NUMBER.fullmatch(values["telephone"]):
+        raise WrongFields({"telephone": "Enter a telephone number, like 01632 960 001"})
+
+
+CONTACT = Kind(
+    "family-contact",
+    "Telephone number for the family",
+    "Relatives see the name of this case\N{RIGHT SINGLE QUOTATION MARK}s first manager as their "
+    "contact. They find this number where they write to you.",
+    (Field("telephone", "Telephone number", hint="Give a work number. Every relative sees it."),),
+    writes=Action.CASE_MANAGE,
+    reads=Action.CASE_MANAGE,
+    button="Save the number",
+    done="The number is saved.",
+    check=_check,
+    shown_on="/questions",
+)
+
+KINDS = (CONTACT,)
