@@ -30,10 +30,11 @@ class PeopleStaff:
     def managed(self, cases: Collection[str], uow: UnitOfWork) -> frozenset[str]:
         """Those of these cases that somebody manages now."""
         manager = Role.MANAGER.value
-        held = uow.find(CaseMembership, case=tuple(cases), role=manager, revoked_at=None)
-        people = uow.find(Person, id=tuple({one.person for one in held}), active=True)
-        active = {one.id for one in people}
-        return frozenset(one.case for one in held if one.person in active)
+        held = uow.tally(
+            CaseMembership, ("case", "person"), case=tuple(cases), role=manager, revoked_at=None
+        )
+        active = uow.tally(Person, ("id",), id=tuple({person for _, person in held}), active=True)
+        return frozenset(case for case, person in held if (person,) in active)
 
     def officers(self, agency: str, uow: UnitOfWork) -> tuple[str, ...]:
         """The active records officers of an agency."""

@@ -21,6 +21,7 @@ from shared.ports.unit_of_work import UnitOfWork
 _T = TypeVar("_T")
 _NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
 _TEAM = frozenset({Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value})
+_NAMED = (Role.SIGNATORY.value, Role.FAMILY.value)
 _READ = ("question", "family-not-told")
 AGENCY, MANAGER = "agency", "manager"
 
@@ -56,6 +57,7 @@ class Progress:
 
     recorded: Mapping[tuple[Any, ...], int]
     records: Mapping[str, list[CaseRecord]]
+    roles: Collection[tuple[Any, ...]]
     members: Mapping[str, list[CaseMembership]]
     appointed: Mapping[str, list[Appointment]]
     own: Mapping[str, list[OwnDocument]]
@@ -75,7 +77,8 @@ class Progress:
         return cls(
             recorded=uow.tally(CaseRecord, ("case", "record_kind"), case=cases, holds=True),
             records=by("case", read),
-            members=by("case", uow.find(CaseMembership, case=cases, revoked_at=None)),
+            roles=uow.tally(CaseMembership, ("case", "role"), case=cases, revoked_at=None),
+            members=by("case", uow.find(CaseMembership, case=cases, role=_NAMED, revoked_at=None)),
             appointed=by("case", uow.find(Appointment, case=cases)),
             own=by("case", own),
             stages={one.id: one.stage for one in uow.find(DocumentProgress, id=standing)},
@@ -94,7 +97,7 @@ class Progress:
             "notification": all((case, kind) in self.recorded for kind in _NOTIFICATION),
             "register": case in self.registered,
             "seats": {one.seat_code for one in appointed} >= {seat.value for seat in seats},
-            "team": {one.role for one in members} >= _TEAM,
+            "team": all((case, role) in self.roles for role in _TEAM),
             "safety": (case, "safety-action") in self.recorded,
             "signed": times.fact(FactKind.SIGNED_OFF),
             "acknowledged": times.fact(FactKind.PANEL_RECEIVED),
