@@ -10,7 +10,7 @@ from services.intake import api, inner_api, pages, queue_names
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
-from services.intake.handlers import checking, naming, projections, register_people, uploads
+from services.intake.handlers import checking, naming, projections, uploads
 from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.desk import Desk, Partnership, Viewers
 from services.intake.handlers.register_people import labels_of
@@ -19,7 +19,7 @@ from services.intake.people.desk import front_desk
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import case_records, deadlines, marks
+from services.intake.review.handlers import answers, case_records, deadlines, marks
 from services.intake.review.handlers.panel import on_pack_sent
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
@@ -142,7 +142,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
 
     return {
         "upload.received": check,
-        "register.people-listed": register_people.on_people_listed,
+        "register.people-listed": answers.on_people_listed,
+        "answer.checked": partial(answers.on_answer_checked, desk=desk),
         "document.progress": projections.document_progress,
         "document.quarantined": projections.document_quarantined,
         "document.proposed": projections.document_proposed,

@@ -14,6 +14,7 @@ from services.intake.people.handlers.sign_in import confirm_presence
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.decisions import Decision
+from services.intake.review.domain.messages import Message
 from services.intake.staffing import PeopleStaff
 from shared.domain.policy import Target
 from shared.ports.unit_of_work import UnitOfWorkFactory
@@ -58,6 +59,11 @@ class Front:
         with self.units() as uow:
             found = uow.get(Decision, args["decision"])
         return Target(case=found.case)
+
+    def of_message(self, args: Mapping[str, Any]) -> Target:
+        """The case of a reader's message; raises Invalid ``message-missing``."""
+        with self.units() as uow:
+            return Target(case=uow.get(Message, args["message"]).case)
 
     def confirm(self, untrusted_code: str) -> None:
         """Ask who is signed in for a code again; raises Refused ``code-failed``."""

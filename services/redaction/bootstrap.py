@@ -16,6 +16,7 @@ from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers import (
+    answer_texts,
     authorship,
     case_reading,
     deadlines,
@@ -113,6 +114,13 @@ def _consumers(
         ),
         "document.named": titles.on_document_named,
         "clock.changed": deadlines.on_clock_changed,
+        "answer.written": partial(
+            answer_texts.on_answer_written,
+            units=units,
+            vault=vault,
+            detect=detect,
+            prove=workshop.prove,
+        ),
         "reading.chosen": case_reading.on_reading_chosen,
         "document.withdrawn": reviews.on_document_withdrawn,
         "document.written": authorship.on_document_written,

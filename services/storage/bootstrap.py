@@ -21,6 +21,7 @@ from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publisher, Publishing
 from services.storage.web import (
     api,
+    contact,
     key_pages,
     package_api,
     package_pages,
@@ -106,6 +107,7 @@ def build(
     blueprints: list[Blueprint] = [
         pages.blueprint(desk, called, publisher),
         api.blueprint(desk, seen),
+        contact.blueprint(units),
         package_pages.blueprint(desk),
         package_api.blueprint(desk),
         seen_pages.blueprint(seen, called),

@@ -151,6 +151,14 @@ _event(
     people=_ids(),
 )
 _event("reading.chosen", "intake", ("redaction.facts",), names=_flag(), number=_count())
+_event(
+    "answer.written",
+    "intake",
+    ("redaction.work",),
+    message=_id(),
+    object=_id(),
+    audience=_audience(),
+)
 _event("upload.received", "intake", ("intake.work",), upload=_id())
 _event(
     "document.accepted",
@@ -312,6 +320,15 @@ _event(
     person=_id(),
 )
 _event("review.waiting", "redaction", ("notification.work",), membership=_id(), person=_id())
+_event(
+    "answer.checked",
+    "redaction",
+    ("intake.work",),
+    message=_id(),
+    object=_id(),
+    register_version=_count(),
+    marks=_ids(),
+)
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event(
     "register.people-listed",

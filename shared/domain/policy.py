@@ -89,6 +89,7 @@ class Action(StrEnum):
     OWN_BUNDLES = "own-bundles"  # the list of what was released to oneself
     REVIEW_WRITE = "review.write"  # the rapid review, and what goes with it
     RETURN_READ = "return.read"
+    MESSAGE_SEND = "message.send"  # to the partnership, and read the answers to one's own
     REFERRAL_MAKE = "referral.make"  # and see what became of the agency's own
 
 
@@ -147,6 +148,9 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.REDACTION_APPROVE: frozenset({(_R.REDACTION_APPROVER, _S.CASE)}),
     _A.RELEASE_MANAGE: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.RELEASE_READ: frozenset({(_R.REVIEWER, _S.SELF), (_R.FAMILY, _S.SELF)}),
+    _A.MESSAGE_SEND: frozenset(
+        {(_R.REVIEWER, _S.CASE), (_R.FAMILY, _S.CASE), (_R.PANEL, _S.CASE), (_R.PANEL, _S.ANY)}
+    ),
     _A.LOG_SEE: frozenset({(_R.AUDITOR, _S.ANY)}),
     _A.SEEN_SEE: frozenset({(_R.AUDITOR, _S.ANY), (_R.MANAGER, _S.CASE)}),
     _A.RETENTION_SEE: frozenset(
@@ -167,7 +171,7 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
 OWN = frozenset({_A.OWN_ACCOUNT, _A.OWN_SESSION, _A.OWN_BUNDLES})
 
 GUEST_TABLE: dict[Role, frozenset[Action]] = {
-    _R.FAMILY: frozenset({_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ}),
+    _R.FAMILY: frozenset({_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ, _A.MESSAGE_SEND}),
     _R.AGENCY_OFFICER: frozenset(
         {
             _A.OWN_SESSION,

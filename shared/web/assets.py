@@ -6,11 +6,12 @@ is fetched at once. Relative links between the files keep working.
 
 from __future__ import annotations
 
+import gzip
 import hashlib
 from functools import lru_cache
 from pathlib import Path
 
-from flask import Blueprint, Response, send_from_directory
+from flask import Blueprint, Response, request, send_from_directory
 
 from shared.domain.errors import Refused
 from shared.domain.policy import Action
@@ -50,6 +51,12 @@ def asset(name: str) -> str:
     return f"/assets/{digest()}/{name}"
 
 
+@lru_cache(maxsize=64)
+def _compressed(content: bytes) -> bytes:
+    """Assets alone are compressed: they hold no secret that their length could give away."""
+    return gzip.compress(content, mtime=0)
+
+
 def blueprint() -> Blueprint:
     """Serves the assets; the front desk mounts it for the whole site."""
     pages = Blueprint("assets", __name__)
@@ -59,7 +66,13 @@ def blueprint() -> Blueprint:
     def serve(version: str, name: str) -> Response:
         if version != digest():
             raise Refused("asset-missing", "There is no such file.", hidden=True)
-        response = send_from_directory(FOLDER, name, max_age=ONE_YEAR)
+        response = send_from_directory(FOLDER, name, max_age=ONE_YEAR, etag=False)
+        response.vary.add("Accept-Encoding")
+        if request.accept_encodings["gzip"] and response.status_code == 200:  # noqa: PLR2004
+            response.direct_passthrough = False
+            response.set_data(_compressed(response.get_data()))
+            response.content_encoding = "gzip"
+            response.headers.pop("Accept-Ranges", None)
         response.cache_control.public = True
         response.cache_control.immutable = True
         return response

@@ -42,7 +42,7 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Refer a case", "/refer", frozenset({_R.AGENCY_OFFICER})),
     Item("Redaction", "/redaction/", frozenset({_R.REDACTION_OFFICER, _R.REDACTION_APPROVER})),
     Item("Your bundles", "/library/", frozenset({_R.REVIEWER})),
-    Item("Your documents", "/library/", frozenset({_R.FAMILY})),
+    Item("Your documents", "/library/", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),
     Item("Releases", "/library/releases", frozenset({_R.MANAGER})),
     Item("Retention", "/library/retention", frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR})),
     Item("People", "/people", frozenset({_R.ADMINISTRATOR})),
@@ -53,6 +53,9 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Deliveries", "/deliveries/", frozenset({_R.MANAGER, _R.ADMINISTRATOR})),
     Item("Dead letters", "/deliveries/dead-letters", frozenset({_R.ADMINISTRATOR})),
     Item("Packs", "/deliveries/packs", frozenset({_R.PANEL})),
+    Item(
+        "Messages", "/messages", frozenset({_R.FAMILY, _R.REVIEWER, _R.PANEL}), Action.OWN_BUNDLES
+    ),
     Item("Log", "/library/log", frozenset({_R.AUDITOR})),
     Item("Keys", "/library/keys", frozenset({_R.ADMINISTRATOR})),
     Item("Store", "/library/store", frozenset({_R.ADMINISTRATOR, _R.AUDITOR})),

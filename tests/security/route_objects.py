@@ -35,6 +35,7 @@ from services.intake.people.records import (
 )
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.decisions import Decision
+from services.intake.review.domain.messages import Message as ReaderMessage
 from services.notification import bootstrap as notification_bootstrap
 from services.notification.domain.records import Delivery, Pack
 from services.redaction import bootstrap as redaction_bootstrap
@@ -167,6 +168,7 @@ def intake(world: World) -> Tested:
                 **of_both,
             ),
             filled(Decision, now, id=f"dec-{name}", case=case),
+            filled(ReaderMessage, now, id=f"msg-{name}", case=case),
         )
     things = {
         **COMMON,
@@ -185,6 +187,7 @@ def intake(world: World) -> Tested:
         "upload": _of_both("upl"),
         "document": _of_both("doc"),
         "decision": _pair("dec"),
+        "message": _pair("msg"),
     }
     tested = _tested(
         world, service, things, {"section": "equality", "kind": "aware", "holiday": "hol-1"}

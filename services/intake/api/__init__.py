@@ -6,7 +6,7 @@ from flask_smorest import Blueprint
 
 from services.intake.api import guests, requests, uploads
 from services.intake.front import Front
-from services.intake.review.api import case_records, cases, decisions, start
+from services.intake.review.api import case_records, cases, decisions, messages, start
 
 
 def blueprint(front: Front) -> Blueprint:
@@ -19,4 +19,5 @@ def blueprint(front: Front) -> Blueprint:
     uploads.add(api, front)
     guests.add(api, front)
     decisions.add(api, front)
+    messages.add(api, front)
     return api

@@ -26,6 +26,7 @@ from services.intake.review.domain.decisions import (
     Signature,
 )
 from services.intake.review.domain.drafts import Draft, SentDraft
+from services.intake.review.domain.messages import Message
 from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.review.domain.standing import DueChange, Standing
 from shared.ports.records import Record
@@ -80,5 +81,6 @@ RECORDS: tuple[Record, ...] = (
     Record(CaseSeat, "case_seat", indexed=(("case",),)),
     Record(DecisionDraft, "decision_draft"),
     Record(TextMarks, "text_marks"),
+    Record(Message, "message", indexed=(("case", "state"), ("person",))),
     Record(PanelCopy, "panel_copy"),
 )

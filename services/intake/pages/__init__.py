@@ -18,6 +18,7 @@ from services.intake.pages import (
 )
 from services.intake.pages.shown import clock_tag, drawn, file_size
 from services.intake.review.pages import (
+    answers,
     board,
     case,
     case_records,
@@ -25,6 +26,7 @@ from services.intake.review.pages import (
     facts,
     family,
     holidays,
+    messages,
     notification_pack,
     rapid_review,
     referrals,
@@ -41,6 +43,8 @@ ROOMS = (
     referrals,
     rapid_review,
     family,
+    messages,
+    answers,
     board,
     case,
     case_records,

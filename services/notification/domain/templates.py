@@ -281,6 +281,23 @@ _TEMPLATES: dict[str, Words] = {
         "rapid review depends on it. The case's page says which agency.",
         "/cases",
     ),
+    "message-for-manager": Words(
+        "A reader has written to you",
+        "Somebody who reads the documents of one of your cases has sent a message. They wait for "
+        "an answer. You will find it among the tasks of the case.",
+        "/cases",
+    ),
+    "answer-stopped": Words(
+        "An answer to a reader is held back",
+        "An answer may identify somebody, so its reader cannot see it. Open the case, then "
+        "Messages from readers.",
+        "/cases",
+    ),
+    "message-answered": Words(
+        "There is an answer for you",
+        "Your message has an answer. You will find it under Messages.",
+        "/messages",
+    ),
     "question-for-agency": Words(
         "There is a message about a request to your agency",
         "The partnership has asked or answered a question. It does not change your date.",

@@ -53,14 +53,16 @@ def _typed(key: str, text: str) -> bool:
     return not ((key in _IDS and is_id(text)) or (key in _CHOICES and _CODE.fullmatch(text)))
 
 
-def findings(field: str, text: str, spans: Iterable[Span], register: Register) -> list[Finding]:
-    """The spans that the Panel's copy of a document would not keep, but for labels."""
+def findings(
+    field: str, text: str, spans: Iterable[Span], register: Register, audience: Audience = PANEL
+) -> list[Finding]:
+    """The spans that the audience's copy of a document would not keep, but for labels."""
     labels = list(_labels(text, register))
     return [
         _finding(field, text, span)
         for span in spans
         if not any(start <= span.start and span.end <= end for start, end in labels)
-        and replacements(text, [span], PANEL, register, Labeller())
+        and replacements(text, [span], audience, register, Labeller())
     ]
 
 

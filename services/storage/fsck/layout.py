@@ -94,6 +94,8 @@ INBOXES = tuple(Table(one, "event_inbox", ("id", "queue")) for one in SERVICES)
 
 ROUTES: dict[str, tuple[str, ...]] = {
     "account.changed": ("notification.facts",),
+    "answer.checked": ("intake.work",),
+    "answer.written": ("redaction.work",),
     "case.destroyed": ("intake.facts",),
     "case.notice": ("notification.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),

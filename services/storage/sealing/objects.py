@@ -30,6 +30,7 @@ KINDS = frozenset(
         "contact",
         "register",
         "decision",
+        "answer",
         "pack",
         "receipt",
     }

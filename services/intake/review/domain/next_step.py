@@ -59,6 +59,8 @@ class CaseNow:
     parked: int = 0
     over: str = ""
     unapproved: int = 0
+    messages: int = 0
+    unanswered: int = 0
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -124,6 +126,9 @@ def tasks(now: CaseNow) -> tuple[Task, ...]:
         found.append(_local_review(now.clock(ClockCode.C10)))
     if now.over:
         found = [replace(one, status=Status.OPTIONAL) if _is_due(one) else one for one in found]
+    if now.messages:  # a reader is owed an answer also when the case is over
+        words = f"Answer {_count(now.unanswered, 'message')} from readers"
+        found.append(Task("messages", Status.URGENT if now.unanswered else Status.DONE, words))
     return (*found, _closing(now, found))
 
 

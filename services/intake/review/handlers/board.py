@@ -47,6 +47,7 @@ from services.intake.review.domain.decisions import (
     unsigned,
     version_id,
 )
+from services.intake.review.domain.messages import UNANSWERED, MessageState
 from services.intake.review.domain.next_step import CaseNow, Step, next_step
 from services.intake.review.handlers.annexes import waiting_for_people
 from services.intake.review.handlers.deadlines import implied_facts, return_clock
@@ -326,6 +327,8 @@ def _row(case: Case, gathered: _Gathered) -> BoardRow:
         review=gathered.progress.review(case.id),
         parked=gathered.deliveries.get(case.id, 0),
         over=over,
+        messages=gathered.progress.messages(case.id, *MessageState),
+        unanswered=gathered.progress.messages(case.id, *UNANSWERED),
         unapproved=gathered.unapproved.get(decision.id, 0) if decision else 0,
     )
     return BoardRow(

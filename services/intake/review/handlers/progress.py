@@ -14,6 +14,7 @@ from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Threshold
 from services.intake.review.domain.decisions import Appointment, CaseSeat
 from services.intake.review.domain.facts import FactKind, Timeline
+from services.intake.review.domain.messages import Message, MessageState
 from shared.domain.document_names import FAMILY_LETTER, RAPID_REVIEW
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
@@ -65,6 +66,7 @@ class Progress:
     decided: Collection[tuple[Any, ...]]
     registered: Collection[str]
     owed: Mapping[str, str]
+    written: Mapping[tuple[Any, ...], int]
 
     @classmethod
     def of(cls, cases: Sequence[str], aside: Collection[str], uow: UnitOfWork) -> Progress:
@@ -82,6 +84,7 @@ class Progress:
             appointed=by("case", uow.find(Appointment, case=cases)),
             own=by("case", own),
             stages={one.id: one.stage for one in uow.find(DocumentProgress, id=standing)},
+            written=uow.tally(Message, ("case", "state"), case=cases),
             decided=uow.tally(Threshold, ("case",), case=cases),
             registered={one.id for one in uow.find(RegisterNote, id=cases) if one.labels},
             owed=owed_answers([one for one in read if one.record_kind == "question"], uow),
@@ -109,6 +112,10 @@ class Progress:
     def questions(self, requests: Collection[str]) -> int:
         """On how many of these requests the last word is a question of the agency."""
         return sum(self.owed.get(request) == MANAGER for request in requests)
+
+    def messages(self, case: str, *states: MessageState) -> int:
+        """How many messages of readers are in these states."""
+        return sum(self.written.get((case, state), 0) for state in states)
 
     def review(self, case: str) -> WorkStage | None:
         """How far redaction is with the rapid review; None while there is none."""

@@ -46,6 +46,7 @@ SECTIONS: dict[str, dict[str, Entry]] = {
     "Send and finish": {
         "pack": Entry("The pack for the Panel", "/deliveries/cases/{}/pack", _SEE),
         "family": Entry("Tell the family why", "/cases/{}/family"),
+        "messages": Entry("Messages from readers", "/cases/{}/questions"),
         "publish": Entry("Record publication", "/cases/{}/facts/lcspr-published"),
         "close": Entry("Close the case", "/cases/{}/closing"),
     },
