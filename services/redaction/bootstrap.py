@@ -113,7 +113,7 @@ def _consumers(
             readings.on_document_accepted, units=units, vault=vault, read=read, detect=detect
         ),
         "document.named": titles.on_document_named,
-        "clock.changed": deadlines.on_clock_changed,
+        "deadline.changed": deadlines.on_deadline_changed,
         "answer.written": partial(
             answer_texts.on_answer_written,
             units=units,

@@ -216,10 +216,11 @@ _event(
     agency=_id(),
     person=_id(),
 )
+_event("deadline.changed", "intake", ("redaction.facts",), clock=_id(), code=_id(), due_on=_day())
 _event(
     "clock.changed",
     "intake",
-    ("notification.facts", "redaction.facts"),
+    ("notification.facts",),
     clock=_id(),
     code=_id(),
     state=_code(),

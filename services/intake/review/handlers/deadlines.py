@@ -310,6 +310,10 @@ def _tell(
         _keep_old_due(turn, view, known, uow, desk)
     if known or fresh.reminder is not Reminder.NONE or view.is_open:
         _send(turn, fresh, uow)
+    if view.code in {ClockCode.C5, ClockCode.C10}:
+        day = due_on.isoformat() if due_on and view.is_open else ""
+        body = {"clock": turn.clock, "code": fresh.code, "due_on": day}
+        uow.emit("deadline.changed", case=turn.case, aggregate=f"{turn.clock}.due", body=body)
     return True
 
 
