@@ -435,6 +435,14 @@ _event(
     reason=_code(),
 )
 _event(
+    "release.changed",
+    "storage",
+    ("notification.work",),
+    release=_id(),
+    person=_id(),
+    notice=_code(),
+)
+_event(
     "release.joined-late",
     "storage",
     ("notification.work",),

@@ -376,6 +376,17 @@ _TEMPLATES: dict[str, Words] = {
         "who invited you.",
         "/library/",
     ),
+    "release-correcting": Words(
+        "A document is being corrected",
+        "Something that was shared with you is being corrected, so you cannot read it for now. You "
+        "do not need to do anything. We will email you when it is back.",
+        "/library/",
+    ),
+    "release-corrected": Words(
+        "A corrected document is ready for you",
+        "A document that was being corrected is back. Please use it in place of any earlier copy.",
+        "/library/",
+    ),
     "release-ended": Words(
         "A document cannot be read by the person it is for",
         "A document was approved for somebody whose time to read has ended. Open their release and "

@@ -69,6 +69,9 @@ TELLINGS: dict[str, Telling] = {
         "release-opened", "release", people=("person",), dates={"expires_on": "expires_at"}
     ),
     "release.recalled": Telling("release-recalled", "release", people=("person",)),
+    "release.changed": Telling(
+        "release-correcting", "release", people=("person",), gathered=True, named="notice"
+    ),
     "release.joined-late": Telling(
         "release-ended", "release", roles=(Role.MANAGER,), gathered=True
     ),

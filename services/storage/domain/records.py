@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
+from services.storage.domain.corrections import Correction
 from shared.ports.records import Record
 
 LOG = "log"
@@ -400,6 +401,7 @@ RECORDS: tuple[Record, ...] = (
         indexed=(("edition",), ("document",)),
     ),
     Record(RecipientKey, "recipient_key", indexed=(("person",),)),
+    Record(Correction, "correction", indexed=(("release",),)),
     Record(Scrub, "scrub"),
     Record(ScrubFinding, "scrub_finding"),
     Record(CaseEnd, "case_end"),

@@ -136,6 +136,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "reading.chosen": ("redaction.facts",),
     "register.changed": ("redaction.work",),
     "register.people-listed": ("intake.facts",),
+    "release.changed": ("notification.work",),
     "release.joined-late": ("notification.work",),
     "release.opened": ("notification.work", "intake.facts"),
     "release.recalled": ("notification.work", "intake.facts"),

@@ -15,6 +15,7 @@ from services.storage.domain.records import (
     EditionState,
     StoredObject,
 )
+from services.storage.handlers import corrections
 from services.storage.handlers.releases import settle
 from services.storage.sealing import objects
 from services.storage.transparency.log import Log
@@ -57,6 +58,7 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock)
 def on_edition_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     """Take the edition out of every release, also if its proof is still on its way."""
     body = event.body
+    corrections.begin(event, uow, clock)
     known = uow.find(EditionFact, id=body["edition"])
     if known:
         uow.save(replace(known[0], state=EditionState.WITHDRAWN))
@@ -109,6 +111,7 @@ def on_edition_proved(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> 
     else:
         uow.add(fact)
     settle(event.case, uow=uow, log=log, clock=clock)
+    corrections.end(event, uow, clock)
 
 
 def _check_object(event: Event, stored: StoredObject) -> None:
