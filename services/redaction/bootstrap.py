@@ -9,7 +9,7 @@ from typing import cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.redaction import api, pages, pipeline
+from services.redaction import api, pages, pipeline, workbench_api
 from services.redaction.desk import Desk
 from services.redaction.disputed import DETECT
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
@@ -64,7 +64,7 @@ def build(
     desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock)
     application = create_app(
         NAME,
-        blueprints=[pages.blueprint(desk), api.blueprint(desk)],
+        blueprints=[pages.blueprint(desk), api.blueprint(desk), workbench_api.blueprint(desk)],
         access=projection.ProjectedAccess(units),
         settings=web,
         verify=verify,
