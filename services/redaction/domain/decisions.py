@@ -14,6 +14,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from services.redaction.domain.records import (
     Item,
@@ -30,8 +31,12 @@ from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Refused
 
+CERTAIN = 0.9
+"""The confidence from which a match of the register starts as taken out."""
+_DOUBT_BELOW = 0.6
 _AROUND = 40
 _SPACE = re.compile(r"\s+")
+_WITHIN = re.compile(r"[^\W_]{2}")
 
 
 def _plain(value: str) -> str:
@@ -82,6 +87,65 @@ def proposed(item: Item, text: str, spans: Iterable[Span], salt: bytes) -> list[
     ]
 
 
+def by_hand(
+    item: Item,
+    text: str,
+    places: Iterable[tuple[int, int]],
+    category: Category,
+    label: str,
+    salt: bytes,
+) -> list[Proposal]:
+    """Open proposals for places that a person chose."""
+    direct = Reason.DIRECT_ID
+    spans = [Span(*place, category, label, direct, BY_HAND, 1.0, label) for place in places]
+    return proposed(item, text, spans, salt)
+
+
+def relabelled(proposal: Proposal, label: str, person: str, at: datetime) -> Proposal:
+    """Taken out under a person's label, which also says whose it is.
+
+    A match of the register keeps its confidence: that is how ``_overrules`` knows it.
+    """
+    matched = proposal.detector == "register" and proposal.entry
+    return replace(
+        proposal,
+        label=label,
+        entry=label,
+        detector=BY_HAND,
+        confidence=min(proposal.confidence, 0.99) if matched or _overrules(proposal) else 1.0,
+        state=ProposalState.ACCEPTED,
+        decided_by=person,
+        decided_at=at,
+    )
+
+
+def _overrules(proposal: Proposal) -> bool:
+    """Whether a person said that a match of the register stands for somebody else."""
+    return proposal.detector == BY_HAND and proposal.confidence < 1
+
+
+def in_doubt(proposal: Proposal) -> bool:
+    """Whether a person should look at this mention by itself."""
+    return proposal.detector != BY_HAND and proposal.confidence < _DOUBT_BELOW
+
+
+def taken_out_if_certain(proposal: Proposal, certain: float, at: datetime) -> Proposal:
+    """An open match of the register with this confidence as accepted; any other as it is."""
+    sure = proposal.detector == "register" and proposal.confidence >= certain
+    if sure and proposal.state is ProposalState.OPEN:
+        return replace(proposal, state=ProposalState.ACCEPTED, decided_at=at)
+    return proposal
+
+
+def reaches(state: ProposalState, mention: Proposal) -> bool:
+    """Whether a decision "everywhere" holds for a mention that the officer was not shown.
+
+    Taking out always does. Anything else leaves a match of the register alone: to keep the word
+    "hope" is not to keep the child called Hope.
+    """
+    return state is ProposalState.ACCEPTED or mention.detector != "register"
+
+
 def carry_forward(fresh: Sequence[Proposal], earlier: Sequence[Proposal]) -> list[Proposal]:
     """Give fresh proposals the decisions made on earlier ones.
 
@@ -92,7 +156,20 @@ def carry_forward(fresh: Sequence[Proposal], earlier: Sequence[Proposal]) -> lis
     """
     by_anchor = _unanimous(earlier, "anchor", ignore_open=True)
     by_value = _unanimous(earlier, "fingerprint", ignore_open=False)
-    return [_with_decision(p, by_anchor.get(p.anchor), by_value.get(p.fingerprint)) for p in fresh]
+    overruled = {key: p for p in earlier if _overrules(p) for key in (p.id, p.anchor)}
+    places = {p.id for p in earlier}
+    return [
+        _as_overruled(p, said)
+        if (said := overruled.get(p.id if p.id in places else p.anchor))
+        else _with_decision(p, by_anchor.get(p.anchor), by_value.get(p.fingerprint))
+        for p in fresh
+    ]
+
+
+def _as_overruled(fresh: Proposal, earlier: Proposal) -> Proposal:
+    """The same mention keeps the label that a person gave it against the register."""
+    said = ("label", "entry", "detector", "confidence", "state", "decided_by", "decided_at")
+    return replace(fresh, **{name: getattr(earlier, name) for name in said})
 
 
 def _unanimous(earlier: Sequence[Proposal], name: str, *, ignore_open: bool) -> dict[str, Proposal]:
@@ -136,6 +213,15 @@ def places_of(text: str, words: str) -> list[tuple[int, int]]:
         return []
     pattern = re.compile(r"\s+".join(parts), re.IGNORECASE)
     return [found.span() for found in pattern.finditer(text)]
+
+
+def whole_words(text: str, words: str) -> list[tuple[int, int]]:
+    """The same where they are no piece of a longer word."""
+    return [
+        (start, end)
+        for start, end in places_of(text, words)
+        if not any(at and _WITHIN.match(text, at - 1) for at in (start, end))
+    ]
 
 
 def span_of(proposal: Proposal) -> Span:

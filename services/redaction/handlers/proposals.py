@@ -24,6 +24,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.regions import cover_id, cover_of
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.handlers import case_decisions
 from services.redaction.handlers.reviews import (
     current_items,
     current_proposals,
@@ -61,7 +62,7 @@ def decide(
     found = [proposal for proposal in found if proposal.item in usable]
     if len(found) != len(set(proposals)):
         raise Invalid("proposal-missing", "One of these proposals is not in this document.")
-    return _set_state(found, state, person, uow, clock)
+    return set_state(found, state, person, uow, clock)
 
 
 def decide_value(
@@ -73,13 +74,15 @@ def decide_value(
     uow: UnitOfWork,
     clock: Clock,
 ) -> int:
-    """Decide every mention of the same value in all open documents of the case."""
+    """Decide every mention of the same value in the case's open documents, and its later ones."""
     review = open_review(document, uow)
     example = uow.get(Proposal, proposal)
     if example.document != review.id:
         raise Invalid("proposal-missing", "This proposal is not in this document.")
     same = uow.find(Proposal, case=review.case, fingerprint=example.fingerprint)
-    return _set_state(_in_open_reviews(same, review.case, uow), state, person, uow, clock)
+    values = [example.fingerprint]
+    case_decisions.remember(review.case, values, state, person=person, at=clock.now(), uow=uow)
+    return set_state(in_open_reviews(same, review.case, uow), state, person, uow, clock)
 
 
 def decide_label(
@@ -94,7 +97,7 @@ def decide_label(
     """Decide everything that carries a label ("Child A") in all open documents of the case."""
     review = open_review(document, uow)
     same = uow.find(Proposal, case=review.case, label=label)
-    return _set_state(_in_open_reviews(same, review.case, uow), state, person, uow, clock)
+    return set_state(in_open_reviews(same, review.case, uow), state, person, uow, clock)
 
 
 def accept_rest(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> int:
@@ -102,7 +105,7 @@ def accept_rest(document: str, *, person: str, uow: UnitOfWork, clock: Clock) ->
     review = open_review(document, uow)
     rest = current_proposals(review, uow)
     rest = [proposal for proposal in rest if proposal.state is ProposalState.OPEN]
-    return _set_state(rest, ProposalState.ACCEPTED, person, uow, clock)
+    return set_state(rest, ProposalState.ACCEPTED, person, uow, clock)
 
 
 def add_words(
@@ -133,13 +136,14 @@ def add_words(
             for start, end in places_of(reading.text, words)
         ]
         for proposal in proposed(item, reading.text, spans, salt):
-            made += _add_accepted(proposal, person, uow, clock)
+            made += add_accepted(proposal, person, uow, clock)
     if not made:
         raise Invalid("words-missing", "These words are not in the document, or already taken out.")
     return made
 
 
-def _add_accepted(proposal: Proposal, person: str, uow: UnitOfWork, clock: Clock) -> int:
+def add_accepted(proposal: Proposal, person: str, uow: UnitOfWork, clock: Clock) -> int:
+    """Take out what a person chose, proposed before or not; return 1 if that is a change."""
     decided = replace(
         proposal, state=ProposalState.ACCEPTED, decided_by=person, decided_at=clock.now()
     )
@@ -148,7 +152,7 @@ def _add_accepted(proposal: Proposal, person: str, uow: UnitOfWork, clock: Clock
         uow.add(decided)
         return 1
     if known[0].entry or known[0].detector == BY_HAND:
-        return _set_state(known, ProposalState.ACCEPTED, person, uow, clock)
+        return set_state(known, ProposalState.ACCEPTED, person, uow, clock)
     uow.save(replace(decided, revision=known[0].revision))
     return 1
 
@@ -243,7 +247,8 @@ def new_region_id() -> str:
     return new_id("region")
 
 
-def _in_open_reviews(found: Iterable[Proposal], case: str, uow: UnitOfWork) -> list[Proposal]:
+def in_open_reviews(found: Iterable[Proposal], case: str, uow: UnitOfWork) -> list[Proposal]:
+    """Those of the proposals that stand in documents which are open for decisions."""
     usable = {
         item.id
         for review in uow.find(Review, case=case, state=ReviewState.PROPOSED)
@@ -252,9 +257,10 @@ def _in_open_reviews(found: Iterable[Proposal], case: str, uow: UnitOfWork) -> l
     return [proposal for proposal in found if proposal.item in usable]
 
 
-def _set_state(
+def set_state(
     found: Iterable[Proposal], state: ProposalState, person: str, uow: UnitOfWork, clock: Clock
 ) -> int:
+    """Decide proposals; return how many changed."""
     now, changed = clock.now(), 0
     for proposal in found:
         if proposal.state is state:

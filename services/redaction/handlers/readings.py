@@ -7,13 +7,20 @@ it is the document itself, the whole document is.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import math
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Protocol
 
-from services.redaction.domain.decisions import carry_forward, places_of, proposed
+from services.redaction.domain.decisions import (
+    carry_forward,
+    places_of,
+    proposed,
+    taken_out_if_certain,
+)
 from services.redaction.domain.likeness import page_marks, sketch
+from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.reading_json import to_bytes
 from services.redaction.domain.records import (
@@ -31,6 +38,8 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.regions import carried_regions, same_pages
 from services.redaction.domain.spans import BY_HAND, Category, Detect, Reason, Span
+from services.redaction.domain.workbench_records import PageViews
+from services.redaction.handlers import case_decisions
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reviews import open_reading, reading_context, unreadable
 from services.redaction.handlers.withdrawals import withdraw_editions
@@ -105,8 +114,13 @@ def on_document_accepted(
     vault: Vault,
     read: ReadFile,
     detect: Detect,
+    certain: float = math.inf,
 ) -> None:
-    """Read a new document or version and propose what to take out."""
+    """Read a new document or version and propose what to take out.
+
+    A proposal starts as it was decided in the version before, else as its value was decided for
+    the whole case, else taken out if it matches the register with the confidence ``certain``.
+    """
     review = _begin(event, units)
     if review.state is not ReviewState.WAITING:
         return
@@ -117,7 +131,21 @@ def on_document_accepted(
     added = _added_by_hand(review, units, vault)
     found, fresh = _proposals(found, secrets, detect, added)
     prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
-    _settle(review, found, fresh, prints, secrets.version, uow)
+    texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
+
+    def start(decided: Sequence[Proposal]) -> list[Proposal]:
+        chosen = case_decisions.selected_words(
+            event.case, texts, secrets.salt, uow=uow, vault=vault
+        )
+        every = {p.id: p for p in fresh}
+        every |= {p.id: p for p in chosen if p.id not in every or not every[p.id].entry}
+        carried = carry_forward(list(every.values()), decided)
+        return [
+            taken_out_if_certain(p, certain, event.occurred_at)
+            for p in case_decisions.applied(event.case, carried, uow)
+        ]
+
+    _settle(review, found, start, prints, secrets.version, uow)
 
 
 def _begin(event: Event, units: UnitOfWorkFactory) -> Review:
@@ -399,12 +427,15 @@ def _earlier_items(review: Review, uow: UnitOfWork) -> list[Item]:
 def _settle(
     review: Review,
     found: list[ReadItem],
-    fresh: list[Proposal],
+    start: Callable[[Sequence[Proposal]], list[Proposal]],
     prints: Mapping[str, ItemPrint],
     register_version: int,
     uow: UnitOfWork,
 ) -> None:
-    """Keep items and proposals and say what the document waits for, in one transaction."""
+    """Keep items and proposals and say what the document waits for, in one transaction.
+
+    ``start`` gives the proposals from those of the version before.
+    """
     current = uow.get(Review, review.id)
     if current.state is not ReviewState.WAITING or current.version != review.version:
         return  # withdrawn or renewed while it was being read
@@ -413,12 +444,14 @@ def _settle(
     for entry in found:
         before = next((old for old in earlier if old.path == entry.item.path), None)
         uow.add(_with_regions(entry, before, prints, uow))
+        if entry.reading:
+            pages = len(Pagination(entry.reading).pages)
+            uow.add(PageViews(entry.item.id, review.id, review.case, pages, ()))
     for kept in prints.values():
         uow.add(kept)
     ids = tuple(item.id for item in earlier)
-    decided = uow.find(Proposal, item=ids) if ids else []
-    for proposal in carry_forward(fresh, decided):
-        uow.add(proposal)
+    fresh = start(uow.find(Proposal, item=ids) if ids else [])
+    uow.add_all(fresh)
     reason = unreadable([entry.item for entry in found])
     state = ReviewState.QUARANTINED if reason else ReviewState.PROPOSED
     uow.save(replace(current, state=state, reason=reason, register_version=register_version))

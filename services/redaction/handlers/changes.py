@@ -1,0 +1,321 @@
+"""The workbench's changes: each takes effect once, whole or not at all, and can be undone.
+
+A change names the state in which the officer saw each mark. Where somebody else has decided it
+otherwise since, their decision stands and the change reports a conflict.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any, cast
+
+from services.redaction.domain.decisions import by_hand, reaches, relabelled, whole_words
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.passages import TO_THE_END, Passage
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    Proposal,
+    ProposalState,
+    Region,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.workbench_records import AppliedChange
+from services.redaction.handlers import case_decisions, labels, page_views, proposals, withholding
+from services.redaction.handlers.open_files import OpenFile
+from services.redaction.handlers.registers import SALT
+from services.redaction.handlers.reviews import current_items
+from services.redaction.handlers.undo_log import UndoLog, undo
+from shared.domain.errors import Invalid
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+Change = Mapping[str, Any]
+"""``key``, ``op`` and the arguments of that operation, checked by the caller."""
+
+
+@dataclass(frozen=True, slots=True)
+class Officer:
+    """Who makes changes, and with what."""
+
+    person: str
+    vault: Vault
+    clock: Clock
+    open: Callable[[Item], OpenFile]
+    register: Callable[[CaseRegister], Register]
+
+
+@dataclass(slots=True)
+class _Work:
+    """One change on its way."""
+
+    by: Officer
+    review: Review
+    uow: UnitOfWork
+    texts: dict[str, str]
+    conflicts: list[str] = field(default_factory=list)
+
+    def items(self) -> list[Item]:
+        return [one for one in current_items(self.review, self.uow) if one.state == "read"]
+
+    def file(self, item: str) -> OpenFile:
+        for found in self.items():
+            if found.id == item:
+                return self.by.open(found)
+        raise Invalid("item-missing", "There is no such file in this document.")
+
+    def marks(self, ids: Sequence[str]) -> list[Proposal]:
+        usable = {one.id for one in self.items()}
+        found = [one for one in self.uow.find(Proposal, id=tuple(ids)) if one.item in usable]
+        if not found:
+            raise Invalid("proposal-missing", "These marks are not in this document any more.")
+        self.conflicts += sorted(set(ids) - {one.id for one in found})
+        return found
+
+    def theirs(self, mark: Proposal) -> bool:
+        return mark.decided_by not in {"", self.by.person}
+
+
+def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> AppliedChange:
+    """Make a change in a transaction of its own; a repeat answers as the first time.
+
+    Raises Invalid or Conflict when it cannot be made; nothing of it stands then.
+    """
+    key, op = f"{document}.{change['key']}", change["op"]
+    texts = _texts_ahead(document, by, units) if op == "select" and change["everywhere"] else {}
+    with units() as uow:
+        for known in uow.find(AppliedChange, id=key):
+            return known
+        review = uow.get(Review, document) if op == "seen" else proposals.open_review(document, uow)
+        log = UndoLog(uow)
+        work = _Work(by, review, cast(UnitOfWork, log), texts)
+        changed = _OPERATIONS[op](work, change)
+        applied = AppliedChange(
+            key, document, review.case, by.person, by.clock.now(), changed,
+            tuple(work.conflicts), log.entries(),
+        )  # fmt: skip
+        uow.add(applied)
+        uow.commit()
+    return applied
+
+
+def _texts_ahead(document: str, by: Officer, units: UnitOfWorkFactory) -> dict[str, str]:
+    """The texts of the case's open documents, read before the transaction so that nobody waits."""
+    with units() as uow:
+        items = _open_items(uow.get(Review, document).case, uow)
+    return {item.id: by.open(item).reading.text for item in items}
+
+
+def _open_items(case: str, uow: UnitOfWork) -> list[Item]:
+    return [
+        item
+        for review in uow.find(Review, case=case, state=ReviewState.PROPOSED)
+        for item in current_items(review, uow)
+        if item.state == "read"
+    ]
+
+
+def _decide(work: _Work, change: Change) -> int:
+    seen, state, by = change["marks"], change["state"], work.by
+    named = work.marks(list(seen))
+    wanted = []
+    for mark in named:
+        overtaken = work.theirs(mark) and mark.state not in {state, seen[mark.id]}
+        if overtaken:
+            work.conflicts.append(mark.id)
+        else:
+            wanted.append(mark)
+    if change["everywhere"]:
+        lost = set(work.conflicts)
+        values = {p.fingerprint for p in wanted} - {p.fingerprint for p in named if p.id in lost}
+        wanted += _elsewhere(work, values, seen, state)
+        case_decisions.remember(
+            work.review.case, values, state, person=by.person, at=by.clock.now(), uow=work.uow
+        )
+    return proposals.set_state(wanted, state, by.person, work.uow, by.clock)
+
+
+def _elsewhere(
+    work: _Work, values: set[str], named: Mapping[str, Any], state: ProposalState
+) -> list[Proposal]:
+    """The other mentions of these values in open documents, but for those that others decided."""
+    case, uow = work.review.case, work.uow
+    same = uow.find(Proposal, case=case, fingerprint=tuple(values))
+    reached = [
+        one
+        for one in proposals.in_open_reviews(same, case, uow)
+        if one.id not in named and one.state is not state and reaches(state, one)
+    ]
+    work.conflicts += [one.id for one in reached if work.theirs(one)]
+    return [one for one in reached if not work.theirs(one)]
+
+
+def _label(work: _Work, change: Change) -> int:
+    label, changed = change["label"], 0
+    for mark in work.marks(change["marks"]):
+        if work.theirs(mark) and mark.state is ProposalState.REJECTED:
+            work.conflicts.append(mark.id)
+        else:
+            work.uow.save(relabelled(mark, label, work.by.person, work.by.clock.now()))
+            changed += 1
+    return changed
+
+
+def _select(work: _Work, change: Change) -> int:
+    file, by, uow = work.file(change["item"]), work.by, work.uow
+    text = file.reading.text
+    start, end = _selection(text, change)
+    words, category = text[start:end], change["category"]
+    if change["everywhere"] and len(words) > proposals.MAX_WORDS:
+        raise Invalid(
+            "words-length",
+            f"Select at most {proposals.MAX_WORDS} characters to take them out everywhere.",
+        )
+    record = uow.get(CaseRegister, work.review.case)
+    salt = by.vault.open_value(record.id, SALT, record.sealed_salt)
+    [first] = by_hand(file.item, text, [(start, end)], category, "", salt)
+    label = change["label"] or _new_label(work, first, text, record)
+    first = relabelled(first, label, by.person, by.clock.now())
+    made = {first.id: first}
+    if change["everywhere"]:
+        case_decisions.remember_words(first, words, uow=uow, vault=by.vault)
+        for item in _open_items(record.id, uow):
+            other = work.texts.get(item.id) or by.open(item).reading.text
+            for one in by_hand(item, other, whole_words(other, words), category, label, salt):
+                made.setdefault(one.id, one)
+    kept = uow.find(Proposal, id=tuple(made)[1:], state=ProposalState.REJECTED)
+    work.conflicts += [made.pop(one.id).id for one in kept if work.theirs(one)]
+    return sum(proposals.add_accepted(one, by.person, uow, by.clock) for one in made.values())
+
+
+def _new_label(work: _Work, mark: Proposal, text: str, record: CaseRegister) -> str:
+    """For words that were given no label: their kind, or for a name its label in the case."""
+    kind = mark.category.replace("-", " ")
+    if mark.category not in NAMED:
+        return kind
+    found = replace(mark, detector="", label=kind.title())
+    labeller = labels.open_labels(record, work.by.vault)
+    label = labels.proposal_labels(text, [found], work.by.register(record), labeller)[found.id]
+    work.uow.save(labels.with_labels(record, labeller, work.by.vault))
+    return label
+
+
+def _selection(text: str, change: Change) -> tuple[int, int]:
+    """The selected range without the white space at its ends."""
+    start, end = change["start"], change["end"]
+    words = text[start:end]
+    if end > len(text) or not words.strip():
+        raise Invalid("selection-empty", "Select some words of the document first.")
+    return end - len(words.lstrip()), start + len(words.rstrip())
+
+
+def _region(work: _Work, change: Change) -> Region:
+    """The box that a change names, cut to its page; the whole page if it names none."""
+    file, number = work.file(change["item"]), change["page"]
+    if number > len(file.reading.pages):
+        raise Invalid("region-page", "This page is text. Select the words to take them out.")
+    page = file.reading.pages[number - 1]
+    return Region(
+        id=change["key"],
+        item=file.item.id,
+        document=work.review.id,
+        case=work.review.case,
+        page=number,
+        x0=max(0.0, change.get("x0", 0.0)),
+        y0=max(0.0, change.get("y0", 0.0)),
+        x1=min(page.width, change.get("x1", page.width)),
+        y1=min(page.height, change.get("y1", page.height)),
+        label=change.get("label", "Withheld"),
+        drawn_by=work.by.person,
+        drawn_at=work.by.clock.now(),
+    )
+
+
+def _box(work: _Work, change: Change) -> int:
+    proposals.draw_region(_region(work, change), uow=work.uow)
+    return 1
+
+
+def _cover(work: _Work, change: Change) -> int:
+    _box(work, change)
+    if change["page"] in work.file(change["item"]).item.unread_pages:
+        _checked(work, change)
+    return 1
+
+
+def _unbox(work: _Work, change: Change) -> int:
+    if not work.uow.count(Region, id=change["box"], document=work.review.id):
+        return 0
+    proposals.remove_region(work.review.id, change["box"], uow=work.uow)
+    return 1
+
+
+def _spots(work: _Work, change: Change) -> int:
+    return proposals.decide_spots(
+        work.review.id, change["spots"], change["state"],
+        person=work.by.person, uow=work.uow, clock=work.by.clock,
+    )  # fmt: skip
+
+
+def _checked(work: _Work, change: Change) -> int:
+    proposals.check_page(
+        work.review.id, work.file(change["item"]).item.id, change["page"],
+        person=work.by.person, uow=work.uow, clock=work.by.clock,
+    )  # fmt: skip
+    return 1
+
+
+def _seen(work: _Work, change: Change) -> int:
+    file = work.file(change["item"])
+    return page_views.mark_seen(file.item, file.reading, change["pages"], uow=work.uow)
+
+
+def _withhold(work: _Work, change: Change) -> int:
+    start = end = 0
+    if not change["whole"]:
+        text = work.file(change["item"]).reading.text
+        to_the_end = change["end"] == TO_THE_END
+        start, end = (change["start"], change["end"]) if to_the_end else _selection(text, change)
+    return withholding.withhold(
+        change["key"], work.review.id, item=change["item"], start=start, end=end,
+        whole=change["whole"], audiences=change["audiences"], reason=change["reason"],
+        person=work.by.person, uow=work.uow, clock=work.by.clock,
+    )  # fmt: skip
+
+
+def _unwithhold(work: _Work, change: Change) -> int:
+    withholding.unwithhold(work.review.id, change["passage"], person=work.by.person, uow=work.uow)
+    return 1
+
+
+def _undo(work: _Work, change: Change) -> int:
+    key = f"{work.review.id}.{change['change']}"
+    found = work.uow.find(AppliedChange, id=key, person=work.by.person)
+    if not found:
+        raise Invalid("change-missing", "You made no such change to this document.")
+    for row in found[0].rows:
+        if row["kind"] == Passage.__name__ and row["before"]:  # it withdraws editions, too
+            return _withhold(work, {**row["before"], "key": row["id"]})
+    changed, left = undo(found[0].rows, work.uow)
+    work.conflicts += left
+    return changed
+
+
+_OPERATIONS: Mapping[str, Callable[[_Work, Change], int]] = {
+    "decide": _decide,
+    "label": _label,
+    "select": _select,
+    "box": _box,
+    "cover": _cover,
+    "unbox": _unbox,
+    "spots": _spots,
+    "checked": _checked,
+    "seen": _seen,
+    "withhold": _withhold,
+    "unwithhold": _unwithhold,
+    "undo": _undo,
+}

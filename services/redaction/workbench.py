@@ -1,0 +1,285 @@
+"""What the workbench shows of a document, and the way by which an officer's changes come in."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any
+
+from PIL import Image
+
+from services.redaction.desk import Desk
+from services.redaction.domain.decisions import in_doubt, places_of
+from services.redaction.domain.groups import grouped
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.pagination import ShownPage
+from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    PageCheck,
+    Proposal,
+    Region,
+    Review,
+    ReviewState,
+    Spot,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.workbench_records import PageViews
+from services.redaction.handlers import changes
+from services.redaction.handlers.labels import open_labels, proposal_labels, reserving
+from services.redaction.handlers.open_files import MINUTE, Cache, OpenFile, OpenFiles
+from services.redaction.handlers.page_views import views_of
+from services.redaction.handlers.registers import open_register
+from services.redaction.handlers.reviews import current_proposals, current_spots
+from services.redaction.handlers.withholding import passages_of
+from services.redaction.pages.named import KINDS_OF_FINDING, recipients_of
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.policy import Action, Target
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor
+from shared.web.guard import identity, may
+from shared.web.retry import while_nothing_stands
+
+Json = dict[str, Any]
+MOST_HITS = 1000
+_BOX = ("id", "item", "page", "x0", "y0", "x1", "y1")
+_PASSAGE = ("id", "item", "start", "end", "whole", "audiences", "reason", "lost")
+_BLOCK = ("kind", "level", "start", "end", "cells", "table", "header")
+
+
+@dataclass(frozen=True, slots=True)
+class _Rows:
+    """All that is stored of a document but its proposals, of which ``revisions`` are the trace."""
+
+    review: Review
+    register: CaseRegister
+    views: Sequence[tuple[Item, PageViews]]
+    boxes: Sequence[Region]
+    checks: Sequence[PageCheck]
+    spots: Sequence[Spot]
+    passages: Sequence[Passage]
+    revisions: Sequence[object]
+
+    @classmethod
+    def of(cls, document: str, uow: UnitOfWork) -> _Rows:
+        review = uow.get(Review, document)
+        views = views_of(review, uow)
+        items = tuple(item.id for item, _ in views)
+        return cls(
+            review,
+            uow.get(CaseRegister, review.case),
+            views,
+            uow.find(Region, item=items),
+            uow.find(PageCheck, document=document),
+            current_spots(review, uow),
+            passages_of(review, uow),
+            sorted(uow.tally(Proposal, ("revision", "fingerprint"), item=items).items()),
+        )
+
+    @property
+    def may_decide(self) -> bool:
+        allowed = may(Action.REDACTION_DECIDE, Target(case=self.review.case))
+        return allowed and self.review.state is ReviewState.PROPOSED
+
+    @property
+    def tag(self) -> str:
+        return hashlib.sha256(repr((identity().actor, self.may_decide, self)).encode()).hexdigest()
+
+
+class Workbench:
+    """The workbench of one running service; it keeps open files in memory."""
+
+    def __init__(self, desk: Desk) -> None:
+        self._desk = desk
+        self._files = OpenFiles(desk.vault, desk.clock)
+        self._registers: Cache[Register] = Cache(desk.clock, MINUTE, 50)
+        self._recipients: Cache[list[tuple[str, str]]] = Cache(desk.clock, MINUTE, 200)
+
+    def tag(self, document: str) -> str:
+        """An entity tag of ``view``, made without opening a file."""
+        with self._desk.units() as uow:
+            return _Rows.of(document, uow).tag
+
+    def view(self, document: str) -> tuple[Json, str]:
+        """The document with all that was proposed and decided, and its entity tag."""
+        with self._desk.units() as uow:
+            rows = _Rows.of(document, uow)
+            found = current_proposals(rows.review, uow)
+            used = uow.tally(Proposal, ("entry",), case=rows.review.case)
+        files = {item.id: self._open(item) for item, _ in rows.views}
+        order = {item: place for place, item in enumerate(files)}
+        found.sort(key=lambda one: order[one.item])
+        words = [files[one.item].reading.text[one.start : one.end] for one in found]
+        by_id, record = self._labels(rows.register, files, found)
+        labels = [by_id[one.id] for one in found]
+        handed_out = open_labels(record, self._desk.vault).assigned.values()
+        in_use = {*(entry for (entry,) in used), *handed_out}
+        in_use |= {entry.label for entry in self._register(record).entries}
+        me = identity().actor
+        shown = {
+            "state": rows.review.state,
+            "may_decide": rows.may_decide,
+            "items": [_item(files[item.id], views, rows.checks) for item, views in rows.views],
+            "groups": [
+                {
+                    **_some(group, ("id", "label", "kind", "doubt")),
+                    "values": [
+                        _some(one, ("id", "text", "marks")) for one in group.values.values()
+                    ],
+                }
+                for group in grouped(zip(found, words, labels, strict=True))
+            ],
+            "marks": [
+                _mark(one, label, files[one.item], me)
+                for one, label in zip(found, labels, strict=True)
+            ],
+            "boxes": [_some(one, (*_BOX, "label")) for one in rows.boxes],
+            "spots": [_some(one, (*_BOX, "kind", "state")) for one in rows.spots],
+            "withheld": [_some(one, _PASSAGE) for one in rows.passages],
+            "recipients": self._recipients_of(rows),
+            "labels": sorted(in_use - {""}),
+            "categories": _choices(KINDS_OF_FINDING),
+            "withhold_reasons": _choices(REASONS),
+        }
+        return shown, replace(rows, register=record).tag
+
+    def page(self, document: str, item: str, number: int, picture: str) -> Json:
+        """One page's text with its words, if it has a ``picture``, or else its blocks."""
+        file, page = self._page(document, item, number)
+        words = page.printed.words if page.printed else ()
+        return {
+            "text": file.reading.text[page.start : page.end],
+            "start": page.start,
+            "picture": picture if page.printed else None,
+            "words": [word[:6] for word in words],
+            "blocks": [_some(block, _BLOCK) for block in page.blocks],
+        }
+
+    def picture(self, document: str, item: str, number: int, dpi: int) -> bytes:
+        """The upright page without marks, as PNG. Raises Invalid ``page-missing``."""
+        file, page = self._page(document, item, number)
+        if page.printed is None:
+            raise Invalid("page-missing", "This page is text and has no picture.")
+        drawn = self._desk.page_pixels(file.item, number, dpi).upright(page.printed)
+        image = Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels)
+        out = io.BytesIO()
+        image.save(out, "PNG", compress_level=2)
+        return out.getvalue()
+
+    def search(self, document: str, words: str) -> Json:
+        """Where words stand, whatever their case; ``more`` when there are too many to list."""
+        with self._desk.units() as uow:
+            items = [item for item, _ in views_of(uow.get(Review, document), uow)]
+        hits: list[Json] = []
+        for file in map(self._open, items):
+            at = file.pagination.number_at
+            hits += [
+                {"item": file.item.id, "page": at(start), "start": start, "end": end}
+                for start, end in places_of(file.reading.text, words)[: MOST_HITS + 1 - len(hits)]
+            ]
+        return {"hits": hits[:MOST_HITS], "more": len(hits) > MOST_HITS}
+
+    def change(self, document: str, key: object, checked: Callable[[], changes.Change]) -> Json:
+        """The result of one change; one that is malformed or cannot be made has an ``error``."""
+        desk = self._desk
+        by = changes.Officer(identity().actor, desk.vault, desk.clock, self._open, self._register)
+        try:
+            made = while_nothing_stands(partial(changes.apply, document, checked(), by, desk.units))
+        except (Invalid, Conflict) as refusal:
+            error = _some(refusal, ("code", "message"))
+            return {"key": key, "changed": 0, "conflicts": [], "error": error, "undo": []}
+        undo = [{"op": "undo", "change": key}] if made.rows else []
+        return {"key": key, **_some(made, ("changed", "conflicts")), "error": None, "undo": undo}
+
+    def _open(self, item: Item, pages: str = "") -> OpenFile:
+        return self._files.open(item, Actor(identity().actor, "review", pages))
+
+    def _page(self, document: str, item: str, number: int) -> tuple[OpenFile, ShownPage]:
+        file = self._open(self._desk.file(document, item), str(number))
+        if not 1 <= number <= len(file.pagination.pages):
+            raise Invalid("page-missing", "There is no such page.")
+        return file, file.pagination.pages[number - 1]
+
+    def _register(self, record: CaseRegister) -> Register:
+        actor = Actor(identity().actor, "register")
+        return self._registers.get(
+            (actor, record.id, record.version),
+            lambda: open_register(record, self._desk.vault, actor).register,
+        )
+
+    def _labels(
+        self, record: CaseRegister, files: Mapping[str, OpenFile], found: Sequence[Proposal]
+    ) -> tuple[dict[str, str], CaseRegister]:
+        """Each mark's label by id, and the register's record once it holds the new ones."""
+        desk, register = self._desk, self._register(record)
+
+        def label(labeller: Labeller) -> tuple[dict[str, str], Labeller]:
+            by_id: dict[str, str] = {}
+            for item, file in files.items():
+                its = [one for one in found if one.item == item]
+                by_id |= proposal_labels(file.reading.text, its, register, labeller)
+            return by_id, labeller
+
+        by_id, used = reserving(record.id, label, units=desk.units, vault=desk.vault)
+        with desk.units() as uow:
+            now = uow.get(CaseRegister, record.id)
+        same = (
+            now.version == record.version and open_labels(now, desk.vault).assigned == used.assigned
+        )
+        return by_id, now if same else record
+
+    def _recipients_of(self, rows: _Rows) -> list[Json]:
+        key = (identity().actor, rows.review.id, rows.register.version)
+        named = self._recipients.get(key, partial(recipients_of, self._desk, rows.review))
+        every = [*named, (EVERY_RELATIVE, "Every relative")]
+        return [{"audience": audience, "name": name} for audience, name in every]
+
+
+def _some(thing: object, names: Sequence[str]) -> Json:
+    return {name: getattr(thing, name) for name in names}
+
+
+def _choices(names: Mapping[str, str]) -> list[Json]:
+    return [{"value": value, "name": name} for value, name in names.items()]
+
+
+def _item(file: OpenFile, views: PageViews, checks: Sequence[PageCheck]) -> Json:
+    item, seen = file.item, set(views.seen)
+    checked = {one.page for one in checks if one.item == item.id}
+    return {
+        "id": item.id,
+        "name": "Main file" if item.path == "0" else f"Attachment {item.path[2:]}",
+        "paged": bool(file.reading.pages),
+        "pages": [
+            {
+                "number": page.number,
+                "width": page.size[0],
+                "height": page.size[1],
+                "start": page.start,
+                "end": page.end,
+                "unread": page.number in item.unread_pages,
+                "checked": page.number in checked,
+                "seen": page.number in seen,
+            }
+            for page in file.pagination.pages
+        ],
+    }
+
+
+def _mark(proposal: Proposal, label: str, file: OpenFile, me: str) -> Json:
+    return {
+        "id": proposal.id,
+        "item": proposal.item,
+        "page": file.pagination.number_at(proposal.start),
+        "start": proposal.start,
+        "end": proposal.end,
+        "category": proposal.category,
+        "label": label,
+        "doubt": in_doubt(proposal),
+        "state": proposal.state,
+        "mine": proposal.decided_by == me,
+    }

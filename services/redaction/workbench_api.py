@@ -1,0 +1,88 @@
+"""The workbench's API: a document's marks, its pages one at a time, search, and changes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from flask import Response, jsonify, request, url_for
+from flask_smorest import Blueprint
+
+from services.redaction import workbench_schemas as schemas
+from services.redaction.desk import Desk
+from services.redaction.workbench import Workbench
+from shared.domain.policy import Action, Target
+from shared.web.guard import guarded
+
+_PAGE = "/items/<item>/pages/<int(max=999999):page>"
+_BODY = 4 << 20  # a decision on 50,000 marks
+
+
+def blueprint(desk: Desk) -> Blueprint:
+    """The workbench's routes. Answers are long and made as JSON; their schemas describe them."""
+    api: Any = Blueprint("workbench_api", __name__, url_prefix="/api/v1/documents/<document>")
+    bench = Workbench(desk)
+
+    def document_of(args: Mapping[str, Any]) -> Target:
+        return desk.document_target(args["document"])
+
+    def item_of(args: Mapping[str, Any]) -> Target:
+        return desk.item_target(args["item"], args["document"])
+
+    @api.get("/workbench")
+    @guarded(Action.REDACTION_SEE, document_of)
+    @api.response(200, schemas.WorkbenchSchema)
+    @api.alt_response(304, description="Nothing changed since the ETag in If-None-Match.")
+    def workbench(document: str) -> Response:
+        """A document's pages and marks, grouped by person and value."""
+        known = request.if_none_match
+        if known and known.contains_weak(tag := bench.tag(document)):
+            return _tagged(Response(status=304), tag)
+        shown, tag = bench.view(document)
+        return _tagged(jsonify(shown), tag)
+
+    @api.get(_PAGE)
+    @guarded(Action.REDACTION_SEE, item_of)
+    @api.response(200, schemas.PageSchema)
+    def see_page(document: str, item: str, page: int) -> Response:
+        """One page: its text, and the words on its picture or else its blocks."""
+        picture = url_for(".page_picture", document=document, item=item, page=page)
+        return jsonify(bench.page(document, item, page, picture))
+
+    @api.get(f"{_PAGE}/picture")
+    @guarded(Action.REDACTION_SEE, item_of)
+    @api.arguments(schemas.ResolutionSchema, location="query")
+    @api.response(200, {"type": "string", "format": "binary"}, content_type="image/png")
+    def page_picture(asked: dict[str, int], document: str, item: str, page: int) -> Response:
+        """The upright page without marks."""
+        return Response(bench.picture(document, item, page, asked["dpi"]), mimetype="image/png")
+
+    @api.get("/search")
+    @guarded(Action.REDACTION_SEE, document_of)
+    @api.arguments(schemas.SearchSchema, location="query")
+    @api.response(200, schemas.HitsSchema)
+    def search(asked: dict[str, str], document: str) -> Response:
+        """Where some words stand in the document."""
+        return jsonify(bench.search(document, asked["words"]))
+
+    @api.post("/changes")
+    @guarded(Action.REDACTION_DECIDE, document_of, max_body=_BODY)
+    @api.arguments(schemas.ChangesSchema)
+    @api.response(200, schemas.ResultsSchema)
+    def change(body: dict[str, Any], document: str) -> Response:
+        """Make changes in order, each at most once; one that fails does not stop the rest."""
+        results = [
+            bench.change(document, one.get("key"), partial(schemas.checked_change, one))
+            for one in body["changes"]
+        ]
+        shown = bench.view(document)[0] if body["workbench"] else None
+        return jsonify(results=results, workbench=shown)
+
+    made: Blueprint = api
+    return made
+
+
+def _tagged(response: Response, tag: str) -> Response:
+    response.set_etag(tag)
+    return response

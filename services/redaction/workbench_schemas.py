@@ -1,0 +1,197 @@
+"""What the workbench's API takes and answers.
+
+Offsets count code points into a file's text; boxes are in points from a page's top left.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from marshmallow import Schema, ValidationError, fields, validate
+
+from services.redaction.domain.passages import TO_THE_END
+from services.redaction.domain.records import ProposalState, SpotState
+from services.redaction.domain.spans import Category
+from shared.domain.errors import Invalid
+
+Field = fields.Field[Any]
+_MOST_MARKS = 50_000
+_LABEL = r"[A-Za-z][\w \-]{0,39}"
+_LABEL_ERROR = (
+    "Enter a label of up to 40 characters that starts with a letter, for example Person 3"
+)
+
+
+def _id(**how: Any) -> Field:
+    return fields.String(validate=validate.Regexp(r"\A[\w.\-]{1,200}\Z"), **how)
+
+
+def _number(least: int, **how: Any) -> Field:
+    return fields.Integer(strict=True, validate=validate.Range(least, TO_THE_END), **how)
+
+
+def _many(one: Field) -> Field:
+    return fields.List(one, required=True, validate=validate.Length(1, _MOST_MARKS))
+
+
+def _label(*, required: bool) -> Field:
+    pattern = rf"\A({_LABEL}){'' if required else '?'}\Z"
+    how: dict[str, Any] = {"required": True} if required else {"load_default": ""}
+    return fields.String(validate=validate.Regexp(pattern, error=_LABEL_ERROR), **how)
+
+
+_ITEM, _PAGE = _id(required=True), _number(1, required=True)
+_EVERYWHERE = fields.Boolean(load_default=False)
+_EDGES = {name: fields.Float(required=True) for name in ("x0", "y0", "x1", "y1")}
+_KEY = fields.String(required=True, validate=validate.Regexp(r"\A[A-Za-z0-9_\-]{8,64}\Z"))
+_ARGUMENTS: Mapping[str, dict[str, Field]] = {
+    "decide": {
+        "marks": fields.Dict(
+            _id(),
+            fields.Enum(ProposalState, by_value=True),
+            required=True,
+            validate=validate.Length(1, _MOST_MARKS),
+        ),
+        "state": fields.Enum(ProposalState, by_value=True, required=True),
+        "everywhere": _EVERYWHERE,
+    },
+    "label": {"marks": _many(_id()), "label": _label(required=True)},
+    "select": {
+        "item": _ITEM,
+        "start": _number(0, required=True),
+        "end": _number(0, required=True),
+        "category": fields.Enum(Category, by_value=True, required=True),
+        "label": _label(required=False),
+        "everywhere": _EVERYWHERE,
+    },
+    "box": {"item": _ITEM, "page": _PAGE, **_EDGES, "label": _label(required=False)},
+    "cover": {"item": _ITEM, "page": _PAGE},
+    "unbox": {"box": _id(required=True)},
+    "spots": {"spots": _many(_id()), "state": fields.Enum(SpotState, by_value=True, required=True)},
+    "checked": {"item": _ITEM, "page": _PAGE},
+    "seen": {"item": _ITEM, "pages": _many(_number(1))},
+    "withhold": {
+        "item": _id(load_default=""),
+        "start": _number(0, load_default=0),
+        "end": _number(0, load_default=0),
+        "whole": fields.Boolean(load_default=False),
+        "audiences": fields.List(fields.String(), required=True),
+        "reason": fields.String(required=True),
+    },
+    "unwithhold": {"passage": _id(required=True)},
+    "undo": {"change": _KEY},
+}
+_CHANGES = {
+    op: Schema.from_dict({"key": _KEY, "op": fields.String(), **arguments})()
+    for op, arguments in _ARGUMENTS.items()
+}
+
+
+def checked_change(untrusted: Mapping[str, Any]) -> dict[str, Any]:
+    """A change with its defaults; raises Invalid ``change-invalid``, naming what is wrong."""
+    schema = _CHANGES.get(str(untrusted.get("op")))
+    if schema is None:
+        raise Invalid("change-invalid", f"Give one of these as op: {', '.join(_CHANGES)}.")
+    try:
+        checked: dict[str, Any] = schema.load(untrusted)
+    except ValidationError as error:
+        wrong = [name for name in schema.fields if name in error.messages]
+        said = f"Check {', '.join(wrong)}" if wrong else f"Send only {', '.join(schema.fields)}"
+        said = _LABEL_ERROR if wrong == ["label"] else said
+        raise Invalid("change-invalid", f"{said}.") from error
+    return checked
+
+
+class ChangesSchema(Schema):
+    """Changes in their order. ``workbench: false`` asks for the results alone, which is quicker."""
+
+    changes = fields.List(
+        fields.Dict(
+            metadata={
+                "description": "A random key of 8 to 64 characters, an op and its arguments: "
+                + "; ".join(f"{op} ({', '.join(names)})" for op, names in _ARGUMENTS.items())
+            }
+        ),
+        required=True,
+        validate=validate.Length(1, 1000),
+    )
+    workbench = fields.Boolean(load_default=True)
+
+
+class SearchSchema(Schema):
+    """Words to look for, whatever their case."""
+
+    words = fields.String(required=True, validate=validate.Length(1, 200))
+
+
+class ResolutionSchema(Schema):
+    """Dots an inch."""
+
+    dpi = fields.Integer(load_default=100, validate=validate.OneOf((100, 200)))
+
+
+def _shape(name: str, texts: str, numbers: str = "", flags: str = "", **more: Field) -> Field:
+    """A list of objects with these fields."""
+    kinds = ((texts, fields.String), (numbers, fields.Integer), (flags, fields.Boolean))
+    plain: dict[str, Field] = {one: kind() for names, kind in kinds for one in names.split()}
+    return fields.List(fields.Nested(Schema.from_dict(plain | more, name=f"Workbench{name}")))
+
+
+_TEXTS = fields.List(fields.String())
+
+
+class WorkbenchSchema(Schema):
+    """A document as an officer works on it. A mark is a proposal."""
+
+    state = fields.String()
+    may_decide = fields.Boolean()
+    items = _shape(
+        "File", "id name", "", "paged",
+        pages=_shape(
+            "FilePage", "", "number start end", "unread checked seen",
+            width=fields.Float(), height=fields.Float(),
+        ),
+    )  # fmt: skip
+    groups = _shape(
+        "Group", "id label kind", "", "doubt", values=_shape("Value", "id text", marks=_TEXTS)
+    )
+    marks = _shape("Mark", "id item category label state", "page start end", "doubt mine")
+    boxes = _shape("Box", "id item label", "page", "", **_EDGES)
+    spots = _shape("Spot", "id item kind state", "page", "", **_EDGES)
+    withheld = _shape("Passage", "id item reason", "start end", "whole lost", audiences=_TEXTS)
+    recipients = _shape("Recipient", "audience name")
+    labels = _TEXTS
+    categories = _shape("Category", "value name")
+    withhold_reasons = _shape("Reason", "value name")
+
+
+class PageSchema(Schema):
+    """A page's text from offset ``start``; a word is [start, end, x0, y0, x1, y1]."""
+
+    text = fields.String()
+    start = fields.Integer()
+    picture = fields.String(allow_none=True)
+    words = fields.List(fields.List(fields.Float()))
+    blocks = _shape(
+        "Block", "kind", "level start end table", "header",
+        cells=fields.List(fields.List(fields.Integer())),
+    )  # fmt: skip
+
+
+class HitsSchema(Schema):
+    """The first thousand places, and whether there are more."""
+
+    hits = _shape("Hit", "item", "page start end")
+    more = fields.Boolean()
+
+
+class ResultsSchema(Schema):
+    """What became of each change. To undo one, send those in ``undo``, each with a new key."""
+
+    results = _shape(
+        "Result", "", "changed",
+        key=fields.Raw(allow_none=True), conflicts=_TEXTS, error=fields.Dict(allow_none=True),
+        undo=fields.List(fields.Dict()),
+    )  # fmt: skip
+    workbench = fields.Nested(WorkbenchSchema, allow_none=True)

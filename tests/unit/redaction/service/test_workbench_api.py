@@ -1,0 +1,276 @@
+"""The workbench's API: marks by person and value, changes that hold once, and pages on demand."""
+
+from __future__ import annotations
+
+import secrets
+from dataclasses import dataclass, replace
+from functools import partial
+
+import pytest
+
+from services.redaction.domain.decisions import CERTAIN
+from services.redaction.domain.reading import Block, BlockKind, Spot, SpotKind
+from services.redaction.domain.records import EditionState
+from services.redaction.handlers import page_views
+from shared.domain.policy import Role
+from tests.unit.redaction.service.room import paragraphs, worded_pages
+from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, reading_site
+
+TEXT = "Amelia lives with Becky.\nAunt Carol came to Larch Grove.\nAunt Carol saw Amelia."
+COLLEAGUE = "per-colleague"
+
+
+@dataclass
+class Bench:
+    """One person at one document."""
+
+    site: Site
+    document: str = "doc-1"
+    person: str = OFFICER
+
+    def ask(self, method, path, status=200, headers=(), **how):
+        answer = self.site.app.test_client().open(
+            f"/api/v1/documents/{self.document}{path}", method=method,
+            headers={"Authorization": f"Bearer {self.site.token(self.person)}", **dict(headers)},
+            **how,
+        )  # fmt: skip
+        assert answer.status_code == status, answer.text
+        return answer
+
+    @property
+    def view(self):
+        return self.ask("GET", "/workbench").json
+
+    @property
+    def item(self):
+        return f"{self.document}.v1.0"
+
+    def send(self, *changes):
+        keyed = [{"key": secrets.token_hex(16), **one} for one in changes]
+        return self.ask("POST", "/changes", json={"changes": keyed}).json["results"]
+
+    def do(self, op, **arguments):
+        [result] = self.send({"op": op, **arguments})
+        assert result["error"] is None, result
+        return result
+
+    def undo(self, result):
+        return self.do(**result["undo"][0])
+
+    def marks(self, words):
+        view = self.view
+        values = [value for group in view["groups"] for value in group["values"]]
+        ids = {one for value in values if value["text"] == words for one in value["marks"]}
+        return [mark for mark in view["marks"] if mark["id"] in ids]
+
+    def states(self, words):
+        return [mark["state"] for mark in self.marks(words)]
+
+    def decide(self, marks, state, **more):
+        return self.do("decide", marks={m["id"]: m["state"] for m in marks}, state=state, **more)
+
+    def select(self, words, **more):
+        start = TEXT.index(words)
+        return self.do("select", item=self.item, start=start, end=start + len(words), **more)
+
+    def another(self, document, text):
+        self.site.accept(document, text.encode())
+        return replace(self, document=document)
+
+
+@pytest.fixture
+def bench(make_database, clock) -> Bench:
+    """An officer at a short document, in a case that has a second officer."""
+    site = reading_site(make_database, clock)
+    read = site.consumers["document.accepted"]
+    site.consumers["document.accepted"] = partial(read, certain=CERTAIN)
+    site.hear("person.access-changed", person=COLLEAGUE, revision=1, active=True)
+    site.hear(
+        "membership.granted", membership="mem-2", person=COLLEAGUE,
+        role=Role.REDACTION_OFFICER.value, agency="", audience="",
+    )  # fmt: skip
+    site.accept("doc-1", TEXT.encode())
+    return Bench(site)
+
+
+def test_work_is_grouped_by_person_and_certain_matches_start_taken_out(bench):
+    """Only the unregistered aunt waits, once, under the label that her editions will carry."""
+    groups = [
+        (group["label"], [(one["text"], len(one["marks"])) for one in group["values"]])
+        for group in bench.view["groups"]
+    ]
+    assert groups == [
+        ("Child A", [("Amelia", 2)]), ("Mother", [("Becky", 1)]), ("Person 1", [("Carol", 2)]),
+    ]  # fmt: skip
+    assert bench.states("Amelia") == ["accepted"] * 2
+    assert bench.states("Carol") == ["open"] * 2
+    assert not replace(bench, person=APPROVER).view["may_decide"]
+
+
+def test_polling_costs_nothing_until_somebody_changes_something(bench):
+    """The entity tag holds over reads and changes with a colleague's decision."""
+    known = {"If-None-Match": bench.ask("GET", "/workbench").headers["ETag"]}
+    bench.ask("GET", "/workbench", 304, known)
+    replace(bench, person=COLLEAGUE).decide(bench.marks("Carol")[:1], "rejected")
+    bench.ask("GET", "/workbench", 200, known)
+
+
+def test_a_repeated_change_takes_effect_once_even_after_its_undo(bench):
+    """The repeat gets the first answer; undoing the undo is redo."""
+    marks = {mark["id"]: "open" for mark in bench.marks("Carol")}
+    change = {"key": "k" * 32, "op": "decide", "marks": marks, "state": "accepted"}
+    [first] = bench.send(change)
+    undone = bench.undo(first)
+    assert bench.send(change) == [first]
+    assert bench.states("Carol") == ["open"] * 2
+    bench.undo(undone)
+    assert bench.states("Carol") == ["accepted"] * 2
+
+
+def test_two_people_deciding_at_once_lose_nothing_and_are_told(bench):
+    """The earlier decision stands against a stale one and against an undo; the rest is made."""
+    other, stale = replace(bench, person=COLLEAGUE), bench.marks("Carol")
+    other.decide(stale[:1], "accepted")
+    mine = bench.decide(stale, "rejected")
+    assert (mine["changed"], mine["conflicts"]) == (1, [stale[0]["id"]])
+    assert bench.states("Carol") == ["accepted", "rejected"]
+    assert other.send(mine["undo"][0])[0]["error"]["code"] == "change-missing"
+    other.decide(other.marks("Carol")[1:], "accepted")
+    assert bench.undo(mine)["conflicts"] == [stale[1]["id"]]
+    assert bench.states("Carol") == ["accepted"] * 2
+
+
+@pytest.mark.parametrize("state", ["accepted", "rejected"])
+def test_everywhere_holds_for_open_and_later_documents_until_it_is_undone(bench, state):
+    """Whoever made it is an author of the later document too."""
+    second = bench.another("doc-2", "Aunt Carol rang.")
+    made = bench.decide(bench.marks("Carol")[:1], state, everywhere=True)
+    assert bench.states("Carol") + second.states("Carol") == [state] * 3
+    [later] = bench.another("doc-3", "Then Aunt Carol wrote.").marks("Carol")
+    assert (later["state"], later["mine"]) == (state, True)
+    bench.undo(made)
+    assert second.states("Carol") == ["open"]
+    assert bench.another("doc-4", "And Aunt Carol left.").states("Carol") == ["open"]
+
+
+def test_keeping_everywhere_never_shows_a_registered_name_that_the_officer_did_not_see(bench):
+    """It stays taken out in the other mention and in a later document."""
+    bench.decide(bench.marks("Amelia")[:1], "rejected", everywhere=True)
+    assert bench.states("Amelia") == ["rejected", "accepted"]
+    assert bench.another("doc-2", "Amelia is well.").states("Amelia") == ["accepted"]
+
+
+def test_selected_words_are_sought_as_whole_words_in_the_whole_case_and_kept_sealed(bench):
+    """They get one label, and no table holds them in the clear."""
+    second = bench.another("doc-2", "At Larch Grove, not Larch Groves.")
+    made = bench.select(" Larch Grove", category="place", everywhere=True)
+    third = bench.another("doc-3", "Near Larch\nGrove.")
+    found = [mark for one in (bench, second, third) for mark in one.marks("Larch Grove")]
+    assert [(mark["label"], mark["state"]) for mark in found] == [("Place 1", "accepted")] * 3
+    with bench.site.units.engine.connect() as connection:
+        for name in ("case_decision", "applied_change"):
+            table = bench.site.units.tables.metadata.tables[name]
+            assert "Larch" not in repr(connection.execute(table.select()).all())
+    bench.undo(made)
+    assert not bench.marks("Larch Grove") + second.marks("Larch Grove")
+
+
+def test_a_new_label_says_whose_it_is_and_outlasts_a_change_of_the_register(bench):
+    """Another Becky is not shown to the mother as her own name."""
+    site = bench.site
+    made = bench.do("label", marks=[bench.marks("Becky")[0]["id"]], label="Neighbour 1")
+    site.add_name("Father", "Darren")
+    site.work()
+    preview = {"query_string": {"audience": "FAMILY:Mother"}}
+    assert "lives with [Neighbour 1]" in bench.ask("GET", "/preview", **preview).json["text"]
+    bench.undo(made)
+    assert "lives with Becky" in bench.ask("GET", "/preview", **preview).json["text"]
+
+
+def test_undoing_a_withholding_brings_back_no_edition(bench):
+    """The passage comes and goes; the edition that showed it stays withdrawn."""
+    site = bench.site
+    site.through("doc-1", "FAMILY:Mother")
+    bench.ask("DELETE", "/submission", 204)
+    asked = {"item": bench.item, "start": 25, "end": 56, "audiences": ["FAMILY"]}
+    undone = bench.undo(bench.do("withhold", **asked, reason="informant"))
+    assert bench.view["withheld"] == []
+    assert [one.state for one in site.editions("doc-1")] == [EditionState.WITHDRAWN]
+    bench.undo(undone)
+    [passage] = bench.view["withheld"]
+    bench.undo(bench.do("unwithhold", passage=passage["id"]))
+    assert bench.view["withheld"] == [passage]
+
+
+@pytest.mark.parametrize(
+    ("change", "code"),
+    [
+        ({"op": "burn"}, "change-invalid"),
+        ({"op": "seen", "item": "doc-1.v1.0", "pages": [1], "key": None}, "change-invalid"),
+        ({"op": "seen", "item": "doc-1.v1.0", "pages": [2]}, "page-missing"),
+        ({"op": "seen", "item": "doc-2.v1.0", "pages": [1]}, "item-missing"),
+        ({"op": "cover", "item": "doc-1.v1.0", "page": 1}, "region-page"),
+        ({"op": "label", "marks": ["prop-0"], "label": "<b>"}, "change-invalid"),
+        ({"op": "decide", "marks": {"prop-0": "open"}, "state": "accepted"}, "proposal-missing"),
+        (
+            {"op": "select", "item": "doc-1.v1.0", "start": 5, "end": 999, "category": "place"},
+            "selection-empty",
+        ),
+    ],
+)
+def test_a_bad_change_is_told_and_does_not_stop_the_next(bench, change, code):
+    """A client's queue can never be blocked by one entry."""
+    bench.another("doc-2", "Nothing.")
+    bad, good = bench.send(change, {"op": "seen", "item": bench.item, "pages": [1]})
+    assert (bad["error"]["code"], good["changed"]) == (code, 1)
+
+
+def test_a_paged_file_has_words_boxes_and_a_last_page_for_its_notes(bench):
+    """A covered spot and its box are undone together."""
+    printed = worded_pages("One", "Amelia slept", spots=(Spot(1, 5, 5, 50, 50, SpotKind.FACE),))
+    note = Block(BlockKind.NOTE, 17, 27)
+    bench.site.read.readings[b"pdf"] = replace(
+        printed, text=f"{printed.text}\nRing Becky", blocks=(*printed.blocks, note)
+    )
+    pdf = bench.another("doc-2", "pdf")
+    assert [mark["page"] for mark in pdf.view["marks"]] == [2, 3]
+    second, last = (pdf.ask("GET", f"/items/{pdf.item}/pages/{n}").json for n in (2, 3))
+    assert (second["words"][0], second["blocks"]) == ([4, 10, 50, 50, 120, 62], [])
+    assert (last["text"], last["picture"], last["blocks"][0]["start"]) == ("Ring Becky", None, 17)
+    pdf.ask("GET", f"/items/{pdf.item}/pages/4", 404)
+    covered = pdf.do("spots", spots=[pdf.view["spots"][0]["id"]], state="covered")
+    pdf.do("box", item=pdf.item, page=2, x0=-5, y0=10, x1=900, y1=20, key="box-key-1")
+    assert len(pdf.view["boxes"]) == 2
+    pdf.undo(covered)
+    pdf.undo(pdf.do("unbox", box="box-key-1"))
+    assert [(one["id"], one["x0"], one["x1"]) for one in pdf.view["boxes"]] == [
+        ("box-key-1", 0, 595)
+    ]
+    assert pdf.view["spots"][0]["state"] == "open"
+
+
+def test_a_long_text_is_shown_whole_page_by_page_and_searched(bench):
+    """The pages join up to the text, and a hit names the page that holds it."""
+    text = "\n".join(f"Visit {n} went well." for n in range(100))
+    long = bench.another("doc-2", text)
+    count = len(long.view["items"][0]["pages"])
+    pages = [long.ask("GET", f"/items/{long.item}/pages/{n + 1}").json for n in range(count)]
+    assert count > 1
+    assert "\n".join(page["text"] for page in pages) == paragraphs(text).text
+    [hit] = long.ask("GET", "/search?words=visit++77").json["hits"]
+    assert "Visit 77" in pages[hit["page"] - 1]["text"]
+
+
+def test_a_person_cannot_send_on_a_page_never_shown_but_a_program_may(bench):
+    """The refusal counts the pages; what a program sent on still says which nobody saw."""
+    site, text = bench.site, "\n".join(["A visit."] * 40)
+    long, unseen = bench.another("doc-2", text), bench.another("doc-3", text)
+    browser, page = site.browser(OFFICER), "/documents/doc-1"
+    long.do("seen", item=long.item, pages=[1])
+    assert "1 page has not been shown" in browser.post(page, "/documents/doc-2/submit", 409)
+    long.do("seen", item=long.item, pages=[2])
+    browser.post(page, "/documents/doc-2/submit")
+    assert long.send({"op": "unbox", "box": "a"})[0]["error"]["code"] == "review-not-open"
+    unseen.ask("POST", "/submission", 204)
+    review = site.review("doc-3")
+    assert [number for _, number in site.do(page_views.unseen, review)] == [1, 2]
