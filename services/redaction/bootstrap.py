@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.redaction import api, pages, pipeline, workbench_api
 from services.redaction.desk import Desk
 from services.redaction.disputed import DETECT
+from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
@@ -110,7 +111,12 @@ def _consumers(
         "membership.granted": reviews.on_membership_granted,
         "case.opened": partial(registers.on_case_opened, vault=vault),
         "document.accepted": partial(
-            readings.on_document_accepted, units=units, vault=vault, read=read, detect=detect
+            readings.on_document_accepted,
+            units=units,
+            vault=vault,
+            read=read,
+            detect=detect,
+            certain=CERTAIN,
         ),
         "document.named": titles.on_document_named,
         "deadline.changed": deadlines.on_deadline_changed,
