@@ -6,9 +6,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from services.redaction.domain.decisions import accepted_spans, span_of
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import POLICY_VERSION, replacements
+from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     CaseRegister,
@@ -183,16 +181,10 @@ class Desk:
 
     def preview(self, item: Item, reading: Reading, audience: Audience) -> list[Replacement]:
         """What an edition for this audience would write, by the decisions so far."""
-        with self.units() as uow:
-            decided = uow.find(Proposal, item=item.id)
-            record = uow.get(CaseRegister, item.case)
-        # A preview shows what would go if everything still open were accepted.
-        taken = accepted_spans(decided) + [
-            span_of(p) for p in decided if p.state is ProposalState.OPEN
-        ]
-        register = self._open(record).register
-        labeller = Labeller(editions.case_labels(record, self.vault))
-        return replacements(reading.text, sorted(taken), audience, register, labeller)
+        actor = Actor(identity().actor, "register")
+        return editions.written_for(
+            item, reading, audience, units=self.units, vault=self.vault, actor=actor
+        )
 
     # --- the register -------------------------------------------------------------------------
     def register(self, case: str) -> tuple[CaseRegister, Register]:
