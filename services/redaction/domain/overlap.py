@@ -2,7 +2,8 @@
 
 The longest proposal wins where two cover the same place, and the register wins at equal length;
 what most recipients may read (a trait, a relationship, an event, an age) yields to the register,
-and like a date to what a person added and to a registered number.
+and like a date to what a person added and to a registered number. A registered number is never cut
+in two by a finding that takes only a part of it.
 What a beaten proposal covered beyond the winner is never lost: the remainder stays as a span of its
 own, so the union of all proposals is covered afterwards.
 """
@@ -109,14 +110,21 @@ def _groups(spans: Iterable[Span]) -> Iterator[list[Span]]:
 def _settle(group: list[Span], text: str) -> list[Span]:
     found_by = {span.detector for span in group}
     held = _held_first if "register" in found_by else _rank
-    numbered = any(span.detector == "register" and span.category in _NUMBERS for span in group)
-    rank = _added_first if numbered or BY_HAND in found_by else held
+    numbers = [span for span in group if span.detector == "register" and span.category in _NUMBERS]
+    rank = _added_first if numbers or BY_HAND in found_by else held
     best = min(group, key=rank)
     if best.start == group[0].start and all(span.end <= best.end for span in group):
         return [best]  # it covers all the others
     taken: list[tuple[int, int]] = []
     kept: list[Span] = []
-    for span in sorted(group, key=rank):
+    ranked = sorted(group, key=rank)
+    if BY_HAND not in found_by:
+        for span in numbers:
+            first = next(one for one in ranked if one.start < span.end and span.start < one.end)
+            if span.start < first.start or first.end < span.end:
+                ranked.remove(span)
+                ranked.insert(ranked.index(first), span)
+    for span in ranked:
         for start, end in _free(span.start, span.end, taken):
             whole = (start, end) == (span.start, span.end)
             piece = span if whole else _trim(span, start, end, text)
