@@ -12,6 +12,7 @@ from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.handlers import facts, viewings
+from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
 from services.storage.maintenance.scrubbing import RATE, Scrubber
 from services.storage.maintenance.scrubbing import SECONDS as SCRUB_SECONDS
@@ -57,6 +58,7 @@ RECORDS = (*OWN_RECORDS, *READER_RECORDS, *projection.RECORDS, *titles.RECORDS)
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
 KEY_JOBS_SECONDS = 5.0
+INDEXING_SECONDS = 5.0
 PUBLISHING_SECONDS = 10.0
 
 
@@ -143,6 +145,11 @@ def build(
             Tick("storage.key-jobs", KEY_JOBS_SECONDS, key_jobs.work),
             *((Tick("storage.scrub", SCRUB_SECONDS, scrubber.tick),) if scrub_rate else ()),
             *publishing_ticks(publisher),
+            *(
+                (Tick("storage.index", INDEXING_SECONDS, Indexer(units, vault, sandbox).tick),)
+                if sandbox
+                else ()
+            ),
         ),
     )
     return service, vault

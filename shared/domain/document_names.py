@@ -29,6 +29,14 @@ PURPOSES = MappingProxyType(
 """By the kind of the agency that sent it, or what the partnership made it for: letter and title."""
 
 
+def sender_of(purpose: str) -> str:
+    """The kind of agency that a document came from, such as ``Police``."""
+    if purpose not in PURPOSES:
+        return "Not recorded"
+    kind = title_of(purpose).removesuffix(" return")
+    return "Safeguarding partnership" if kind == title_of(purpose) else kind
+
+
 def title_of(purpose: str) -> str:
     """``Health return``; ``Document`` for a purpose that is not known here."""
     return PURPOSES[purpose][1] if purpose in PURPOSES else "Document"

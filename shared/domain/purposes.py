@@ -19,6 +19,7 @@ _WORDS = MappingProxyType(
         "contact-changed": "change contact details",
         "build-edition": "make a redacted copy",
         "read": "find its text",
+        "index": "make a redacted copy searchable",
         "accept": "accept it",
         "assemble-pack": "put the pack together",
         "see-recipient": "see whom an email is for",

@@ -16,7 +16,9 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.domain.releases import is_readable
-from shared.domain.document_names import FAMILY_LETTER
+from services.storage.handlers import download_rules
+from shared.domain.audience import AudienceKind
+from shared.domain.document_names import FAMILY_LETTER, sender_of
 from shared.domain.errors import Refused
 from shared.domain.policy import Subject
 from shared.ports.clock import Clock
@@ -38,11 +40,44 @@ class ReleaseView:
     items: tuple[ReleaseItem, ...]
     destroyed: bool
     titles: Mapping[str, DocumentTitle] = field(default_factory=dict)
+    downloads: bool = True
 
     @property
-    def letters_first(self) -> list[ReleaseItem]:
-        """Its files as its recipient is shown them."""
-        return sorted(self.items, key=lambda one: self._title(one).purpose != FAMILY_LETTER)
+    def for_family(self) -> bool:
+        """Whether its recipient is a relative."""
+        return self.release.audience.startswith(AudienceKind.FAMILY)
+
+    @property
+    def in_order(self) -> list[ReleaseItem]:
+        """Its files as its recipient is shown them: letters first, then by reference."""
+
+        def place(item: ReleaseItem) -> tuple[bool, str, int, str]:
+            title = self._title(item)
+            reference = title.reference
+            return title.purpose != FAMILY_LETTER, reference[:1], len(reference), reference
+
+        return sorted(self.items, key=place)
+
+    def item(self, item_id: str) -> ReleaseItem:
+        """One of its files; raises Refused ``not-found`` (hidden)."""
+        for item in self.items:
+            if item.id == item_id:
+                return item
+        raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
+
+    def reference_of(self, item: ReleaseItem) -> str:
+        """``H-03``; ``Document 2`` for one that has no reference."""
+        return self._title(item).reference or f"Document {item.number}"
+
+    def agency_of(self, item: ReleaseItem) -> str:
+        """The kind of agency that a file came from; an agency's name could tell where."""
+        return sender_of(self._title(item).purpose)
+
+    def citation(self, item: ReleaseItem, page: int) -> str:
+        """``H-03, page 4``; ``H-03, file 2, page 4`` in a later file of the same document."""
+        files = [one.id for one in self.items if one.document == item.document]
+        which = files.index(item.id) + 1 if self._title(item).reference else 1
+        return f"{self.reference_of(item)}{f', file {which}' if which > 1 else ''}, page {page}"
 
     def called(self, item: ReleaseItem) -> str:
         """``H-03 Health return``, with which of its files it is; a letter has its title alone."""
@@ -90,6 +125,14 @@ def readable_release(
     Raises Refused ``release-closed`` once it is recalled or over, Refused ``not-found`` (hidden)
     for anybody but the recipient or without the membership that it was opened for.
     """
+    view = own_release(release_id, subject, uow=uow, clock=clock)
+    if not view.readable:
+        raise Refused("release-closed", "This bundle can no longer be read.")
+    return view
+
+
+def own_release(release_id: str, subject: Subject, *, uow: UnitOfWork, clock: Clock) -> ReleaseView:
+    """A release for its recipient, readable or not; raises Refused ``not-found`` (hidden)."""
     view = release_view(release_id, uow=uow, clock=clock)
     release = view.release
     holds = any(
@@ -98,8 +141,6 @@ def readable_release(
     )
     if not subject.person or subject.person != release.person or not holds:
         raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
-    if not view.readable:
-        raise Refused("release-closed", "This bundle can no longer be read.")
     return view
 
 
@@ -111,10 +152,8 @@ def readable_item(
     Raises as ``readable_release``; Refused ``not-found`` (hidden) for a file that is not in it.
     """
     view = readable_release(release_id, subject, uow=uow, clock=clock)
-    for item in view.items:
-        if item.id == item_id:
-            return item, edition_context(view.release, item)
-    raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
+    item = view.item(item_id)
+    return item, edition_context(view.release, item)
 
 
 def edition_context(release: Release, item: ReleaseItem) -> ObjectContext:
@@ -132,4 +171,5 @@ def _view(release: Release, uow: UnitOfWork, now: datetime) -> ReleaseView:
         tuple(items),
         destroyed=not uow.count(CaseKey, id=release.case, state=KeyState.ACTIVE),
         titles=titles_of({item.document for item in items}, uow),
+        downloads=download_rules.allowed(release, uow),
     )

@@ -36,6 +36,8 @@ KINDS = {
     "release.recalled": "Release recalled",
     "release.expiry-changed": "Last day changed",
     "release.expired": "Release ended",
+    "release.downloads-changed": "Downloading allowed or stopped",
+    "release.notes-exported": "Recipient downloaded their notes",
     "release.packaged": "Package made for recipient",
     "release.key-confirmed": "Release sealed to recipient's key",
     "release.key-removed": "Release no longer sealed to a key",
