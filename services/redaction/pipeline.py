@@ -20,6 +20,7 @@ from typing import Any, Self
 from PIL import Image
 
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay, replacements
 from services.redaction.domain.reading import EditionKind, Page, PageSource, Reading, Word
 from services.redaction.domain.register import Entry, Register, dump_register
@@ -28,9 +29,16 @@ from services.redaction.editions.faint import without_faint
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.pixels import as_image
-from services.redaction.editions.table_edition import build_csv, build_xlsx
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.table_edition import build_csv, build_xlsx, notice
+from services.redaction.editions.text_edition import build_text_edition, notices
+from services.redaction.editions.withheld import (
+    NOTHING_SHOWN,
+    in_place_of_all,
+    with_covers,
+    without_blocks,
+)
 from services.redaction.proof.report import FileReport, Finding, Report
+from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.client import RenderedPage
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Corrupt, Unavailable
@@ -39,6 +47,7 @@ from shared.heap import give_back
 DPI = 150
 _SHEETS = frozenset(("xlsx", "csv"))
 _WORK_ON = frozenset((AudienceKind.REVIEWER, AudienceKind.PARTNER))
+_PAGE_NUMBER = "Page of"  # an edition numbers its pages in the words that a source may use
 PROOF_SECONDS = 1800.0
 WITNESS_BYTES = 256 * 1024 * 1024
 _LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand memory back
@@ -51,7 +60,8 @@ Render = Callable[[], Iterator[RenderedPage]]
 class Wanted:
     """Everything that decides one edition, besides the reading and the source's pixels.
 
-    ``kept`` are ranges that a person decided to leave.
+    ``kept`` are ranges that a person decided to leave; ``withheld`` those that this audience does
+    not get, each with the mark that stands for it.
     """
 
     audience: Audience
@@ -61,14 +71,21 @@ class Wanted:
     regions: Sequence[Region] = ()
     reviewed: Collection[int] = ()
     kept: Sequence[tuple[int, int]] = ()
+    withheld: Sequence[Replacement] = ()
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
     """The type of file an edition will be: pdf, and xlsx or csv for those who work on a sheet."""
-    if _by_hand(wanted) or reading.edition is not EditionKind.TEXT:
+    if is_paged(reading, wanted) or is_everything(wanted.withheld):
         return "pdf"
     works_on_it = wanted.audience.kind in _WORK_ON
     return reading.file_type if works_on_it and reading.file_type in _SHEETS else "pdf"
+
+
+def is_paged(reading: Reading, wanted: Wanted) -> bool:
+    """Whether an edition is made of the source's pages, masked, and not typeset afresh."""
+    drawn = _by_hand(wanted) or reading.edition is not EditionKind.TEXT
+    return drawn and not is_everything(wanted.withheld)
 
 
 class Witness:
@@ -145,13 +162,18 @@ def build(
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
-    made = _replaced(reading, wanted, labeller)
+    if is_everything(wanted.withheld):
+        instead = in_place_of_all(reading, wanted.withheld[0].text)
+        return build_text_edition(*instead, title=wanted.title)
+    made = written(reading, wanted, labeller)
+    if wanted.withheld and not is_paged(reading, wanted):
+        reading = without_blocks(reading, wanted.withheld)
     match edition_type(reading, wanted):
         case "xlsx":
             return build_xlsx(reading, made, title=wanted.title)
         case "csv":
             return build_csv(reading, made)
-    if reading.edition is EditionKind.TEXT and not _by_hand(wanted):
+    if not is_paged(reading, wanted):
         return build_text_edition(reading, made, title=wanted.title)
     # A buffer that grows moves through the heap and leaves half its size behind there.
     with os.fdopen(os.memfd_create("edition", os.MFD_CLOEXEC), "w+b") as out:
@@ -161,7 +183,7 @@ def build(
             _seen(reading, render(), witness),
             out,
             title=wanted.title,
-            regions=wanted.regions,
+            regions=with_covers(reading, wanted.withheld, wanted.regions),
             reviewed=wanted.reviewed,
         )
         if out.tell() >= _LARGE:
@@ -172,7 +194,37 @@ def build(
 
 def kept(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[KeptMention]:
     """What a person decided to leave, as this edition shows it, for the verifier."""
-    return kept_mentions(reading.text, wanted.kept, _replaced(reading, wanted, labeller))
+    return kept_mentions(reading.text, wanted.kept, written(reading, wanted, labeller))
+
+
+def written(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replacement]:
+    """What the edition writes in place of what: labels and withheld passages together."""
+    return with_withheld(reading.text, _replaced(reading, wanted, labeller), wanted.withheld)
+
+
+def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> Withheld | None:
+    """What the verifier needs to look for the withheld passages, if there are any.
+
+    It is not made from ``written``, so that a fault there is found.
+    """
+    if not wanted.withheld:
+        return None
+    labels = _replaced(reading, wanted, labeller)
+    marks = {one.text for one in (*labels, *wanted.withheld)} | {r.label for r in wanted.regions}
+    return Withheld(
+        source=_without(reading.text, labels),
+        shown=_without(reading.text, [*labels, *wanted.withheld]),
+        labels=" ".join([*marks, _PAGE_NUMBER]),
+        notices=" ".join([wanted.title, *notices(reading), NOTHING_SHOWN, notice()]),
+    )
+
+
+def _without(text: str, ranges: Sequence[Replacement]) -> str:
+    parts, at = [], 0
+    for one in sorted(ranges):
+        parts.append(text[at : one.start])
+        at = max(at, one.end)
+    return " ".join([*parts, text[at:]])
 
 
 def _replaced(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replacement]:
@@ -234,17 +286,18 @@ def prove(
     audience: Audience,
     kept: Sequence[KeptMention] = (),
     witness: Witness | None = None,
+    withheld: Withheld | None = None,
 ) -> Report:
     """What the verifier finds in an edition, in a process of its own.
 
     ``kept`` are mentions that people decided to leave in this very edition; ``witness`` saw the
-    pages of its source.
+    pages of its source; ``withheld`` has the words of passages that it must not hold.
 
     Raises Corrupt ``verifier-failed`` when it cannot answer (its positive control failed, say), and
     Unavailable ``verifier-timeout`` or, when it or its OCR engine could not start or was ended from
     outside, ``verifier-stopped``.
     """
-    return prove_all([(name, edition)], register, audience, kept, [witness])
+    return prove_all([(name, edition)], register, audience, kept, [witness], withheld)
 
 
 def prove_all(
@@ -253,6 +306,7 @@ def prove_all(
     audience: Audience,
     kept: Sequence[KeptMention] = (),
     witnesses: Sequence[Witness | None] = (),
+    withheld: Withheld | None = None,
 ) -> Report:
     """The same for several files in one run; findings name files by their position."""
     handles = [_in_memory(content) for _, content in files]
@@ -263,6 +317,7 @@ def prove_all(
             "audience": str(audience),
             "edition": True,
             "kept": [asdict(mention) for mention in kept],
+            **({"withheld": asdict(withheld)} if withheld else {}),
             "files": [
                 {"name": name, "fd": handle, **_evidence(seen.get(at))}
                 for at, ((name, _), handle) in enumerate(zip(files, handles, strict=True))

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -40,6 +40,7 @@ class RiskKind(StrEnum):
     NAME_KEPT = "name-kept"
     PLACE_KEPT = "place-kept"
     NUMBER_KEPT = "number-kept"
+    REPORTED = "reported-speech"
 
 
 class Answer(StrEnum):
@@ -109,6 +110,7 @@ _PRESS = re.compile(
 )
 _FINE_AGE = re.compile(r"\b(?:hours?|days?|weeks?|months?|fortnight)\b", re.IGNORECASE)
 _BIRTHDAY = re.compile(r"\bbirthdays?\b|\bborn (?:the|that|this) (?:day|same day)\b", re.IGNORECASE)
+_LETTER = re.compile(r"\w")
 _EVERYTHING = frozenset(RiskKind)
 _ASKED: dict[AudienceKind, frozenset[RiskKind]] = {
     AudienceKind.OWN: frozenset(),
@@ -116,7 +118,7 @@ _ASKED: dict[AudienceKind, frozenset[RiskKind]] = {
     AudienceKind.PARTNER: frozenset({RiskKind.BIRTH_DATE}),
     AudienceKind.PANEL: frozenset({RiskKind.BIRTH_DATE}),
     AudienceKind.FAMILY: _EVERYTHING,
-    AudienceKind.PUBLIC: _EVERYTHING,
+    AudienceKind.PUBLIC: _EVERYTHING - {RiskKind.REPORTED},
 }
 """Which risks are asked about before a document goes to each kind of recipient."""
 
@@ -132,13 +134,24 @@ def residual_risks(
     proposals: Sequence[Proposal],
     audience: Audience,
     register: Register,
+    *,
+    reported: Mapping[tuple[int, int], Collection[str]] | None = None,
+    withheld: Sequence[tuple[int, int]] = (),
 ) -> list[Risk]:
-    """What the approver must answer for one file before this audience may have it, in order."""
+    """What the approver must answer for one file before this audience may have it, in order.
+
+    ``reported`` are passages that report speech, each with the labels of who may have spoken.
+    Nothing is asked about what is ``withheld`` from this audience.
+    """
     wanted = _ASKED[audience.kind]
     if not wanted:
         return []
+    gone = Covered(withheld)
+    proposals = [one for one in proposals if not gone.touches(one.start, one.end)]
     visible = list(_visible(proposals, audience, register))
     shown = _shown(text, proposals, visible)
+    for start, end in withheld:
+        shown = shown[:start] + "\0" * len(shown[start:end]) + shown[end:]
     style = date_style(audience, register)
     siblings, press = _places(_SIBLINGS, shown), _places(_PRESS, shown)
     found = [
@@ -147,6 +160,11 @@ def residual_risks(
         *_worded(item, [*siblings, *_numbered(proposals, audience, register)], press),
         *_birth_dates(item, text, shown, visible, style),
         *_combinations(item, siblings, visible, style),
+        *(
+            _risk(item, RiskKind.REPORTED, [place])
+            for place, speakers in (reported or {}).items()
+            if set(speakers) - {audience.label} and _LETTER.search(shown, *place)
+        ),
     ]
     return sorted((one for one in found if one.kind in wanted), key=_order)
 

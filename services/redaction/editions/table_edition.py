@@ -90,6 +90,11 @@ def build_csv(reading: Reading, replacements: Sequence[Replacement]) -> bytes:
     return made.getvalue().encode("utf-8")
 
 
+def notice() -> str:
+    """What a workbook says about itself."""
+    return _NOTICE
+
+
 def inert(text: str) -> str:
     """A value no spreadsheet program takes for a formula; a plain number stays as it is."""
     clean = _NOT_TEXT.sub("", text)

@@ -83,6 +83,11 @@ def _typeset(head: dict[str, object], sections: list[str]) -> Iterator[bytes]:
         yield made
 
 
+def notices(reading: Reading) -> list[str]:
+    """All that an edition of this reading may say of its own accord."""
+    return [_NOTICE, *remarks(reading), _UNDRAWN]
+
+
 def remarks(reading: Reading) -> list[str]:
     """What a recipient should know of how the original was read."""
     return [_REMARKS[code] for code in reading.warnings if code in _REMARKS]

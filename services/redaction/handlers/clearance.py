@@ -17,6 +17,7 @@ from dataclasses import dataclass, replace
 
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.likeness import NEAR, Compared, Seen, likeness, visible_elsewhere
+from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -44,8 +45,10 @@ from services.redaction.handlers.reviews import (
     document_authors,
     open_reading,
 )
+from services.redaction.handlers.withholding import passages_of, withheld_from
+from services.redaction.reported_speech import reported
 from shared.contracts.envelope import canonical
-from shared.domain.audience import Audience
+from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -75,6 +78,7 @@ class Clash:
     hidden: Place
     open: Place
     seen: Seen
+    words: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +89,7 @@ class TwoWays:
     label: str
     taken: Place
     kept: Place
+    words: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -162,11 +167,13 @@ def look(
         opposite = _opposite(mine, files, uow)
         answers = uow.find(RiskAnswer, document=document, version=review.version)
         record = uow.get(CaseRegister, review.case)
+        passages = passages_of(review, uow)
+        items = {one.id: one for one in current_items(review, uow)}
     shelf = _Shelf(vault, actor, {})
     risks: tuple[AskedRisk, ...] = ()
     if any(asked(one) for one in audiences):
         known = register or open_register(record, vault, actor).register
-        risks = _risks(mine, audiences, known, answers, shelf)
+        risks = _risks(mine, audiences, known, answers, shelf, passages, items)
     clashes = [clash for pair in near for clash in _clashes(*pair, shelf)]
     return Clearance(
         document,
@@ -174,7 +181,7 @@ def look(
         tuple(map(str, audiences)),
         risks,
         tuple(clashes),
-        _two_ways(mine, opposite),
+        _two_ways(mine, opposite, shelf),
     )
 
 
@@ -205,12 +212,23 @@ def _risks(
     register: Register,
     answers: Sequence[RiskAnswer],
     shelf: _Shelf,
+    passages: Sequence[Passage],
+    items: Mapping[str, Item],
 ) -> tuple[AskedRisk, ...]:
+    def text_of(item: str) -> str:
+        return shelf.reading(items[item]).text
+
+    family = any(one.kind is AudienceKind.FAMILY for one in audiences)
     found: dict[str, tuple[Risk, list[str]]] = {}
     for file in files:
-        text = shelf.reading(file.item).text
+        item, reading = file.item.id, shelf.reading(file.item)
+        said = reported(reading, file.proposals, register) if family else {}
         for audience in filter(asked, audiences):
-            for risk in residual_risks(file.item.id, text, file.proposals, audience, register):
+            gone = withheld_from(audience, item, passages, register, text_of)
+            for risk in residual_risks(
+                item, reading.text, file.proposals, audience, register,
+                reported=said, withheld=[(one.start, one.end) for one in gone],
+            ):  # fmt: skip
                 found.setdefault(risk.id, (risk, []))[1].append(str(audience))
     given: dict[str, dict[str, RiskAnswer]] = {}
     for answer in answers:
@@ -374,10 +392,15 @@ def _clashes(one: _File, two: _File, shelf: _Shelf) -> list[Clash]:
             hidden=_place(taken, seen.proposal.start, shelf),
             open=_place(other, seen.start, shelf),
             seen=seen.seen,
+            words=_words(taken, seen.proposal, shelf),
         )
         for taken, other in ((one, two), (two, one))
         for seen in visible_elsewhere(_compared(taken, shelf), _compared(other, shelf))
     ]
+
+
+def _words(file: _File, proposal: Proposal, shelf: _Shelf) -> str:
+    return shelf.reading(file.item).text[proposal.start : proposal.end]
 
 
 def _compared(file: _File, shelf: _Shelf) -> Compared:
@@ -418,7 +441,7 @@ def _opposite(
 
 
 def _two_ways(
-    mine: Sequence[_File], elsewhere: Mapping[tuple[str, ProposalState], _File]
+    mine: Sequence[_File], elsewhere: Mapping[tuple[str, ProposalState], _File], shelf: _Shelf
 ) -> tuple[TwoWays, ...]:
     """Values decided one way in this document and the other way in another, one line each."""
     found: dict[tuple[str, ProposalState], TwoWays] = {}
@@ -433,7 +456,10 @@ def _two_ways(
             taken = proposal.state is ProposalState.ACCEPTED
             places = (_document(file), _document(there))
             found[key] = TwoWays(
-                proposal.category, proposal.label, *(places if taken else places[::-1])
+                proposal.category,
+                proposal.label,
+                *(places if taken else places[::-1]),
+                words=_words(file, proposal, shelf),
             )
     return tuple(found.values())
 

@@ -7,16 +7,15 @@ document is opened again for decisions, with the places but not the values.
 from __future__ import annotations
 
 import hashlib
-import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol
 
 from services.redaction import pipeline
-from services.redaction.domain.decisions import accepted_spans
+from services.redaction.domain.decisions import accepted_spans, span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION, replacements
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -30,16 +29,20 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Replacement
 from services.redaction.editions.kept import KeptMention
 from services.redaction.editions.page_edition import Region as Box
 from services.redaction.handlers.approvals import item_decisions, retire_earlier
 from services.redaction.handlers.authorship import addressee_of
-from services.redaction.handlers.registers import LABELS, open_register
+from services.redaction.handlers.labels import open_labels, reserving
+from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.withdrawals import announce_end
+from services.redaction.handlers.withholding import passages_of, withheld_from
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
+from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.client import RenderedPage, render_pages
 from services.redaction.signing import SignPdf
 from shared.contracts.envelope import Event, canonical
@@ -60,7 +63,7 @@ _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
 class Prove(Protocol):
     """Examines an edition; ``kept`` are mentions that people decided to leave in it.
 
-    ``witness`` saw the pages of its source.
+    ``witness`` saw the pages of its source. ``withheld`` is given only where something is.
     """
 
     def __call__(
@@ -71,6 +74,7 @@ class Prove(Protocol):
         audience: Audience,
         kept: Sequence[KeptMention] = (),
         witness: pipeline.Witness | None = None,
+        withheld: Withheld | None = None,
         /,
     ) -> Report:
         """What is found in it."""
@@ -118,9 +122,11 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
         _block(edition, stale, (), uow, workshop)
         return
     job = _job(edition, workshop)
-    labeller = _reserved_labels(job, workshop)
+    labeller = _reserved_labels(
+        edition.case, job.reading, job.wanted, workshop.units, workshop.vault
+    )
     with pipeline.Witness() as witness, measured("build") as built_pages_of:
-        render = _renderer(job.item, workshop)
+        render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
         try:
             made = pipeline.build(job.reading, job.wanted, labeller, render, witness)
         except Invalid as refusal:
@@ -128,12 +134,11 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
             return
         if job.file_type == "pdf":
             made = workshop.sign_pdf(made, workshop.clock.now())
-        kept = pipeline.kept(job.reading, job.wanted, labeller)
-        report = _proved(made, kept, job, workshop, witness)
+        report = _proved(made, labeller, job, workshop, witness)
         if report.clean:
             sealed, content = _sealed(edition, made, workshop.vault)
             if content is not made:
-                report = _proved(content, kept, job, workshop, witness)
+                report = _proved(content, labeller, job, workshop, witness)
             built_pages_of(job.reading)
     if not report.clean:
         _block(edition, "verifier-found", _places(report), uow, workshop)
@@ -152,70 +157,133 @@ def _stale_reason(edition: Edition, uow: UnitOfWork) -> str:
     if uow.get(CaseRegister, edition.case).version != edition.register_version:
         return "register-changed"
     item = uow.get(Item, edition.item)
-    if item_decisions(item, review, POLICY_VERSION, uow) != edition.decisions:
+    if item_decisions(item, review, POLICY_VERSION, uow, edition.audience) != edition.decisions:
         return "decisions-changed"
     return ""
 
 
 def _job(edition: Edition, workshop: Workshop) -> _Job:
-    vault = workshop.vault
     with workshop.units() as uow:
         review = uow.get(Review, edition.document)
         item = uow.get(Item, edition.item)
-        record = uow.get(CaseRegister, edition.case)
+    reading = open_reading(item, workshop.vault, _BUILDER)
+    audience = Audience.parse(edition.audience)
+    wanted = wanted_for(item, reading, audience, workshop.units, workshop.vault, _BUILDER)
+    return _Job(edition, review, item, wanted, reading)
+
+
+def written_for(
+    item: Item,
+    reading: Reading,
+    audience: Audience,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    actor: Actor,
+) -> list[Replacement]:
+    """What an edition would write in place of what, if all that is still open were taken out."""
+    wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
+    labeller = _reserved_labels(item.case, reading, wanted, units, vault)
+    return pipeline.written(reading, wanted, labeller)
+
+
+def preview_file(
+    item: Item,
+    audience: Audience,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    sandbox: Sandbox,
+    actor: Actor,
+    pages: Sequence[int] = (),
+) -> tuple[bytes, str]:
+    """That edition and its type, neither signed, proved nor kept; raises like ``pipeline.build``.
+
+    Of one that is made of the source's pages, only ``pages`` are made, if any are named.
+    """
+    reading = open_reading(item, vault, actor)
+    wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
+    labeller = _reserved_labels(item.case, reading, wanted, units, vault)
+    if pages and pipeline.is_paged(reading, wanted):
+        chosen = tuple(page for page in reading.pages if page.number in pages)
+        if not chosen:
+            raise Invalid("page-missing", "There is no such page.")
+        reading = replace(reading, pages=chosen, edition=EditionKind.PAGE)
+        wanted = replace(wanted, regions=[one for one in wanted.regions if one.page in pages])
+        pages = [page.number for page in chosen]
+    render = _renderer(item, vault, sandbox, actor, pipeline.DPI, pages)
+    made = pipeline.build(reading, wanted, labeller, render)
+    return made, pipeline.edition_type(reading, wanted)
+
+
+def wanted_for(
+    item: Item,
+    reading: Reading,
+    audience: Audience,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    actor: Actor,
+    *,
+    open_too: bool = False,
+) -> pipeline.Wanted:
+    """All that decides one edition; with ``open_too``, what is undecided counts as taken out."""
+    with units() as uow:
+        review = uow.get(Review, item.document)
+        record = uow.get(CaseRegister, item.case)
+        passages = passages_of(review, uow)
+        files = {one.id: one for one in current_items(review, uow)}
         proposals = uow.find(Proposal, item=item.id)
         regions = uow.find(Region, item=item.id)
         checks = uow.find(PageCheck, item=item.id)
         title = "A letter for you" if addressee_of(review.id, uow) else "Redacted document"
         if (named := titles_of([review.id], uow)[review.id]).purpose == RAPID_REVIEW:
             title = named.title
-    secrets = open_register(record, vault, _BUILDER)
-    wanted = pipeline.Wanted(
-        audience=Audience.parse(edition.audience),
-        register=secrets.register,
-        spans=accepted_spans(proposals),
+
+    def text_of(file: str) -> str:
+        return (reading if file == item.id else open_reading(files[file], vault, actor)).text
+
+    register = open_register(record, vault, actor).register
+    undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
+    return pipeline.Wanted(
+        audience=audience,
+        register=register,
+        spans=sorted([*accepted_spans(proposals), *undecided]),
         # Its recipients know it by its number in their own bundle; ours would only mislead them.
         title=title if item.path == "0" else "Redacted attachment",
         regions=[Box(r.page, r.x0, r.y0, r.x1, r.y1, r.label) for r in regions],
         reviewed=[check.page for check in checks],
         kept=[(p.start, p.end) for p in proposals if p.state is ProposalState.REJECTED],
+        withheld=withheld_from(audience, item.id, passages, register, text_of),
     )
-    reading = open_reading(item, vault, _BUILDER)
-    return _Job(edition, review, item, wanted, reading)
 
 
-def _reserved_labels(job: _Job, workshop: Workshop) -> Labeller:
-    """The case's labels with all that this edition needs, kept before it is built.
+def _reserved_labels(
+    case: str, reading: Reading, wanted: pipeline.Wanted, units: UnitOfWorkFactory, vault: Vault
+) -> Labeller:
+    """The case's labels with all that this edition needs, kept before it is built or shown.
 
     So two editions that are built side by side never give one label to two people, and an attempt
     that is made again finds its labels as they were.
     """
-    wanted = job.wanted
-    with workshop.units() as uow:
-        record = uow.get(CaseRegister, job.edition.case)
-        labeller = Labeller(case_labels(record, workshop.vault))
-        before = dict(labeller.assigned)
-        replacements(job.reading.text, wanted.spans, wanted.audience, wanted.register, labeller)
-        if labeller.assigned != before:
-            text = json.dumps(labeller.assigned, sort_keys=True, ensure_ascii=False)
-            sealed = workshop.vault.seal_value(record.id, LABELS, text.encode())
-            uow.save(replace(record, sealed_labels=sealed))
-            uow.commit()
-    return labeller
+
+    def use(labeller: Labeller) -> Labeller:
+        replacements(reading.text, wanted.spans, wanted.audience, wanted.register, labeller)
+        return labeller
+
+    return reserving(case, use, units=units, vault=vault)
 
 
 def case_labels(record: CaseRegister, vault: Vault) -> dict[str, str]:
     """The numbering of people and places that nobody registered."""
-    if not record.sealed_labels:
-        return {}
-    known: dict[str, str] = json.loads(vault.open_value(record.id, LABELS, record.sealed_labels))
-    return known
+    return dict(open_labels(record, vault).assigned)
 
 
-def _renderer(item: Item, workshop: Workshop) -> pipeline.Render:
+def _renderer(
+    item: Item, vault: Vault, sandbox: Sandbox, actor: Actor, dpi: int, pages: Sequence[int] = ()
+) -> pipeline.Render:
     def render() -> Iterator[RenderedPage]:
-        source = workshop.vault.open(item.object, source_context(item), _BUILDER)
-        return render_pages(workshop.sandbox, source, workshop.dpi)
+        source = vault.open(item.object, source_context(item), actor)
+        return render_pages(sandbox, source, dpi, tuple(pages) or None)
 
     return render
 
@@ -234,13 +302,17 @@ def certificate_context(edition: Edition) -> ObjectContext:
 
 def _proved(
     content: bytes,
-    kept: Sequence[KeptMention],
+    labeller: Labeller,
     job: _Job,
     workshop: Workshop,
     witness: pipeline.Witness,
 ) -> Report:
     name, wanted = f"edition.{job.file_type}", job.wanted
-    return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness)
+    kept = pipeline.kept(job.reading, wanted, labeller)
+    withheld = pipeline.withheld_words(job.reading, wanted, labeller)
+    if withheld is None:
+        return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness)
+    return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness, withheld)
 
 
 def _sealed(edition: Edition, made: bytes, vault: Vault) -> tuple[SealedObject, bytes]:
@@ -276,10 +348,10 @@ def _certify(job: _Job, report: Report, workshop: Workshop) -> SealedObject:
 
 
 def _places(report: Report) -> tuple[str, ...]:
-    places = {
-        f"{finding.place} page {finding.page}" if finding.page else finding.place
-        for finding in report.findings
-    }
+    places = set()
+    for finding in report.findings:
+        place = "withheld passage" if finding.reason == "withheld" else finding.place
+        places.add(f"{place} page {finding.page}" if finding.page else place)
     return tuple(sorted(places))[:_MOST_PLACES]
 
 

@@ -7,7 +7,7 @@ for them, and take back only that: so nobody alone shows a recipient what anothe
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.passages import (
@@ -35,7 +35,7 @@ from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
-from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 MOST_AUDIENCES = 50
 
@@ -156,26 +156,37 @@ def withheld_from(
     return withheld_in(item, theirs, audience, {one: text_of(one) for one in files})
 
 
-def carried(
-    passages: Sequence[Passage], before: Mapping[str, str], now: Sequence[tuple[Item, str]]
+def carried_passages(
+    earlier: Sequence[Item],
+    now: Sequence[tuple[Item, str]],
+    *,
+    units: UnitOfWorkFactory,
+    text_of: Callable[[Item], str],
 ) -> list[Passage]:
-    """The passages of the version before, placed in the files of a new one, given with their texts.
+    """The passages of the ``earlier`` files, placed in those of a new version, given with texts.
 
-    ``before`` has the earlier texts by item. Where the words cannot be found again, the whole
-    document is withheld from the same recipients.
+    Where the words cannot be found again, the whole document is withheld from the same recipients.
     """
-    made = []
-    for passage in passages if now else ():
-        words = "" if passage.whole else before[passage.item][passage.start : passage.end]
-        places = [(item, *place) for item, text in now for place in repeats(words, text)]
-        if passage.end == TO_THE_END:
-            places = [(item, 0, TO_THE_END) for item, _, _ in places]
-        for item, start, end in places or [(now[0][0], 0, 0)]:
-            key = hashlib.sha256(f"{passage.id}|{item.id}|{start}".encode()).hexdigest()[:32]
-            moved = replace(
-                passage, id=f"passage-{key}", item=item.id, document=item.document,
-                version=item.version, start=start, end=end, whole=not places,
-                lost=passage.lost or not (places or passage.whole),
-            )  # fmt: skip
-            made.append(moved)
-    return list({one.id: one for one in made}.values())
+    with units() as uow:
+        known = [(item, uow.find(Passage, item=item.id)) for item in earlier]
+    made: dict[str, Passage] = {}
+    for item, passages in known:
+        text = text_of(item) if any(not one.whole for one in passages) else ""
+        for passage in passages:
+            made |= {one.id: one for one in _placed(passage, text, now)}
+    return list(made.values())
+
+
+def _placed(passage: Passage, before: str, now: Sequence[tuple[Item, str]]) -> Iterator[Passage]:
+    words = before[passage.start : passage.end]
+    places = [(item, *place) for item, text in now for place in repeats(words, text)]
+    if passage.end == TO_THE_END:
+        places = [(item, 0, TO_THE_END) for item, _, _ in places]
+    lost = passage.lost or not (places or passage.whole)
+    for item, start, end in places or [(now[0][0], 0, 0)]:
+        named = f"{item.id}|{start}|{end}|{passage.audiences}|{passage.reason}"
+        yield replace(
+            passage, id=f"passage-{hashlib.sha256(named.encode()).hexdigest()[:32]}", item=item.id,
+            document=item.document, version=item.version, start=start, end=end, whole=not places,
+            lost=lost,
+        )  # fmt: skip

@@ -1,12 +1,13 @@
 """Before a document goes out: what remains visible, copies that differ, and the approver's answers.
 
 The page shows each residual risk with the words around it and asks for a reason to let it stand.
+Passages that report what somebody said can be withheld from here, and share one reason if not.
 Once every one is answered and no copy differs, the document can be approved from here.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,17 +16,21 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction import views
 from services.redaction.desk import Desk
+from services.redaction.domain.decisions import require_other_person
+from services.redaction.domain.passages import REASONS
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, ReviewState
 from services.redaction.domain.residual import Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
+from services.redaction.pages import withhold
 from services.redaction.pages.named import (
     KINDS_OF_FINDING,
     audience_named,
     documents_named,
     recipients_of,
 )
+from services.redaction.pages.withhold import Chosen, shown_passages, withhold_all
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -46,6 +51,7 @@ RISKS = {
     RiskKind.NAME_KEPT: "A name was kept",
     RiskKind.PLACE_KEPT: "A place was kept",
     RiskKind.NUMBER_KEPT: "Numbers or contacts were kept",
+    RiskKind.REPORTED: "What a child, a neighbour or another relative said",
 }
 ANSWERS = (
     ("", "Choose a reason"),
@@ -69,7 +75,8 @@ class ShownRisk:
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
-    """The routes of the page before approval."""
+    """The routes of the page before approval, and of the one it leads to for withholding."""
+    withhold.add(pages, desk)
 
     def target(args: Any) -> Target:
         return desk.document_target(args["document"])
@@ -83,14 +90,9 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REDACTION_APPROVE, target)
     def answer_risks(document: str) -> Redirect | tuple[str, int]:
         audiences = _asked()
-        looked = desk.look(document, audiences)
-        form, given = _answers(looked)
+        form = save_answers(desk, document, audiences)
         if not form.ok:
-            return _page(desk, document, form, looked), 422
-        try:
-            desk.answer_risks(document, audiences, given)
-        except (Conflict, Invalid) as error:
-            return _page(desk, document, Form(typed=form.typed, errors={"": error.message})), 409
+            return _page(desk, document, form), 409 if "" in form.errors else 422
         flash("Your answers are on the record.", "success")
         where = url_for(
             "redaction.release_page", document=document, audience=[str(one) for one in audiences]
@@ -102,34 +104,88 @@ def _asked() -> list[Audience]:
     return [Audience.parse(text) for text in request.args.getlist("audience")[:50]]
 
 
-def _answers(looked: Clearance) -> tuple[Form, list[Answered]]:
-    """What was chosen for each risk that the form showed; every one must have a reason."""
-    typed, errors, given = {}, {}, []
+def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Form:
+    """Withhold and answer what the posted questions say; with errors, nothing of it is kept.
+
+    The error named "" says that the document has moved on. A question that withholding changes is
+    asked again.
+    """
+    looked = desk.look(document, audiences)
+    typed: dict[str, Any] = {name: value.strip() for name, value in request.form.items()}
+    errors: dict[str, str] = {}
+    chosen, given = [], []
     for one in looked.risks:
-        name, note = f"reason-{one.risk.id}", f"note-{one.risk.id}"
-        if name not in request.form:
-            continue
-        typed[name], typed[note] = request.form.get(name, ""), request.form.get(note, "").strip()
-        if typed[name] not in {value for value, _ in ANSWERS if value}:
-            errors[name] = f"Choose a reason: {RISKS[one.risk.kind].lower()}"
-        elif len(typed[note]) > MAX_NOTE:
-            errors[note] = f"A note may have up to {MAX_NOTE} characters"
-        else:
-            given.append(Answered(one.risk.id, typed[name], typed[note]))
-    return Form(typed=typed, errors=errors), given
+        whom = typed[f"withhold-{one.risk.id}"] = request.form.getlist(f"withhold-{one.risk.id}")
+        chosen += _to_withhold(one, typed, errors)
+        if set(one.audiences) - set(whom):
+            given += _answer(one, typed, errors)
+    if errors:
+        return Form(typed=typed, errors=errors)
+    try:
+        if chosen:
+            require_other_person(desk.authors(document), identity().actor)
+            withhold_all(desk, document, chosen, at_approval=True)
+            left = {one.risk.id for one in desk.look(document, audiences).risks}
+            given = [one for one in given if one.risk in left]
+        desk.answer_risks(document, audiences, given)
+    except (Conflict, Invalid) as error:
+        return Form(typed=typed, errors={"": error.message})
+    return Form(typed=typed)
 
 
-def _page(desk: Desk, document: str, form: Form, looked: Clearance | None = None) -> str:
+def _to_withhold(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) -> list[Chosen]:
+    """The passage, if it is to be withheld; half an answer is an error, never a release."""
+    name, why = f"withhold-{one.risk.id}", f"why-{one.risk.id}"
+    whom = [audience for audience in one.audiences if audience in typed[name]]
+    if whom and typed.get(why) not in REASONS:
+        errors[why] = "Choose why the passage is withheld"
+    elif typed.get(why) and not whom:
+        errors[name] = "Choose whom to withhold the passage from"
+    return [Chosen(whom, typed.get(why, ""), one.risk.item, *at) for at in one.risk.places if whom]
+
+
+def _answer(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) -> list[Answered]:
+    """Its answer if the form showed it; passages that report speech share one."""
+    key = one.risk.id
+    if key in request.form.getlist("reported") and f"reason-{key}" not in typed:
+        if not one.open_for:
+            return []
+        key = "reported"
+    elif f"reason-{key}" not in typed and key not in request.form.getlist("asked"):
+        return []
+    reason, note = typed.get(f"reason-{key}", ""), typed.get(f"note-{key}", "")
+    if reason not in {value for value, _ in ANSWERS if value}:
+        errors[f"reason-{key}"] = f"Choose a reason: {RISKS[one.risk.kind].lower()}"
+    elif len(note) > MAX_NOTE:
+        errors[f"note-{key}"] = f"A note may have up to {MAX_NOTE} characters"
+    return [Answered(one.risk.id, reason, note)]
+
+
+def questions(desk: Desk, looked: Clearance, form: Form) -> dict[str, Any]:
+    """The context of ``redaction/_questions.html``, besides ``review`` and ``approving``."""
+    shown = shown_risks(desk, looked)
+    return {
+        "said": [one for one in shown if one.asked.risk.kind is RiskKind.REPORTED],
+        "risks": [one for one in shown if one.asked.risk.kind is not RiskKind.REPORTED],
+        "hidden": len(looked.risks) - len(shown),
+        "unanswered": sum(1 for one in looked.risks if one.open_for),
+        "withheld": shown_passages(desk, looked.document),
+        "answers": ANSWERS,
+        "answer_words": dict(ANSWERS),
+        "whys": [("", "Choose a reason"), *REASONS.items()],
+        "typed": form.typed or _given(shown),
+        "errors": form.errors,
+    }
+
+
+def _page(desk: Desk, document: str, form: Form) -> str:
     audiences = _asked()
     sight = desk.sight(document)
-    looked = looked or desk.look(document, audiences)
+    looked = desk.look(document, audiences)
     case = Target(case=sight.review.case)
     open_now = sight.review.state is ReviewState.SUBMITTED
     own_work = identity().actor in desk.authors(document)
     approving = open_now and not own_work and may(Action.REDACTION_APPROVE, case)
-    risks = _shown(desk, looked)
-    if not form.typed:
-        form = Form(typed=_given(risks), errors=form.errors)
     return render_template(
         "redaction/release.html",
         sight=sight,
@@ -139,20 +195,14 @@ def _page(desk: Desk, document: str, form: Form, looked: Clearance | None = None
         audiences=recipients_of(desk, sight.review),
         called=documents_named(desk, sight.review.case),
         looked=looked,
-        risks=risks,
-        hidden=len(looked.risks) - len(risks),
-        unanswered=sum(1 for one in looked.risks if one.open_for),
-        answers=ANSWERS,
-        answer_words=dict(ANSWERS),
         findings=KINDS_OF_FINDING,
         approving=approving,
         own_work=own_work and open_now,
-        form=form,
-        errors=form.errors,
+        **questions(desk, looked, form),
     )
 
 
-def _shown(desk: Desk, looked: Clearance) -> list[ShownRisk]:
+def shown_risks(desk: Desk, looked: Clearance) -> list[ShownRisk]:
     """The risks with the words around them as the first recipient concerned would read them."""
     readings: dict[str, tuple[Item, Reading]] = {}
     written: dict[tuple[str, str], list[Replacement]] = {}

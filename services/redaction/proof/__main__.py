@@ -2,8 +2,9 @@
 
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
 perhaps with ``evidence``: ``fd`` of packed pixels and ``pages``, see the module of that name), and
-optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``. Exit status: 0 clean, 1 something
-was found, 2 the request or the register cannot be used, 3 the positive control failed.
+optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``, ``withheld``. Exit status: 0
+clean, 1 something was found, 2 the request or the register cannot be used, 3 the positive control
+failed.
 """
 
 from __future__ import annotations
@@ -19,9 +20,10 @@ from typing import Any, BinaryIO, TextIO
 from services.redaction.proof.evidence import Evidence, read_evidence
 from services.redaction.proof.kept import read_kept
 from services.redaction.proof.verify import verify_files
+from services.redaction.proof.withheld import Withheld
 from shared.domain.errors import Corrupt, Invalid, LockgateError
 
-_OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show"})
+_OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show", "withheld"})
 _CLEAN, _FOUND, _UNUSABLE, _BROKEN = range(4)
 _NEW_OBJECTS = 50_000  # between two searches for rubbish
 
@@ -52,6 +54,8 @@ def _request(request: Any) -> tuple[str, list[tuple[str, bytes | Path]], dict[st
     options = {key: request[key] for key in _OPTIONS & set(request)}
     if "kept" in options:
         options["kept"] = read_kept(options["kept"])
+    if "withheld" in options:
+        options["withheld"] = _withheld(options["withheld"])
     options["evidence"] = {
         at: _evidence(item["evidence"]) for at, item in enumerate(files) if "evidence" in item
     }
@@ -66,6 +70,14 @@ def _file(item: Any) -> tuple[str, bytes | Path]:
     if isinstance(item.get("fd"), int):
         return item["name"], _whole(os.fdopen(item["fd"], "rb"))
     raise _unreadable()
+
+
+def _withheld(given: Any) -> Withheld:
+    if not isinstance(given, dict) or set(given) != set(Withheld.__slots__):
+        raise _unreadable()
+    if not all(isinstance(text, str) for text in given.values()):
+        raise _unreadable()
+    return Withheld(**given)
 
 
 def _evidence(given: Any) -> Evidence:

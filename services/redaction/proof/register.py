@@ -15,7 +15,9 @@ from typing import Any
 from services.redaction.proof.fold import word_set
 from shared.domain.errors import Invalid
 
-_KEYS = word_set("label kind role names dob addresses phones emails handles identifiers keep_for")
+_KEYS = word_set(
+    "label kind role names dob addresses phones emails handles identifiers keep_for name_for"
+)
 _TOP = frozenset({"case", "entries", "incident", "dates"})
 
 
@@ -56,7 +58,10 @@ def read_values(register_json: str, audience: str | None) -> Values:
     for index, entry in enumerate(entries):
         found = _values(index, entry)
         keeps = _texts(index, entry, "keep_for")
-        (kept if audience is not None and audience in keeps else hidden).extend(found)
+        named = audience in _texts(index, entry, "name_for")
+        for value in found:
+            shown = audience in keeps or (named and value.kind == "name")
+            (kept if shown else hidden).append(value)
     return Values(tuple(hidden), tuple(kept))
 
 

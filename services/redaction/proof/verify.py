@@ -30,6 +30,7 @@ from services.redaction.proof.search import View, made_ready, search
 from services.redaction.proof.sharing import Account, shared_views
 from services.redaction.proof.structure import edition_faults, letters
 from services.redaction.proof.views import Found, Unreadable, sniff
+from services.redaction.proof.withheld import Runs, Withheld
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
 VERIFIER = "lockgate-proof/5"
@@ -50,6 +51,7 @@ def verify_files(
     edition: bool = False,
     ocr: bool = True,
     show: bool = False,
+    withheld: Withheld | None = None,
 ) -> Report:
     """Looks for every value the audience may not see.
 
@@ -57,7 +59,7 @@ def verify_files(
     kept only; entries kept for the audience by the register are left out by themselves.
     ``evidence`` is what the sources of files, by position, looked like and said: it spares reading
     what is proven to be the same, and is believed no further.
-    ``edition`` adds the rules for rebuilt files.
+    ``edition`` adds the rules for rebuilt files; ``withheld`` the words of withheld passages.
 
     Raises:
         Invalid: ``register-unreadable``.
@@ -67,7 +69,7 @@ def verify_files(
     engine = eyes.available() if ocr else None
     reports: list[FileReport] = []
     findings: set[Finding] = set()
-    looked = _Looked()
+    looked = _Looked(withheld=Runs(withheld) if withheld else None)
     for index, (name, content) in enumerate(files):
         data = content if isinstance(content, bytes) else content.read_bytes()
         kind = sniff(data)
@@ -89,6 +91,7 @@ def verify_files(
     shared = any(report.pages_same for report in reports)
     more = {
         "structure": edition, "kept": bool(kept), "ocr": engine is not None, "same-pixels": shared,
+        "withheld": withheld is not None,
     }  # fmt: skip
     astray = shared or any(report.pages_read for report in reports)
     kinds = {report.kind for report in reports}
@@ -135,6 +138,7 @@ class _Looked:
     said: dict[int, list[str]] = field(default_factory=dict)
     account: Account = field(default_factory=Account)
     key: bytes = b""
+    withheld: Runs | None = None
 
     def begin(self, secret: str) -> None:
         """Forgets the file before; the secret is what whoever made the source cannot know."""
@@ -196,6 +200,8 @@ def _findings(
         if view.place.startswith("file/pdf-text-"):
             looked.hear(view)
             looked.others |= view.place.endswith(("-3", "-4"))
+        if looked.withheld is not None and looked.withheld.stand_in(view):
+            yield Finding(index, view.place, "withheld", view.page or 0)
         for needle in search(needles, view):
             value = needle.form if show else ""
             yield Finding(

@@ -169,7 +169,7 @@ class FakeProof:
     meanwhile: Callable[[], None] | None = None
 
     def __call__(
-        self, name, content: bytes, register, audience: Audience, kept=(), _witness=None
+        self, name, content: bytes, register, audience: Audience, kept=(), *_more
     ) -> Report:
         """The report of one edition."""
         self.seen.append(content)

@@ -1,0 +1,110 @@
+"""What a withheld passage takes from an edition besides its words.
+
+On a page it takes the room between and beside its lines, where handwriting, a drawing or words that
+no machine read may stand. In typeset text it takes its table rows, which would tell its length.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+from operator import attrgetter
+
+from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Word
+from services.redaction.domain.spans import Replacement
+from services.redaction.editions.pixels import Region
+
+NOTHING_SHOWN = "The whole of this file is withheld from this copy."
+_CLEAR = 1.5  # points between a cover and a word that stays
+
+
+def in_place_of_all(reading: Reading, mark: str) -> tuple[Reading, list[Replacement]]:
+    """The text and the label of an edition that shows nothing of its source."""
+    text = f"{mark} {NOTHING_SHOWN}"
+    blocks = (Block(BlockKind.PARAGRAPH, 0, len(text)),)
+    return Reading(reading.file_type, text, blocks), [Replacement(0, len(mark), mark)]
+
+
+def without_blocks(reading: Reading, withheld: Sequence[Replacement]) -> Reading:
+    """The reading without the blocks that lie inside a passage, after its first visible one."""
+
+    def is_gone(block: Block) -> bool:
+        return any(firsts[one] < block.start and block.end <= one.end for one in withheld)
+
+    text = reading.text
+    firsts = {one: one.end - len(text[one.start : one.end].lstrip()) for one in withheld}
+    return replace(reading, blocks=tuple(one for one in reading.blocks if not is_gone(one)))
+
+
+def with_covers(
+    reading: Reading, withheld: Sequence[Replacement], drawn: Sequence[Region]
+) -> list[Region]:
+    """The boxes that people drew, and covers over the passages; a box under one loses its label."""
+    covers = [box for one in withheld for page in reading.pages for box in _covers(page, one)]
+    boxes = [
+        replace(box, label="") if any(c.page == box.page and _meet(c, box) for c in covers) else box
+        for box in drawn
+    ]
+    return [*boxes, *covers]
+
+
+def _covers(page: Page, passage: Replacement) -> Iterator[Region]:
+    if page.end < passage.start or passage.end < page.start:
+        return
+    words = sorted(page.words, key=attrgetter("line"))
+    inside = {word for word in words if passage.start <= word.start and word.end <= passage.end}
+    staying = [word for word in words if word not in inside]
+    if not staying and (inside or passage.start < page.start <= page.end < passage.end):
+        yield Region(page.number, 0, 0, page.width, page.height, passage.text)
+        return
+    runs: list[Region] = []
+    for _, group in groupby(words, attrgetter("line")):
+        line = list(group)
+        if not inside.issuperset(line):
+            continue
+        box = _around(page, line, passage.text)
+        both = _around(page, [runs[-1], box], passage.text) if runs else None
+        if both is not None and _free(both, staying):
+            runs[-1] = both
+        else:
+            runs.append(box)
+    for run in runs:
+        yield from _fitted(run, page, passage, staying)
+
+
+def _around(page: Page, parts: Sequence[Word | Region], label: str) -> Region:
+    x0, y0 = min(one.x0 for one in parts), min(one.y0 for one in parts)
+    x1, y1 = max(one.x1 for one in parts), max(one.y1 for one in parts)
+    return Region(page.number, max(0, x0), max(0, y0), x1, y1, label)
+
+
+def _free(box: Region, staying: Sequence[Word]) -> bool:
+    """Whether no word that stays is level with the box and in it: lines may touch."""
+    return not any(
+        box.y0 < (word.y0 + word.y1) / 2 < box.y1 and box.x0 < word.x1 and word.x0 < box.x1
+        for word in staying
+    )
+
+
+def _fitted(
+    run: Region, page: Page, passage: Replacement, staying: Sequence[Word]
+) -> Iterator[Region]:
+    """From edge to edge where no word stays beside it, and clear of the lines above and below.
+
+    A passage that goes on from the page before, or to the next, takes all up to the nearest word.
+    """
+    wide = replace(run, x0=0, x1=page.width)
+    box = wide if _free(wide, staying) else run
+    near = [word for word in staying if box.x0 < word.x1 and word.x0 < box.x1]
+    middle = (box.y0 + box.y1) / 2
+    above = max((w.y1 + _CLEAR for w in near if w.y0 + w.y1 < 2 * middle), default=0)
+    below = min((w.y0 - _CLEAR for w in near if w.y0 + w.y1 >= 2 * middle), default=page.height)
+    top = above if passage.start < page.start else max(above, box.y0 - _CLEAR)
+    bottom = below if page.end < passage.end else min(below, box.y1 + _CLEAR)
+    if top < bottom and box.x0 < box.x1:
+        yield replace(box, y0=top, y1=bottom)
+
+
+def _meet(one: Region, two: Region) -> bool:
+    return one.x0 < two.x1 and two.x0 < one.x1 and one.y0 < two.y1 and two.y0 < one.y1

@@ -1,0 +1,92 @@
+"""Sentences that report what a child, a neighbour or another relative said.
+
+A verb of speech counts when somebody who is no professional, and not the recipient, stands before
+it in its sentence or after it with "by"; "he" and "she" are whoever was last named in the
+paragraph. This helps a person to look: speech without such a verb is not found.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+
+from services.redaction.detectors.tables import cues
+from services.redaction.detectors.tables.kin_words import KIN_WORDS
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import Proposal
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category
+
+Range = tuple[int, int]
+
+_SPEECH = re.compile(rf"(?i)\b{cues.any_of(cues.SPEECH)}\b(?P<by>(?:\s+\S+){{0,3}}?\s+by\b)?")
+_SOMEBODY = re.compile(rf"(?i)\b({cues.any_of(cues.RELATIONS | KIN_WORDS)})s?\b")
+_PRONOUN = re.compile(r"(?i)\b(?:he|she|they)\b")
+_STOP = re.compile(r"(?:\b(\w+))?[.!?]{1,3}[\"'\u201d\u2019)]*(?=\s+[\"'\u201c\u2018(]?[A-Z0-9])")
+_QUOTED = re.compile(r"\u201c[^\u201c\u201d]{1,600}\u201d|\"[^\"]{1,600}\"")
+_AGENT = 30  # characters after "by" in which whoever spoke stands
+_PROFESSIONAL = "professional"
+
+
+def reported(
+    reading: Reading, proposals: Sequence[Proposal], register: Register
+) -> dict[Range, frozenset[str]]:
+    """Each such sentence with who may have spoken: register labels, "" for anybody else."""
+    text, people = reading.text, _people(reading.text, proposals, register)
+    starts = [start for start, _ in people]
+
+    def between(first: int, last: int) -> list[str | None]:
+        return [who for _, who in people[bisect_left(starts, first) : bisect_left(starts, last)]]
+
+    found = {}
+    for block in reading.blocks:
+        for start, end in _sentences(text, block.start, block.end):
+            speakers: list[str | None] = []
+            for verb in _SPEECH.finditer(text, start, end):
+                before = between(start, verb.start())
+                if not before and _PRONOUN.search(text, start, verb.start()):
+                    before = between(block.start, start)[-2:]
+                elif not before:  # "...", said Mother; it was reported that a neighbour ...
+                    before = between(verb.end(), end)[:1]
+                agent = between(verb.end(), min(end, verb.end() + _AGENT)) if verb["by"] else []
+                speakers += before + agent
+            if lay := frozenset(who for who in speakers if who is not None):
+                found[start, end] = lay
+    return found
+
+
+def _people(
+    text: str, proposals: Sequence[Proposal], register: Register
+) -> list[tuple[int, str | None]]:
+    """Where people are mentioned, in order, each with their label; None for a professional."""
+    entries = {entry.label: entry for entry in register.entries}
+    found: dict[int, str | None] = {}
+    for word in _SOMEBODY.finditer(text):
+        found[word.start()] = word[0] if word[0] in entries else ""  # "her mother" is not Mother
+    for one in proposals:
+        entry = entries.get(one.entry)
+        if one.category == Category.STAFF:
+            found[one.start] = None
+        elif one.category == Category.PERSON:
+            found[one.start] = None if entry and entry.role == _PROFESSIONAL else one.entry
+    return sorted(found.items())
+
+
+def _is_shortened(word: str) -> bool:
+    return word.lower() in cues.FORMAL_TITLES or (len(word) == 1 and word.isupper())
+
+
+def _sentences(text: str, start: int, end: int) -> Iterator[Range]:
+    """The sentences of a block; none ends after a title or an initial, or inside a quotation."""
+    if not _SPEECH.search(text, start, end):
+        return
+    quoted = [found.span() for found in _QUOTED.finditer(text, start, end)]
+    stops = [
+        stop.end()
+        for stop in _STOP.finditer(text, start, end)
+        if not _is_shortened(stop[1] or "")
+        if not any(first < stop.end() < last for first, last in quoted)
+    ]
+    for first, last in zip([start, *stops], [*stops, end], strict=True):
+        yield last - len(text[first:last].lstrip()), last
