@@ -8,19 +8,22 @@ All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies
 
 * ``@|sam okafor|f``: the label of a form; ``?|hill|``: of a form that may be several people's;
 * ``=Person 2|sam|``: the label of a form that an officer parted from Person 2;
-* ``#|Person 5``: a label that is given up, and goes to nobody else;
+* ``#|Person 5``: a label that is given up, and goes to nobody else; ``>|Person 5``: its successor;
 * ``!|Person 7``: a label of which an officer said that it is no person's.
 """
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
 from services.redaction.domain.labels import Labeller, normal, without_number
 from services.redaction.domain.name_forms import NameForm, name_form, owners, shortens
+from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.register import Entry, Register
+from services.redaction.domain.spans import BY_HAND, Span
 
 _BEFORE = 16
 _VAGUE = {"Person": 2, "Professional": 1, "Author": 1}
@@ -119,6 +122,12 @@ def join(labeller: Labeller, label: str, into: str) -> None:
         if key.startswith(f"={label}|"):
             labeller.keep(key.replace(label, into, 1), labeller.assigned.pop(key))
     labeller.keep(f"#|{label}", label)
+    labeller.keep(f">|{label}", into)
+
+
+def in_use(labeller: Labeller, label: str) -> str:
+    """The label, or the one that it was joined to."""
+    return labeller.assigned.get(f">|{label}", label)
 
 
 def part(labeller: Labeller, label: str, forms: Iterable[str], base: str) -> str:
@@ -151,7 +160,11 @@ def make_way(labeller: Labeller, register: Register) -> None:
     moved: dict[str, str] = {}
     for key, label in list(labeller.assigned.items()):
         entry = entries.get(label.casefold())
-        if entry and not key.startswith(("#|", "!|")) and not _names(entry, key.split("|")[1]):
+        if (
+            entry
+            and not key.startswith(("#|", "!|", ">|"))
+            and not _names(entry, key.split("|")[1])
+        ):
             if label not in moved:
                 moved[label] = labeller.unused(without_number(label))
             labeller.keep(key, moved[label])
@@ -159,6 +172,24 @@ def make_way(labeller: Labeller, register: Register) -> None:
         label, _, form = key[1:].partition("|")
         if label in moved:
             labeller.keep(f"={moved[label]}|{form}", labeller.assigned[key])
+
+
+def owned(spans: Iterable[Span], matches: Sequence[Span]) -> list[Span]:
+    """The spans, each name that a rule found given to the registered person who is matched in it.
+
+    ``matches`` are in order and do not overlap.
+    """
+    people = [one for one in matches if one.entry and one.category in PEOPLE]
+    starts = [one.start for one in people]
+    made = []
+    for span in spans:
+        inside = people[bisect_left(starts, span.start) : bisect_left(starts, span.end)]
+        by_rule = span.category in PEOPLE and not span.entry and span.detector != BY_HAND
+        if by_rule and len({one.entry for one in inside}) == 1:
+            made.append(inside[0]._replace(start=span.start, end=span.end))
+        else:
+            made.append(span)
+    return made
 
 
 def _names(entry: Entry, value: str) -> bool:

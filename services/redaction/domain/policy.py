@@ -25,7 +25,7 @@ from enum import StrEnum
 from services.redaction.domain.dates import PartialDate, parse_age, parse_date
 from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE, resolve
-from services.redaction.domain.person_labels import Mention, forms_in, label_people
+from services.redaction.domain.person_labels import Mention, forms_in, in_use, label_people
 from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, Category, Replacement, Span
 from shared.domain.audience import Audience, AudienceKind
@@ -222,6 +222,8 @@ def labelled(
             people.append(at)
         elif is_numbered(span):
             made[at] = span._replace(label=labeller.label(span.label, text[span.start : span.end]))
+        elif span.detector == BY_HAND and register.entry(span.label) is None:
+            made[at] = span._replace(label=in_use(labeller, span.label))
     forms = forms_in(text, [spans[at][:2] for at in people])
     mentions = [Mention(form, spans[at].label) for at, form in zip(people, forms, strict=True)]
     labels = dict(zip(people, label_people(mentions, labeller), strict=True))

@@ -1,8 +1,6 @@
 """People whom nobody registered, gathered over the documents of a case.
 
-"Carol Whitmore", "Ms Whitmore" and "Whitmore" are one stranger as long as nothing speaks against
-it. Two different first names are never one person, and a surname joins a full name only when it
-can be nobody else's: with two full names of that surname, or "Mr" beside "Mrs", it stays alone.
+A stranger is whoever has one label in the editions (see ``person_labels``).
 Values are read from the documents and stay with the caller; this module does no I/O.
 """
 
@@ -12,16 +10,16 @@ import hashlib
 import hmac
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
-from services.redaction.domain.labels import normal, without_number
+from services.redaction.domain.labels import Labeller, normal, without_number
+from services.redaction.domain.name_forms import NameForm, name_form
+from services.redaction.domain.person_labels import Mention, is_dismissed, label_people
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
 
 _PEOPLE = frozenset({Category.PERSON, Category.STAFF})
-_MALE = frozenset("mr sir uncle father brother grandfather".split())
-_FEMALE = frozenset("mrs ms miss lady dame aunt auntie sister grandmother wpc".split())
 _WORDS = re.compile(r"[^\W\d_]+")
 _LABEL = re.compile(r"[A-Z][A-Za-z ]{0,30}")
 
@@ -33,13 +31,17 @@ class Named:
     proposal: Proposal
     value: str
     before: str = ""
+    label: str = ""
+    """What editions write for it, where that is known."""
+    form: NameForm | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Stranger:
     """One unregistered person: ``names`` as written, the fullest first; where they are named.
 
-    ``base`` is what a label for them would begin with, for example "Social Worker".
+    ``base`` is what a label for them would begin with, for example "Social Worker", and ``label``
+    the one that editions write. ``forms`` has each name with the key of a form that it is.
     """
 
     id: str
@@ -49,76 +51,80 @@ class Stranger:
     mentions: int
     documents: tuple[str, ...]
     proposals: tuple[str, ...] = field(repr=False, default=())
+    label: str = ""
+    forms: tuple[tuple[str, str], ...] = field(repr=False, default=())
+    dismissed: bool = False
 
 
 def is_stranger(proposal: Proposal) -> bool:
     """Whether a proposal names a person whom nobody registered and nobody decided to keep."""
     return (
         not proposal.entry
+        and proposal.detector != "register"
         and Category(proposal.category) in _PEOPLE
         and proposal.state is not ProposalState.REJECTED
     )
 
 
-def strangers(found: Iterable[Named], salt: bytes) -> list[Stranger]:
-    """The people among these mentions, those mentioned most first."""
+def strangers(
+    found: Iterable[Named], salt: bytes, labeller: Labeller | None = None
+) -> list[Stranger]:
+    """The people among these mentions, those mentioned most first.
+
+    Mentions that come without a label are given theirs by ``labeller``, file by file.
+    """
+    labeller = labeller or Labeller()
     groups: dict[str, list[Named]] = {}
+    unlabelled: dict[str, list[Named]] = {}
     for one in found:
-        key = normal(one.value)
-        if key and _WORDS.search(key):
-            groups.setdefault(_key(key, one), []).append(one)
-    for key in [key for key in groups if " " not in key.partition("|")[0]]:
-        home = _home(key, groups)
-        if home:
-            groups[home] += groups.pop(key)
-    made = [_stranger(key, members, salt) for key, members in groups.items()]
-    return sorted(made, key=lambda one: (-one.mentions, one.names))
+        if not _WORDS.search(normal(one.value)):
+            continue
+        if one.label:
+            groups.setdefault(one.label, []).append(one)
+        else:
+            unlabelled.setdefault(one.proposal.item, []).append(one)
+    for named in unlabelled.values():
+        mentions = [Mention(_form(one), one.proposal.label) for one in named]
+        for one, label in zip(named, label_people(mentions, labeller), strict=True):
+            groups.setdefault(label, []).append(one)
+    made: dict[str, Stranger] = {}
+    for label, members in sorted(groups.items()):
+        person = _stranger(label, members, salt, labeller)
+        if person.id in made:  # "Sam" of one label, and "Sam" of another
+            person = replace(person, id=_id(salt, label))
+        made[person.id] = person
+    return sorted(made.values(), key=lambda one: (-one.mentions, one.names))
 
 
-def _key(name: str, one: Named) -> str:
-    """A full name by itself; a surname with the sex its title tells, for "Mr" is not "Mrs"."""
-    return name if " " in name else f"{name}|{_sex(one)}"
+def _id(salt: bytes, key: str) -> str:
+    return hmac.new(salt, b"stranger\0" + key.encode(), hashlib.sha256).hexdigest()[:24]
 
 
-def _sex(one: Named) -> str:
-    words = _WORDS.findall(one.value.casefold())[:-1]
-    titles = {*words, *_WORDS.findall(one.before.casefold())[-1:]}
-    if titles & _MALE and not titles & _FEMALE:
-        return "m"
-    return "f" if titles & _FEMALE and not titles & _MALE else ""
+def _form(one: Named) -> NameForm:
+    return one.form or name_form(one.value, one.before)
 
 
-def _home(key: str, groups: dict[str, list[Named]]) -> str:
-    """The one full name that a surname can belong to, or nothing."""
-    surname, _, sex = key.partition("|")
-    full = [name for name in groups if "|" not in name and name.split()[-1] == surname]
-    if len(full) != 1:
-        return ""
-    sexes = {other.partition("|")[2] for other in groups if other.partition("|")[0] == surname}
-    sexes |= {_sex(one) for one in groups[full[0]]}
-    known = sexes - {""}
-    return full[0] if len(known | ({sex} - {""})) <= 1 else ""
-
-
-def _stranger(key: str, members: Sequence[Named], salt: bytes) -> Stranger:
-    names = dict.fromkeys(_plain(one.value) for one in members)
-    ordered = sorted(names, key=lambda name: (-len(normal(name).split()), -len(name), name))
+def _stranger(label: str, members: Sequence[Named], salt: bytes, labeller: Labeller) -> Stranger:
+    forms = sorted({(_plain(one.value), _form(one).key) for one in members})
+    names = sorted(
+        {name for name, _ in forms},
+        key=lambda name: (-name_form(name).fullness[0], "," in name, -len(name), name),
+    )
+    fullest = max((_form(one) for one in members), key=lambda form: (form.fullness, form))
+    key = f"{' '.join(fullest.words)}|{fullest.sex if len(fullest.words) == 1 else ''}"
+    base = without_number(label)
     return Stranger(
-        id=hmac.new(salt, b"stranger\0" + key.encode(), hashlib.sha256).hexdigest()[:24],
-        names=tuple(ordered),
-        base=_base(members),
-        staff=sum(one.proposal.category == Category.STAFF for one in members) * 2 > len(members),
+        id=_id(salt, key),
+        names=tuple(names),
+        base=base if _LABEL.fullmatch(base) else "Person",
+        staff=any(one.proposal.category == Category.STAFF for one in members),
         mentions=len(members),
         documents=tuple(sorted({one.proposal.document for one in members})),
         proposals=tuple(one.proposal.id for one in members),
+        label=label,
+        forms=tuple(forms),
+        dismissed=is_dismissed(labeller, label),
     )
-
-
-def _base(members: Sequence[Named]) -> str:
-    """The label used most for them, if a register would take it."""
-    used = [without_number(one.proposal.label) for one in members]
-    most = max(sorted(set(used)), key=used.count)
-    return most if _LABEL.fullmatch(most) else "Person"
 
 
 def _plain(value: str) -> str:

@@ -16,12 +16,11 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register import Register
-from shared.domain.errors import Conflict
+from shared.ports.retry import COMMIT_RACES, is_write_conflict, retry_transaction
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
 
 LABELS = "redaction-labels"
-_ATTEMPTS = 5
 T = TypeVar("T")
 
 
@@ -43,25 +42,23 @@ def reserving(
 ) -> T:
     """What ``use`` makes with the case's labels; those that it needed anew are kept first.
 
-    Raises Conflict ``labels-busy`` when others kept changing them meanwhile.
+    Raises Conflict when others kept changing them meanwhile.
     """
-    for _ in range(_ATTEMPTS):
+
+    def attempt() -> T:
         with units() as uow:
             record = uow.get(CaseRegister, case)
         labeller = open_labels(record, vault)
         before = dict(labeller.assigned)
         made = use(labeller)
-        if labeller.assigned == before:
-            return made
-        changed = with_labels(record, labeller, vault)
-        try:
+        if labeller.assigned != before:
+            changed = with_labels(record, labeller, vault)
             with units() as uow:
                 uow.save(changed)
                 uow.commit()
-        except Conflict:
-            continue
         return made
-    raise Conflict("labels-busy", "Others are changing the labels of this case. Try again.")
+
+    return retry_transaction(attempt, races=COMMIT_RACES, is_race=is_write_conflict)
 
 
 def proposal_labels(

@@ -9,6 +9,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from services.redaction.domain.decisions import fingerprint
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.person_labels import make_way
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import (
     EntryKind,
@@ -17,7 +19,9 @@ from services.redaction.domain.register import (
     dump_register,
     load_register,
 )
-from services.redaction.handlers.withdrawals import withdraw_outdated
+from services.redaction.handlers import labels
+from services.redaction.handlers.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.withdrawals import withdraw_for_approval, withdraw_outdated
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Refused
 from shared.ports.clock import Clock
@@ -25,7 +29,7 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 SALT = "redaction-salt"
-LABELS = "redaction-labels"
+LABELS = labels.LABELS
 MOST_LISTED = 300
 """As many labels as fit into an event."""
 _LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
@@ -123,17 +127,10 @@ def save_register(
     for a register that does not fit, Conflict ``register-stale`` when somebody else changed it
     since ``base_version``.
     """
-    register = replace(load_register(untrusted_text), case=case)
     record = uow.get(CaseRegister, case)
-    if record.version != base_version:
-        raise Conflict(
-            "register-stale",
-            "Somebody changed the register while you were editing it. Open it again.",
-            version=record.version,
-        )
     actor = Actor(person, "register-change")
     before = open_register(record, vault, actor)
-    check_relatives(register, before.register)
+    register = checked_register(untrusted_text, record, before.register, base_version)
     version, text = record.version + 1, dump_register(register)
     sealed = vault.seal(
         register_object(case, version, before.salt, text),
@@ -150,7 +147,7 @@ def save_register(
         changed_at=clock.now(),
         listed=True,
     )
-    uow.save(saved)
+    uow.save(_making_way(saved, register, actor, uow, vault))
     _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
     withdraw_outdated(case, before.register, register, uow)
@@ -162,7 +159,55 @@ def save_register(
             {"by": person, "version": version},
         )
     )
+    _log_names(saved, before.register, register, vault)
     return version
+
+
+def checked_register(
+    untrusted_text: str | bytes, record: CaseRegister, before: Register, base_version: int
+) -> Register:
+    """The register that would follow ``before``. Raises as ``save_register`` does."""
+    register = replace(load_register(untrusted_text), case=record.id)
+    if record.version != base_version:
+        raise Conflict(
+            "register-stale",
+            "Somebody changed the register while you were editing it. Open it again.",
+            version=record.version,
+        )
+    check_relatives(register, before)
+    return register
+
+
+def _making_way(
+    record: CaseRegister, register: Register, actor: Actor, uow: UnitOfWork, vault: Vault
+) -> CaseRegister:
+    """The record with new labels for those whose label the register gives to somebody else."""
+    before = labels.open_labels(record, vault)
+    after = Labeller(before.assigned)
+    make_way(after, register)
+    if after.assigned == before.assigned:
+        return record
+    files = shared_files(uow, case=record.id)
+    withdraw_for_approval(labelled_otherwise(files, register, before, after, vault, actor), uow)
+    return labels.with_labels(record, after, vault)
+
+
+def _log_names(record: CaseRegister, before: Register, after: Register, vault: Vault) -> None:
+    """Log each relative who may read a child's name from this version on, or no longer."""
+    was, now = (
+        {(entry.label, str(one)) for entry in register.entries for one in entry.name_for}
+        for register in (before, after)
+    )
+    for child, audience in sorted(was ^ now):
+        kind = "child-name-shown" if (child, audience) in now else "child-name-hidden"
+        facts: dict[str, str | int] = {
+            "by": record.changed_by,
+            "version": record.version,
+            "child": child,
+            "audience": audience,
+        }
+        digest = hashlib.sha256(repr(facts).encode()).hexdigest()[:16]
+        vault.log(LogEntry(f"{record.object}.{kind}.{digest}", kind, record.id, facts))
 
 
 def list_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:

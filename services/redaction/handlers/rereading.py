@@ -1,37 +1,57 @@
 """When the register changes: every document of the case is searched once more.
 
-What people decided stays; what is new is proposed, and editions that show it are withdrawn.
+What people decided stays; what is new is proposed, and the editions whose text would now be
+another are withdrawn. The others stay, and count as approved under the new register.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 
-from services.redaction.domain.decisions import carry_forward
+from services.redaction.domain.decisions import carry_forward, span_of
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.person_labels import owned
+from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
+    Edition,
+    EditionState,
     Item,
     Proposal,
     ProposalState,
     Review,
     ReviewState,
 )
-from services.redaction.domain.spans import Detect
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_HAND, Detect, Span
+from services.redaction.handlers.approvals import item_decisions
+from services.redaction.handlers.labels import open_labels
+from services.redaction.handlers.outdated import SharedFile, shared_files
 from services.redaction.handlers.readings import READER, ReadItem, propose
 from services.redaction.handlers.registers import CaseSecrets, open_register
 from services.redaction.handlers.reviews import (
     current_proposals,
     open_reading,
 )
-from services.redaction.handlers.withdrawals import announce_submitted, withdraw_editions
+from services.redaction.handlers.withdrawals import SHOWS_LESS, withdraw_for_approval
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
 _PASSING = "plug-in-failed"  # a model's own error: it may have been out of memory, or away
+
+
+@dataclass(frozen=True, slots=True)
+class _Found:
+    """A document searched again: its files as they are now, their texts by id, the proposals."""
+
+    items: list[Item]
+    texts: dict[str, str]
+    proposals: list[Proposal]
+    register: Register
 
 
 def read_again(event: Event, *, units: UnitOfWorkFactory, vault: Vault, detect: Detect) -> None:
@@ -52,12 +72,12 @@ def read_again(event: Event, *, units: UnitOfWorkFactory, vault: Vault, detect: 
     secrets = open_register(record, vault, READER)
     failed = False
     for review in stale:
-        looked_at, fresh = _search_again(items[review.id], secrets, vault, detect)
-        changed = [item for item in looked_at if item not in items[review.id]]
-        left = any(item.reason == _PASSING for item in looked_at)
+        found = _search_again(items[review.id], secrets, vault, detect)
+        changed = [item for item in found.items if item not in items[review.id]]
+        left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version
         with units() as uow:
-            _propose_again(review, changed, fresh, version, uow)
+            _propose_again(review, changed, found, version, uow, vault)
             uow.commit()
         failed = failed or left
     if failed:
@@ -68,65 +88,72 @@ def read_again(event: Event, *, units: UnitOfWorkFactory, vault: Vault, detect: 
 
 def _search_again(
     items: Sequence[Item], secrets: CaseSecrets, vault: Vault, detect: Detect
-) -> tuple[list[Item], list[Proposal]]:
+) -> _Found:
     """The files as they are now, held back or not, and what is proposed in those that are not.
 
     A file held back here keeps its reading, so that the next attempt finds it.
     """
     looked_at: list[Item] = []
+    texts: dict[str, str] = {}
     fresh: list[Proposal] = []
     for item in items:
         if not item.reading or item.state == "container":
             continue
         now = replace(item, state="read", reason="")
         try:
-            entry = ReadItem(item, open_reading(item, vault, READER))
-            fresh += propose(entry, secrets, detect)
+            reading = open_reading(item, vault, READER)
+            fresh += propose(ReadItem(item, reading), secrets, detect)
+            texts[item.id] = reading.text
         except (Invalid, Corrupt) as refusal:
             now = replace(item, state="quarantined", reason=refusal.code)
         looked_at.append(now)
-    return looked_at, fresh
+    return _Found(looked_at, texts, fresh, secrets.register)
 
 
 def _propose_again(
     review: Review,
     changed: Sequence[Item],
-    fresh: Sequence[Proposal],
+    found: _Found,
     register_version: int,
     uow: UnitOfWork,
+    vault: Vault,
 ) -> None:
     """Swap the proposals of a document, keeping what people decided to take out.
 
     What is still to be decided opens a submitted document again, and so does a file that is held
-    back or comes back. Anything new to take out withdraws the editions that were made without it,
-    and so does a value that is now another's; where nothing is to be decided the approver is told.
+    back or comes back. That withdraws all its editions; otherwise only those go that would now
+    be written otherwise, and where nothing is to be decided the approver is told.
     """
     current = uow.get(Review, review.id)
     if current.version != review.version or current.state not in UNDER_REVIEW:
         return
+    files = shared_files(uow, document=review.id)
+    as_decided = {one.id for file in files for one in file.editions if _as_decided(one, file, uow)}
     for item in changed:
         uow.save(item)
     known = current_proposals(review, uow)
-    merged = {p.id: p for p in carry_forward(fresh, known)}
-    merged |= {p.id: p for p in known if p.state is ProposalState.ACCEPTED and p.id not in merged}
-    moved = any(_is_anothers(before, merged) for before in known)
+    merged = _merged(found.proposals, known)
     new = _swap(known, merged, uow) or bool(changed)
     open_again = bool(changed) or any(p.state is ProposalState.OPEN for p in merged.values())
     reopened = current.state is ReviewState.SUBMITTED and open_again
-    uow.save(
-        replace(
-            current,
-            state=ReviewState.PROPOSED if open_again else current.state,
-            register_version=register_version,
-            submitted_by="" if reopened else current.submitted_by,
-            submitted_at=None if reopened else current.submitted_at,
-        )
+    current = replace(
+        current,
+        state=ReviewState.PROPOSED if open_again else current.state,
+        register_version=register_version,
+        submitted_by="" if reopened else current.submitted_by,
+        submitted_at=None if reopened else current.submitted_at,
     )
-    if new or moved:
-        withdraw_editions(review.id, "register-changed", uow)
-        if current.state is ReviewState.SUBMITTED and not open_again:
-            announce_submitted(current, uow)
-    if new:
+    uow.save(current)
+    outdated: list[Edition] = []
+    for file in files:
+        now = [one for one in merged.values() if one.item == file.item.id]
+        gone = file.editions if changed else _outdated(file, now, as_decided, found, uow, vault)
+        outdated += gone
+        for edition in file.editions:
+            if edition.id in as_decided and edition not in gone:
+                _carry(edition, file.item, current, uow)
+    withdraw_for_approval(outdated, uow)
+    if new and open_again:
         uow.emit(
             "document.proposed",
             case=review.case,
@@ -156,7 +183,84 @@ def _swap(known: Sequence[Proposal], merged: Mapping[str, Proposal], uow: UnitOf
     return new
 
 
-def _is_anothers(before: Proposal, merged: Mapping[str, Proposal]) -> bool:
-    """Whether a value that was taken out under one entry's label stands for another entry now."""
-    taken = before.state is ProposalState.ACCEPTED
-    return taken and before.entry not in {"", merged[before.id].entry}
+def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, Proposal]:
+    """Fresh proposals with the decisions so far, and whatever else was taken out.
+
+    A name that was out before its bearer was registered is theirs now, and is not asked about.
+    """
+    merged = {p.id: p for p in carry_forward(fresh, known)}
+    for item in {one.item for one in known}:
+        matches = sorted(
+            (p for p in merged.values() if p.item == item and p.entry and p.category in PEOPLE),
+            key=lambda p: p.start,
+        )
+        out = [p for p in known if p.item == item and p.state is ProposalState.ACCEPTED]
+        names = {at: p for p in out if p.category in PEOPLE for at in range(p.start, p.end)}
+        for match in matches:
+            before = names.get(match.start)
+            if before and match.end <= before.end and match.state is ProposalState.OPEN:
+                merged[match.id] = replace(
+                    match,
+                    state=before.state,
+                    decided_by=before.decided_by,
+                    decided_at=before.decided_at,
+                )
+        places = {(p.start, p.end) for p in matches if merged[p.id].state is ProposalState.ACCEPTED}
+        left = [
+            p
+            for p in out
+            if p.id not in merged and (p.detector == BY_HAND or (p.start, p.end) not in places)
+        ]
+        spans = owned(map(span_of, left), [span_of(p) for p in matches])
+        for one, span in zip(left, spans, strict=True):
+            merged[one.id] = replace(one, label=span.label, entry=span.entry)
+    return merged
+
+
+def _as_decided(edition: Edition, file: SharedFile, uow: UnitOfWork) -> bool:
+    """Whether an edition was made by the decisions as they stand."""
+    review = replace(uow.get(Review, edition.document), register_version=edition.register_version)
+    decisions = item_decisions(file.item, review, POLICY_VERSION, uow, edition.audience)
+    return edition.decisions == decisions
+
+
+def _outdated(
+    file: SharedFile,
+    now: Iterable[Proposal],
+    as_decided: set[str],
+    found: _Found,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> list[Edition]:
+    """The editions of a file that its proposals outdate; what is open counts as taken out.
+
+    Of one that was made by earlier decisions the text is not known: any change outdates it.
+    """
+    spans = _out(now)
+    if file.item.id not in found.texts:
+        return list(file.editions)
+    if _without_doubt(spans) == _without_doubt(_out(file.proposals)):
+        return []
+    labels = open_labels(uow.get(CaseRegister, file.item.case), vault)
+    text = found.texts[file.item.id]
+    differ = list(file.written_otherwise(text, found.register, labels, spans=spans))
+    return [one for one in file.editions if one in differ or one.id not in as_decided]
+
+
+def _out(proposals: Iterable[Proposal]) -> list[Span]:
+    return sorted(span_of(one) for one in proposals if one.state is not ProposalState.REJECTED)
+
+
+def _without_doubt(spans: Iterable[Span]) -> list[Span]:
+    return [span._replace(confidence=1.0) for span in spans]
+
+
+def _carry(edition: Edition, item: Item, review: Review, uow: UnitOfWork) -> None:
+    """Let an edition that the change left as it is stand for the decisions as they are now.
+
+    Approving the document again then builds it no second time. Its certificate and the log keep
+    the hash and the register's version that it was approved and proved with.
+    """
+    if edition.state is EditionState.PROVED and edition.reason != SHOWS_LESS:
+        decisions = item_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+        uow.save(replace(edition, decisions=decisions, register_version=review.register_version))

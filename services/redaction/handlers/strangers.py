@@ -1,24 +1,33 @@
 """People whom nobody registered, over all documents of a case, and their way onto the register.
 
 Adding one is a change of the register like any other: every document is then read against it
-again, and what was "Person 3" here and "Person 7" there becomes one entry with one label.
+again. Under the label that they have already, that changes no edition.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Sequence
+from dataclasses import replace
 
-from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, Proposal, Review
-from services.redaction.domain.register import Register, dump_register
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.person_labels import forms_in
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    CaseRegister,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+)
+from services.redaction.domain.register import EntryKind, Register, dump_register
 from services.redaction.domain.strangers import Named, Stranger, is_stranger, strangers
+from services.redaction.handlers.labels import proposal_labels, reserving
 from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.reviews import current_items, current_proposals, open_reading
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-
-_BEFORE = 24
 
 
 def case_strangers(
@@ -28,26 +37,51 @@ def case_strangers(
     with units() as uow:
         record = uow.get(CaseRegister, case)
         found = _unregistered(case, uow)
-    salt = open_register(record, vault, actor).salt
-    named: list[Named] = []
-    for item, proposals in found:
-        text = open_reading(item, vault, actor).text
-        named += [
-            Named(p, text[p.start : p.end], text[max(0, p.start - _BEFORE) : p.start])
-            for p in proposals
-        ]
-    return strangers(named, salt)
+    secrets = open_register(record, vault, actor)
+    texts = [(open_reading(item, vault, actor).text, proposals) for item, proposals in found]
+
+    def gather(labeller: Labeller) -> list[Stranger]:
+        named: list[Named] = []
+        for text, proposals in texts:
+            labels = proposal_labels(text, proposals, secrets.register, labeller)
+            people = list(filter(is_stranger, proposals))
+            forms = forms_in(text, [(one.start, one.end) for one in people])
+            named += [
+                Named(one, text[one.start : one.end], label=labels[one.id], form=form)
+                for one, form in zip(people, forms, strict=True)
+            ]
+        return strangers(named, secrets.salt, labeller)
+
+    return reserving(case, gather, units=units, vault=vault)
 
 
 def _unregistered(case: str, uow: UnitOfWork) -> list[tuple[Item, list[Proposal]]]:
+    """The files that name such a person, each with all that is not kept in it."""
     found = []
     for review in uow.find(Review, case=case, state=UNDER_REVIEW, order_by="number"):
         by_item: dict[str, list[Proposal]] = {}
-        for proposal in filter(is_stranger, current_proposals(review, uow)):
-            by_item.setdefault(proposal.item, []).append(proposal)
-        items = [item for item in current_items(review, uow) if item.id in by_item]
-        found += [(item, by_item[item.id]) for item in items]
+        for proposal in current_proposals(review, uow):
+            if proposal.state is not ProposalState.REJECTED:
+                by_item.setdefault(proposal.item, []).append(proposal)
+        found += [
+            (item, by_item[item.id])
+            for item in current_items(review, uow)
+            if any(map(is_stranger, by_item.get(item.id, ())))
+        ]
     return found
+
+
+def with_names(register: Register, label: str, stranger: Stranger) -> str:
+    """The register with a stranger's names on the person with this label, as JSON.
+
+    Raises Invalid ``entry-missing``.
+    """
+    entry = register.entry(label)
+    if entry is None or entry.kind is not EntryKind.PERSON:
+        raise Invalid("entry-missing", "There is no such person on the register.")
+    named = replace(entry, names=tuple(dict.fromkeys((*entry.names, *stranger.names))))
+    entries = tuple(named if one is entry else one for one in register.entries)
+    return dump_register(replace(register, entries=entries))
 
 
 def with_stranger(

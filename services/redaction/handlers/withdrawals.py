@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
@@ -18,6 +19,9 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
+
+SHOWS_LESS = "shows-less"
+"""The ``reason`` of a proved edition that hides what the register now lets its audience read."""
 
 
 def withdraw_editions(document: str, reason: str, uow: UnitOfWork) -> None:
@@ -52,25 +56,54 @@ def announce_end(event: str, edition: Edition, reason: str, uow: UnitOfWork) -> 
 def withdraw_outdated(case: str, before: Register, after: Register, uow: UnitOfWork) -> None:
     """Withdraw the editions that show their audience what the register now hides from it.
 
-    That is what is no longer kept for it, and dates that are written coarser now or counted from
-    another day. Their documents wait for the approver again. An edition that is still to be built
-    is stopped there, because the register changed.
+    Those that show less than they now might stay until the approver has them replaced, who is told
+    where a relative is to read a child's name. An edition that is still to be built is stopped
+    there, because the register changed.
+    """
+    withdrawn = showing_more(case, before, after, uow)
+    gone = {edition.id for edition in withdrawn}
+    behind = [
+        one for one in showing_more(case, after, before, uow, gone_too=False) if one.id not in gone
+    ]
+    for edition in behind:
+        uow.save(replace(edition, reason=SHOWS_LESS))
+    named = {str(one) for entry in after.entries for one in entry.name_for}
+    withdraw_for_approval(withdrawn, uow, {one.document for one in behind if one.audience in named})
+
+
+def showing_more(
+    case: str, before: Register, after: Register, uow: UnitOfWork, *, gone_too: bool = True
+) -> list[Edition]:
+    """The proved editions that show by one register what the other hides from their audience.
+
+    That is what is no longer kept for it (``gone_too``: also of entries that are no more), and
+    dates that are written coarser or counted from another day.
     """
 
     @cache
     def hidden(audience: str) -> tuple[list[str], bool]:
         reader = Audience.parse(audience)
-        labels = sorted(no_longer_kept(before, after, reader))
+        lost = no_longer_kept(before, after, reader)
+        labels = sorted(label for label in lost if gone_too or after.entry(label))
         return labels, outdates_dates(before, after, reader)
 
-    documents = set()
+    found = []
     for edition in uow.find(Edition, case=case, state=EditionState.PROVED):
         labels, dates = hidden(edition.audience)
-        taken = partial(uow.count, Proposal, item=edition.item, state=ProposalState.ACCEPTED)
+        out = (ProposalState.ACCEPTED, ProposalState.OPEN)
+        taken = partial(uow.count, Proposal, item=edition.item, state=out)
         if (labels and taken(entry=labels)) or (dates and taken(category=str(Category.DATE))):
-            withdraw_edition(edition, "register-changed", uow)
-            documents.add(edition.document)
-    for document in sorted(documents):
+            found.append(edition)
+    return found
+
+
+def withdraw_for_approval(
+    editions: Sequence[Edition], uow: UnitOfWork, also: Collection[str] = ()
+) -> None:
+    """Withdraw editions; their documents, and the documents ``also``, wait for the approver."""
+    for edition in editions:
+        withdraw_edition(edition, "register-changed", uow)
+    for document in sorted({*also, *(edition.document for edition in editions)}):
         review = uow.get(Review, document)
         if review.state is ReviewState.SUBMITTED:
             announce_submitted(review, uow)

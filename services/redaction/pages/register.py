@@ -17,6 +17,7 @@ from services.redaction.domain import register_rows
 from services.redaction.domain.labels import Telling, telling_labels
 from services.redaction.domain.policy import DATE_STYLES, date_style
 from services.redaction.domain.register import (
+    CHILDREN,
     MAX_VALUE,
     DateStyle,
     Entry,
@@ -24,7 +25,7 @@ from services.redaction.domain.register import (
     Register,
     dump_register,
 )
-from services.redaction.pages import register_table
+from services.redaction.pages import child_names, register_table, withdrawing
 from services.redaction.pages.named import audience_named
 from services.redaction.pages.typed import PARTS, day_boxes, typed_day
 from shared.domain.audience import Audience, AudienceKind
@@ -168,6 +169,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         return redirect(url_for("redaction.register_page", case=case), 303)
 
     register_table.add(pages, desk)
+    child_names.add(pages, desk)
     _removing(pages, desk)
     _importing(pages, desk)
     _dating(pages, desk)
@@ -188,7 +190,8 @@ def _removing(pages: Blueprint, desk: Desk) -> None:
         record, register = desk.register(case)
         gone = _named_entry(register)
         kept = tuple(entry for entry in register.entries if entry is not gone)
-        desk.save_register(case, dump_register(replace(register, entries=kept)), record.version)
+        text = dump_register(replace(register, entries=kept))
+        withdrawing.save_register(desk, case, text, record.version)
         flash("The entry was removed.", "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
 
@@ -233,14 +236,14 @@ def _importing(pages: Blueprint, desk: Desk) -> None:
         if not text.strip():
             form = Form({}, form.typed, {"file": "Choose a file, or paste the rows"})
         if form.ok and (text.lstrip().startswith(("{", "[")) or str(name).endswith(".json")):
-            form = _save(desk, case, text, form, field=field)
+            form = _save(desk, case, text, form, field=field, sent={"register": text})
         elif form.ok:
             try:
                 rows = register_rows.read_rows(text)
             except Invalid as error:
                 form = Form({}, form.typed, {field: error.message})
             else:
-                return register_table.save_rows(desk, case, rows)
+                return register_table.save_rows(desk, case, rows, sent={"register": text})
         if not form.ok:
             return _import_form(record, form), 422
         flash("The register was imported.", "success")
@@ -349,13 +352,21 @@ def _import_form(record: object, form: Form) -> str:
     )
 
 
-def _save(desk: Desk, case: str, text: str, form: Form, *, field: str = "") -> Form:
+def _save(
+    desk: Desk,
+    case: str,
+    text: str,
+    form: Form,
+    *,
+    field: str = "",
+    sent: dict[str, str] | None = None,
+) -> Form:
     """The form again, with what the register would not take as its error.
 
     It stands at ``field``; without one, at the field of the entry that is wrong.
     """
     try:
-        desk.save_register(case, text, int(form.values["version"]))
+        withdrawing.save_register(desk, case, text, int(form.values["version"]), sent=sent)
     except (Conflict, Invalid) as error:
         wrong, said = (field, error.message) if field else entry_error(error)
         return Form({}, form.typed, {wrong: said})
@@ -398,6 +409,12 @@ def _with_entry(register: Register, values: Any, old_label: str) -> str:
     for key in _LISTS:
         entry[key] = [line.strip() for line in values[key].splitlines() if line.strip()]
     entry["keep_for"] = values["keep_for"]
+    if (
+        (old := register.entry(old_label))
+        and values["kind"] == old.kind
+        and values["role"] in CHILDREN
+    ):
+        entry["name_for"] = [str(one) for one in old.name_for]
     entry["identifiers"] = [
         {"type": kind, "value": value}
         for kind, _, value in (line.partition(":") for line in values["identifiers"].splitlines())

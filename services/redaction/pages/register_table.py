@@ -17,6 +17,7 @@ from services.redaction.domain.register_rows import (
     row_of,
     with_rows,
 )
+from services.redaction.pages import withdrawing
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded
@@ -45,14 +46,18 @@ def add(pages: Blueprint, desk: Desk) -> None:
         return save_rows(desk, case, rows)
 
 
-def save_rows(desk: Desk, case: str, rows: Sequence[Row]) -> Response | tuple[str, int]:
+def save_rows(
+    desk: Desk, case: str, rows: Sequence[Row], *, sent: Mapping[str, str] | None = None
+) -> Response | tuple[str, int]:
     """Save all of the rows, or none and show them in the table with what is wrong."""
     record, before = desk.register(case)
     register, wrong = with_rows(before, rows)
     errors = {f"{column}-{n}": f"Row {n}: {said}" for (n, column), said in wrong.items()}
     if not errors and register != before:
         try:
-            desk.save_register(case, dump_register(register), record.version)
+            withdrawing.save_register(
+                desk, case, dump_register(register), record.version, sent=sent
+            )
         except Conflict:
             errors = {"": "Somebody else saved the register at the same moment. Save again"}
         except Invalid as error:

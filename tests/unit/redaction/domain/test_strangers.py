@@ -55,9 +55,13 @@ def test_mr_and_mrs_are_two_people():
     assert groups(named("Mr Chris Hill"), named("Mrs Hill")) == [("Mr Chris Hill",), ("Mrs Hill",)]
 
 
-def test_a_first_name_alone_joins_nobody():
-    """Carol may be any Carol."""
-    assert groups(named("Carol"), named("Carol Whitmore")) == [("Carol",), ("Carol Whitmore",)]
+def test_a_first_name_alone_joins_nobody_of_another_file():
+    """Carol may be any Carol, but beside the only one of her file she is that one."""
+    alone = named("Carol")
+    elsewhere = replace(alone, proposal=replace(alone.proposal, item="another"))
+    assert groups(elsewhere, named("Carol Whitmore")) == [("Carol",), ("Carol Whitmore",)]
+    assert groups(named("Carol Whitmore"), elsewhere) == [("Carol",), ("Carol Whitmore",)]
+    assert groups(alone, named("Carol Whitmore")) == [("Carol Whitmore", "Carol")]
 
 
 def test_a_professional_is_told_by_most_mentions():

@@ -236,8 +236,9 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     assert people not in site.browser(MANAGER).get(register)
     page = officer.get(f"{people}?from=doc-1")
     assert f'href="{PATH}" class="govuk-back-link"' in page
-    assert 'value="Carol" checked' in page
-    [stranger] = re.findall(r'name="stranger" value="([0-9a-f]+)"', page)
+    [stranger] = re.findall(r"person=([0-9a-f]+)", page)
+    assert 'value="Carol" checked' in officer.get(f"{people}?person={stranger}")
+    assert "Add as one new" not in site.browser(APPROVER).get(f"{people}?person={stranger}")
     form = {"stranger": stranger, "version": 1, "label": "Carol", "role": "relative"}
     assert "holds a name" in officer.post(people, people, 422, **form, names="Carol")
     form["label"] = "Aunt"
@@ -245,7 +246,6 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     assert "Added to the register" in officer.post(people, people, **form, names="Carol")
     site.work()
     assert "Everybody who was found is on the register" in officer.get(people)
-    assert "Add as one new" not in site.browser(APPROVER).get(people)
 
 
 def test_the_incident_and_coarser_dates_are_given_on_a_page(site: Site):
