@@ -164,6 +164,8 @@ class StrangerSchema(Schema):
 
     id = fields.String()
     names = fields.List(fields.String())
+    label = fields.String()
+    dismissed = fields.Boolean()
     staff = fields.Boolean()
     mentions = fields.Integer()
     documents = fields.List(fields.String())

@@ -9,7 +9,7 @@ from typing import cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.redaction import api, pages, pipeline, workbench_api
+from services.redaction import api, labels_api, pages, pipeline, workbench_api
 from services.redaction.desk import Desk
 from services.redaction.disputed import DETECT
 from services.redaction.domain.decisions import CERTAIN
@@ -65,7 +65,12 @@ def build(
     desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock)
     application = create_app(
         NAME,
-        blueprints=[pages.blueprint(desk), api.blueprint(desk), workbench_api.blueprint(desk)],
+        blueprints=[
+            pages.blueprint(desk),
+            api.blueprint(desk),
+            workbench_api.blueprint(desk),
+            labels_api.blueprint(desk),
+        ],
         access=projection.ProjectedAccess(units),
         settings=web,
         verify=verify,
