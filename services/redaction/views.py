@@ -6,11 +6,13 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.spans import Replacement
 
 BLOCKS_AT_ONCE = 120
+"""No page of text has more blocks than this; ``domain.pagination`` divides them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,14 +33,18 @@ class Shown:
 
 
 def screens(reading: Reading) -> int:
-    """How many screens the text of a reading takes."""
-    return max(1, -(-len(reading.blocks) // BLOCKS_AT_ONCE))
+    """In how many pages a reading is shown."""
+    return len(Pagination(reading).pages)
+
+
+def _blocks(reading: Reading, screen: int) -> Sequence[Block]:
+    pages = Pagination(reading).pages
+    return pages[screen - 1].blocks if 1 <= screen <= len(pages) else ()
 
 
 def shown_blocks(reading: Reading, proposals: Sequence[Proposal], screen: int) -> tuple[Shown, ...]:
-    """The blocks of one screen (from 1), with proposals in place."""
-    first = (screen - 1) * BLOCKS_AT_ONCE
-    blocks = reading.blocks[first : first + BLOCKS_AT_ONCE]
+    """The blocks of one page (from 1), with proposals in place; none of a printed page."""
+    blocks = _blocks(reading, screen)
     if not blocks:
         return ()
     near = [p for p in proposals if p.end > blocks[0].start and p.start < blocks[-1].end]
@@ -53,12 +59,9 @@ def shown(
 
 
 def on_screen(reading: Reading, proposals: Sequence[Proposal], screen: int) -> list[Proposal]:
-    """The proposals that stand on one screen."""
-    first = (screen - 1) * BLOCKS_AT_ONCE
-    blocks = reading.blocks[first : first + BLOCKS_AT_ONCE]
-    if not blocks:
-        return list(proposals) if screen == 1 else []
-    return [p for p in proposals if p.end > blocks[0].start and p.start < blocks[-1].end]
+    """The proposals that begin or end on one page."""
+    at = Pagination(reading).number_at
+    return [p for p in proposals if screen in {at(p.start), at(p.end - 1)}]
 
 
 def _shown(block: Block, text: str, proposals: Sequence[Proposal]) -> Shown:
@@ -103,18 +106,14 @@ def page_of(reading: Reading, start: int) -> int:
 
 
 def top_of(reading: Reading, number: int) -> int:
-    """Where the text of a page or screen begins."""
-    if reading.pages:
-        return reading.pages[number - 1].start
-    first = (number - 1) * BLOCKS_AT_ONCE
-    return reading.blocks[first].start if first < len(reading.blocks) else 0
+    """Where the text of a page begins."""
+    pages = Pagination(reading).pages
+    return pages[number - 1].start if 1 <= number <= len(pages) else 0
 
 
 def number_of(reading: Reading, start: int) -> int:
-    """The page or screen with which a place of the text is shown; what is on no page, with 1."""
-    if reading.pages:
-        return page_of(reading, start) or 1
-    return sum(1 for block in reading.blocks if block.end <= start) // BLOCKS_AT_ONCE + 1
+    """The page on which a place of the text is shown."""
+    return Pagination(reading).number_at(start)
 
 
 def around_of(

@@ -1,12 +1,11 @@
-"""The review of one document: proposals beside the page or the text, decisions, approval."""
+"""One document's page: the workbench, and the forms that do its work without JavaScript."""
 
 from __future__ import annotations
 
 import io
-from collections.abc import Sequence
 from typing import Any
 
-from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from flask import Blueprint, Response, flash, redirect, render_template, request, session, url_for
 from marshmallow import Schema, ValidationError, fields, validate, validates_schema
 from PIL import Image, ImageDraw
 from werkzeug.wrappers import Response as Redirect
@@ -28,18 +27,19 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
+from services.redaction.handlers import page_views
+from services.redaction.handlers.approvals import sent_back_note
 from services.redaction.handlers.proposals import new_region_id
+from services.redaction.handlers.second_reading import take
+from services.redaction.pages import approval, preview
 from services.redaction.pages.named import (
     KINDS_OF_FINDING,
     audience_named,
     documents_named,
     how_found,
-    meant_for,
-    recipients_of,
 )
-from services.redaction.pages.queue import STATES
+from services.redaction.pages.queue import next_document, state_of
 from services.redaction.readers.warnings import WARNINGS
-from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.domain.refusals import refusal_message
@@ -48,7 +48,7 @@ from shared.web.guard import guarded, identity, may
 
 IMAGE_DPI = 100
 _POINTS = 72
-_LOOK_FIRST = frozenset({"risks-unanswered", "near-copy-differs"})
+_FORMS = "redaction-forms"
 _EDGES = ("left", "top", "right", "bottom")
 _COLOURS = {
     ProposalState.OPEN: (255, 221, 0, 90),
@@ -151,23 +151,20 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def page_image(item: str, page: int) -> Response:
         return Response(_marked_image(desk, item, page), mimetype="image/png")
 
-    @pages.get("/documents/<document>/preview")
-    @guarded(Action.REDACTION_SEE, target)
-    def preview(document: str) -> str:
-        return _preview(desk, document)
-
     _deciding(pages, desk, target)
     _adding(pages, desk, target)
     _covering(pages, desk)
     _pointed_out(pages, desk, target)
     _approving(pages, desk, target)
+    approval.add(pages, desk)
+    preview.add(pages, desk)
 
 
 def _deciding(pages: Blueprint, desk: Desk, target: Any) -> None:
     @pages.post("/documents/<document>/decide")
     @guarded(Action.REDACTION_DECIDE, target)
     def decide(document: str) -> Redirect:
-        state, how = _wanted()
+        state, how = wanted_for()
         if how == "value":
             changed = desk.decide_value(document, request.form["proposal"], state)
         elif how == "label":
@@ -185,7 +182,7 @@ def _deciding(pages: Blueprint, desk: Desk, target: Any) -> None:
         return _back(document)
 
 
-def _wanted() -> tuple[ProposalState, str]:
+def wanted_for() -> tuple[ProposalState, str]:
     """The button pressed says what (``accepted``) and how far (``one``, ``value``, ``label``)."""
     what, _, how = request.form.get("decision", "").partition(":")
     try:
@@ -283,34 +280,6 @@ def _approving(pages: Blueprint, desk: Desk, target: Any) -> None:
         flash("The document was sent to the approver.", "success")
         return redirect(url_for("redaction.index"), 303)
 
-    @pages.post("/documents/<document>/send-back")
-    @guarded(Action.REDACTION_SEE, target)
-    def send_back(document: str) -> Redirect:
-        desk.send_back(document)
-        flash("The document is open for decisions again.", "success")
-        return _back(document)
-
-    @pages.post("/documents/<document>/approve")
-    @guarded(Action.REDACTION_APPROVE, target)
-    def approve(document: str) -> Redirect | tuple[str, int]:
-        chosen = request.form.getlist("audience")
-        if not chosen:
-            form = Form(errors={"audience": "Choose at least one recipient"})
-            return _page(desk, document, form), 422
-        try:
-            made = desk.approve(document, [Audience.parse(text) for text in chosen])
-        except Conflict as error:
-            if error.code in _LOOK_FIRST:
-                flash(error.message, "warning")
-                where = url_for("redaction.release_page", document=document, audience=chosen)
-                return redirect(where, 303)
-            return _page(desk, document, Form(errors={"": error.message})), 409
-        text = f"Approved. {len(made)} {'copy is' if len(made) == 1 else 'copies are'} being"
-        if not made:
-            text = "These recipients were approved before. Nothing new is being"
-        flash(f"{text} built and checked.", "success")
-        return _back(document)
-
 
 def _document_of(desk: Desk) -> Any:
     def target(args: Any) -> Target:
@@ -340,9 +309,24 @@ def _page(desk: Desk, document: str, form: Form) -> str:
     sight = desk.sight(document)
     item = _chosen_item(sight)
     reading = desk.reading(item) if item and item.state == "read" else None
-    page = _chosen_number(reading)
+    pages = views.screens(reading) if reading else 0
+    page = _chosen_number(pages)
     proposals = [p for p in sight.proposals if item and p.item == item.id]
-    here = _here(reading, proposals, page)
+    here = views.on_screen(reading, proposals, page) if reading else ()
+    deciding = sight.review.state is ReviewState.PROPOSED and may(
+        Action.REDACTION_DECIDE, Target(case=sight.review.case)
+    )
+    workbench = deciding and any(one.state == "read" for one in sight.items)
+    forms = _wants_forms() or bool(form.errors)
+    first_shown = False
+    with desk.units() as uow:
+        if deciding and item and reading:
+            first_shown = bool(page_views.mark_seen(item, reading, [page], uow=uow))
+        unseen = page_views.unseen(sight.review, uow) if deciding else []
+        if deciding:
+            take(sight.review, identity().actor, uow)
+        note = sent_back_note(sight.review, uow, desk.vault)
+        uow.commit()
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
         Action.REDACTION_APPROVE, Target(case=sight.review.case)
@@ -353,12 +337,15 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         item=item,
         reading=reading,
         page=page,
-        pages=_count(reading),
-        paged=bool(reading and reading.pages),
-        blocks=views.shown_blocks(reading, proposals, page)
-        if reading and not reading.pages
-        else (),
-        off_page=_off_page(reading, proposals) if reading and reading.pages and page == 1 else (),
+        pages=pages,
+        paged=bool(reading and page <= len(reading.pages)),
+        blocks=views.shown_blocks(reading, proposals, page) if reading else (),
+        workbench=workbench and not forms,
+        offers_workbench=workbench and forms,
+        first_shown=first_shown,
+        unseen=unseen,
+        note=note,
+        next_document=next_document(desk, sight.review) if deciding else None,
         here=[(p, views.context_of(reading, p)) for p in here] if reading else [],
         open_count=sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
         next_open=_next_open(sight, item, reading, page),
@@ -373,19 +360,16 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         named=audience_named,
         warning_words=_warning,
         answered=any(one.answers for one in sight.editions),
-        audiences=recipients_of(desk, sight.review) if approving else (),
         is_letter=bool(desk.addressee(sight.review.id)),
-        ticked=Form(typed={"audience": _ticked(desk, sight)}, errors=form.errors),
         called=documents_named(desk, sight.review.case),
         how_found=how_found,
         own_work=identity().actor in desk.authors(document),
         stopped=_stopped(sight),
         why=WHY,
         refusal=refusal_message,
-        deciding=sight.review.state is ReviewState.PROPOSED
-        and may(Action.REDACTION_DECIDE, Target(case=sight.review.case)),
+        deciding=deciding,
         approving=approving,
-        states=STATES,
+        state=state_of(desk, sight.review),
         categories=CATEGORIES,
         reasons=REASONS,
         reason_words=dict(REASONS),
@@ -402,29 +386,10 @@ def _chosen_item(sight: Sight) -> Item | None:
     )
 
 
-def _count(reading: Reading | None) -> int:
-    if reading is None:
-        return 0
-    return len(reading.pages) or views.screens(reading)
-
-
-def _chosen_number(reading: Reading | None) -> int:
+def _chosen_number(pages: int) -> int:
     wanted = _asked("page")
     number = int(wanted) if wanted.isdecimal() and len(wanted) < 7 else 1  # noqa: PLR2004
-    return min(max(1, number), max(1, _count(reading)))
-
-
-def _here(reading: Reading | None, proposals: Sequence[Proposal], page: int) -> Sequence[Proposal]:
-    """The proposals of the page or screen that is shown."""
-    if reading is None:
-        return ()
-    if not reading.pages:
-        return views.on_screen(reading, proposals, page)
-    shown = reading.pages[page - 1]
-    inside = [p for p in proposals if p.start < shown.end and p.end > shown.start]
-    if page == 1:  # what stands on no page (notes, fields) is decided with the first
-        inside += [p for p in proposals if not _on_a_page(p.start, p.end, reading)]
-    return inside
+    return min(max(1, number), max(1, pages))
 
 
 def _next_open(
@@ -444,21 +409,11 @@ def _next_open(
     return (waiting[0], 1) if waiting else None
 
 
-def _on_a_page(start: int, end: int, reading: Reading) -> bool:
-    return any(page.start < end and start < page.end for page in reading.pages)
-
-
-def _off_page(reading: Reading, proposals: Sequence[Proposal]) -> tuple[views.Shown, ...]:
-    """The text that stands on no page: notes, comments and form fields."""
-    return views.shown(
-        reading,
-        [
-            block
-            for block in reading.blocks
-            if block.end > block.start and not _on_a_page(block.start, block.end, reading)
-        ],
-        proposals,
-    )
+def _wants_forms() -> bool:
+    """Whether the person chose the forms in place of the workbench; it holds for the sign-in."""
+    if "view" in request.args:
+        session[_FORMS] = request.args["view"] == "forms"
+    return bool(session.get(_FORMS))
 
 
 def _warning(code: str) -> str:
@@ -477,36 +432,10 @@ def _open_spots(sight: Sight) -> list[tuple[Item, int, list[Spot]]]:
     return [(items[key], page, spots) for (key, page), spots in waiting.items()]
 
 
-def _ticked(desk: Desk, sight: Sight) -> Sequence[str]:
-    """The recipients that were sent with the form; at first, those whom it was written for."""
-    if request.endpoint == "redaction.approve":
-        return request.form.getlist("audience")
-    return meant_for(desk, sight.review)
-
-
 def _stopped(sight: Sight) -> list[Edition]:
     """Editions that were stopped and not made since."""
     newest = {(one.item, one.audience): one for one in sight.editions}
     return [one for one in newest.values() if one.state is EditionState.BLOCKED]
-
-
-def _preview(desk: Desk, document: str) -> str:
-    sight = desk.sight(document)
-    item = _chosen_item(sight)
-    if item is None or item.state != "read":
-        raise Invalid("item-missing", "There is nothing to preview.")
-    audience = Audience.parse(request.args.get("audience", "REVIEWER"))
-    reading = desk.reading(item)
-    return render_template(
-        "redaction/preview.html",
-        sight=sight,
-        item=item,
-        audience=str(audience),
-        named_audience=audience_named(str(audience)),
-        audiences=recipients_of(desk, sight.review),
-        called=documents_named(desk, sight.review.case),
-        text=views.previewed(reading, desk.preview(item, reading, audience)),
-    )
 
 
 def _region(desk: Desk, document: str, item: str, page: int, box: Any) -> Region:

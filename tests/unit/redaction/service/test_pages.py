@@ -155,10 +155,10 @@ def test_a_scan_is_shown_covered_and_looked_at(site: Site):
         assert "looked at" in officer.post(path, checked)
 
 
-def test_a_note_that_stands_on_no_page_is_shown_with_the_first(site: Site):
+def test_a_note_that_stands_on_no_page_is_shown_on_one_more_page(site: Site):
     """What an edition could carry, a person can read and decide."""
     site.accept("doc-1", pdf_changed(police_report(), "annotation", "Seen with Rebecca Ashworth"))
-    page = site.browser(OFFICER).get("/documents/doc-1")
+    page = site.browser(OFFICER).get("/documents/doc-1?page=2")
     assert "Text that stands on no page" in page
     assert "Ashworth" in page
 

@@ -1,0 +1,143 @@
+// What can be done with the thing that is chosen. The card's buttons and the keys are this one table:
+// for each type, what it is called and a list of [key, words, what to do], the first being the usual one.
+
+import { askKind, askLabel, askWithholding } from "./dialogs.js";
+import { counted } from "./dom.js";
+import { alike, decision, marksOf } from "./model.js";
+
+const SPOTS = {
+  picture: "A picture",
+  face: "A face",
+  handwriting: "Handwriting",
+  text: "Text upside down or on its side",
+  signature: "A signature",
+  logo: "A logo",
+};
+export const STATES = {
+  open: "To decide",
+  accepted: "Taken out",
+  rejected: "Kept",
+  covered: "Covered",
+  left: "Left to be seen",
+  checked: "Checked",
+};
+
+const named = (choices, key, value) => choices.find((one) => one[key] === value)?.name ?? value;
+
+/** Withholds a range of words, or without one the whole document. */
+export async function withhold(bench, range) {
+  const answer = await askWithholding(bench.view, range ? bench.textOf(range) : "The whole document");
+  if (!answer) return;
+  const what = range ? { item: range.item, start: range.start, end: range.end } : { item: bench.view.items[0].id, whole: true };
+  bench.choose(null);
+  bench.perform("Withheld.", { op: "withhold", ...what, ...answer });
+}
+
+function mark(bench, thing) {
+  const { view } = bench;
+  const decide = (marks, state, everywhere) => () =>
+    bench.decide(`${STATES[state]}${everywhere ? " everywhere" : `: ${counted(marks.length, "place")}`}.`, decision(marks, state, everywhere));
+  const same = marksOf(view, thing.value ? [thing.value] : []);
+  const all = thing.state === "open" ? alike(view, thing) : [];
+  const relabel = async () => {
+    const label = await askLabel(view, bench.textOf(thing), thing.label);
+    if (label && label !== thing.label) bench.perform(`The label is now ${label}.`, { op: "label", marks: same.map((one) => one.id), label });
+  };
+  const others = new Set(all.map((one) => one.value).filter((value) => value !== thing.value));
+  return {
+    title: bench.textOf(thing),
+    facts: [
+      `${named(view.categories, "value", thing.category)}. ${thing.label && `Label: ${thing.label}.`}`,
+      thing.doubt && thing.state === "open" && "Lockgate is not sure about this one.",
+      others.size && `“All” also takes ${[...others].slice(0, 3).map((value) => value.text).join(", ")}${others.size > 3 ? ` and ${others.size - 3} more` : ""}.`,
+    ],
+    actions: [
+      all.length > 1 && ["a", `Take out all ${all.length}`, decide(all, "accepted")],
+      thing.state !== "accepted" && ["t", "Take out", decide([thing], "accepted")],
+      thing.state !== "rejected" && ["k", "Keep", decide([thing], "rejected")],
+      ["e", "Take out everywhere", decide(same, "accepted", true)],
+      ["K", "Keep everywhere", decide(same, "rejected", true)],
+      ["l", "Change label", relabel],
+    ],
+    // With one of its kind left, the key for all takes that one.
+    also: all.length === 1 && { a: "t" },
+  };
+}
+
+function words(bench, thing) {
+  const { item, start, end } = thing;
+  const take = (everywhere) => async () => {
+    const answer = await askKind(bench.view, bench.textOf(thing));
+    if (!answer) return;
+    bench.choose(null);
+    bench.perform(everywhere ? "Taken out everywhere." : "Taken out.", { op: "select", item, start, end, everywhere, ...answer });
+  };
+  return {
+    title: bench.textOf(thing),
+    state: "Selected",
+    facts: ["To select more, hold Shift and click or use the arrow keys."],
+    actions: [
+      ["t", "Take out", take(false)],
+      ["e", "Take out everywhere", take(true)],
+      ["w", "Withhold from…", () => withhold(bench, thing)],
+    ],
+  };
+}
+
+function spot(bench, thing) {
+  const decide = (spots, state) => () => bench.decide(`${STATES[state]}.`, { op: "spots", spots: spots.map((one) => one.id), state });
+  const all = bench.view.open.filter((one) => one.type === "spot" && one.kind === thing.kind);
+  return {
+    title: SPOTS[thing.kind],
+    facts: ["No machine can read this. Cover it if it could identify anybody."],
+    actions: [
+      thing.state !== "covered" && ["t", "Cover", decide([thing], "covered")],
+      thing.state !== "left" && ["k", "Leave", decide([thing], "left")],
+      thing.state === "open" && all.length > 1 && ["a", `Cover all ${all.length} of this kind`, decide(all, "covered")],
+    ],
+    also: { a: "t" },
+  };
+}
+
+const TYPES = {
+  mark,
+  spot,
+  words,
+  frame: (bench, thing) => ({
+    title: "A new box",
+    state: "Not covered yet",
+    facts: ["The arrow keys move it. With Shift they change its size."],
+    actions: [["t", "Cover", () => bench.selecting.cover(thing)]],
+  }),
+  box: (bench, thing) => ({
+    title: `A box on page ${thing.page}`,
+    state: "Covered",
+    facts: [thing.label && `Label: ${thing.label}.`],
+    actions: [["k", "Remove the box", () => bench.decide("The box was removed.", { op: "unbox", box: thing.id })]],
+  }),
+  check: (bench, { item, page, state }) => ({
+    title: `No machine could read page ${page}`,
+    facts: ["Cover what identifies anybody, or the whole page. If it is a photograph of paper, ask for a scan."],
+    actions: [
+      ["t", "Cover the whole page", () => bench.decide("The page is covered.", { op: "cover", item, page })],
+      state === "open" && ["k", "I have checked this page", () => bench.decide("Checked.", { op: "checked", item, page })],
+    ],
+    also: { a: "t" },
+  }),
+  passage: (bench, thing) => ({
+    title: thing.whole || thing.lost ? "The whole document" : bench.textOf(thing) || `A passage on page ${bench.view.pages[thing.sheet].number}`,
+    state: "Withheld",
+    facts: [
+      thing.lost && "The new version no longer has this passage, so the whole document is withheld until you stop it.",
+      `From ${thing.audiences.map((one) => named(bench.view.recipients, "audience", one)).join(", ")}.`,
+      `Reason: ${named(bench.view.withhold_reasons, "value", thing.reason)}.`,
+    ],
+    actions: [["k", "Stop withholding", () => bench.decide("No longer withheld.", { op: "unwithhold", passage: thing.id })]],
+  }),
+};
+
+/** `{title, state, facts, actions, also}` of a thing. What is not saved yet can only be undone. */
+export function described(bench, thing) {
+  const { facts, actions, ...rest } = TYPES[thing.type](bench, thing);
+  return { state: STATES[thing.state], ...rest, facts: facts.filter(Boolean), actions: bench.view.may_decide && !thing.unsaved ? actions.filter(Boolean) : [] };
+}

@@ -1,0 +1,190 @@
+// The workbench's state: the view, the thing that is chosen, and what the officer is told.
+
+import { described, STATES } from "./actions.js";
+import { call, Refused, SignedOut, Unreachable } from "./api.js";
+import { Changes } from "./changes.js";
+import { counted, el, part, shortened, write } from "./dom.js";
+import { Guide } from "./guide.js";
+import { viewOf } from "./model.js";
+import { followList, showCard, showList } from "./panel.js";
+import { Search } from "./search.js";
+import { Selecting } from "./selecting.js";
+import { Viewer } from "./viewer.js";
+
+export class Bench {
+  view = null;
+  current = null;
+  #sent = false;
+  #asked = new Set();
+
+  constructor(root) {
+    this.root = root;
+    this.changes = new Changes(root.dataset.document);
+    this.viewer = new Viewer(part("pages"));
+    this.guide = new Guide(this);
+    this.selecting = new Selecting(this);
+    this.search = new Search(this);
+    this.changes.addEventListener("change", () => this.#update());
+    this.changes.addEventListener("conflict", ({ detail }) => this.#conflict(detail));
+    this.changes.addEventListener("refused", ({ detail }) => this.warn(`${counted(detail.length, "change was", "changes were")} not saved. ${detail[0]}`));
+    this.viewer.addEventListener("signed-out", () => this.changes.sync());
+    this.viewer.addEventListener("seen", ({ detail: page }) => {
+      if (!this.view.may_decide || this.#asked.has(page.sheet)) return;
+      if (root.dataset.early === `${page.item}/${page.number}`) delete root.dataset.early;
+      this.changes.record({ op: "seen", item: page.item, pages: [page.number] });
+      this.#asked.add(page.sheet);
+      setTimeout(() => this.#asked.delete(page.sheet), 5000); // should it be refused, not again at every look
+    });
+  }
+
+  #update() {
+    const { saved, overlay, trouble, unsaved, decisions, stored } = this.changes;
+    const first = !this.view;
+    this.root.dataset.trouble = trouble;
+    this.root.dataset.unsaved = unsaved;
+    const kept = stored ? "kept in this browser" : "kept only while this page is open";
+    for (const line of this.root.querySelectorAll("[data-kept]")) {
+      write(line, decisions ? `${counted(decisions, "decision is", "decisions are")} ${kept}, and will be saved.` : "Nothing is lost.");
+    }
+    write(part("saved"), !unsaved ? "Saved" : trouble ? "Not saved yet" : "Saving…");
+    if (!saved) return;
+    this.view = viewOf(saved, overlay, this.root.dataset.early);
+    if (this.#sent) this.view.may_decide = false;
+    if (this.current?.id) this.current = this.view.things.get(this.current.id) ?? null;
+    this.draw();
+    if (first) this.#open();
+  }
+
+  async #open() {
+    const { item, page } = this.root.dataset;
+    const sheet = this.viewer.sheets.find((one) => one.page.item === item && String(one.page.number) === page) ?? this.viewer.sheets[0];
+    this.root.dispatchEvent(new Event("ready"));
+    await this.viewer.goTo(sheet);
+    const linked = this.view.things.get(window.location.hash.slice(1));
+    if (linked) await this.choose(linked);
+    else if (!this.current) this.guide.stay();
+    this.root.dataset.ready = "";
+  }
+
+  draw() {
+    const { view, changes } = this;
+    const { open, pages, unseen } = view;
+    this.viewer.show(view, this.current, this.search.hits);
+    showCard(this);
+    showList(this);
+    write(part("progress"), `${open.length ? `${open.length} to decide` : "All decided"} · ${pages.length - unseen.length} of ${counted(pages.length, "page")} seen`);
+    Object.assign(part("bar"), { max: view.things.size + pages.length, value: view.things.size + pages.length - open.length - unseen.length });
+    part("send").classList.toggle("govuk-button--secondary", Boolean(this.guide.left));
+    for (const control of this.root.querySelectorAll("[data-deciding]")) control.hidden = !view.may_decide;
+    part("undo").setAttribute("aria-disabled", !changes.done.length);
+    part("redo").setAttribute("aria-disabled", !changes.undone.length);
+  }
+
+  /** Makes a thing the current one, or nothing, and brings it onto the screen. */
+  async choose(thing, { reveal = true } = {}) {
+    this.current = thing;
+    this.draw();
+    followList();
+    if (!thing) return;
+    if (reveal && !thing.whole) {
+      await this.viewer.reveal(thing);
+      showCard(this); // its words may have come only with its page
+    }
+    if (!this.current) return;
+    const { title, state, facts } = described(this, this.current);
+    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : ""}`);
+  }
+
+  #around({ item, start, end }) {
+    return `In: ${this.textOf({ item, start: start - 50, end: end + 50 })}`;
+  }
+
+  /** The words of a range, as far as their pages are loaded. */
+  textOf({ item, start, end, value }) {
+    const loaded = this.viewer.sheets.filter(({ page, shown }) => shown && page.item === item && page.start < end && page.end > start);
+    return loaded.map(({ shown }) => shown.text(start, end)).join(" ") || value?.text || "";
+  }
+
+  /** Does what a key stands for with the current thing; false if it stands for nothing. */
+  act(key) {
+    if (!this.current) return false;
+    const { actions, also } = described(this, this.current);
+    const action = actions.find((one) => one[0] === key) ?? actions.find((one) => one[0] === also?.[key]);
+    action?.[2]();
+    return Boolean(action);
+  }
+
+  perform(said, ...changes) {
+    if (!this.view.may_decide) return;
+    this.changes.perform(...changes);
+    this.say(said);
+  }
+
+  /** The same, and on to what waits on this screen. Who corrects a decision stays with it. */
+  decide(said, change) {
+    const decided = this.current;
+    this.perform(said, change);
+    if (decided?.state === "open" || !this.current) this.guide.stay(decided);
+  }
+
+  /** Undoes or redoes, and shows where. */
+  reverse(which) {
+    const step = this.view.may_decide && this.changes[which]();
+    this.say(step ? { undo: "Undone.", redo: "Done again." }[which] : `There is nothing to ${which}.`);
+    if (!step) return;
+    const ids = step.flatMap(({ marks = [], spots = [] }) => [...(Array.isArray(marks) ? marks : Object.keys(marks)), ...spots]);
+    const things = ids.map((id) => this.view.things.get(id)).filter(Boolean);
+    if (things.length) this.choose(things.find((thing) => !this.viewer.side(thing)) ?? things[0]);
+  }
+
+  say(text) {
+    part("said").textContent = text;
+  }
+
+  /** A message that stays until it is closed. */
+  warn(text, ...more) {
+    const close = () => {
+      message.remove();
+      part("pages").focus();
+    };
+    const message = el("p", { class: "workbench-alert" }, `${text} `, more, el("button", { type: "button", onclick: close }, "Close"));
+    part("alerts").append(message);
+  }
+
+  #conflict(ids) {
+    const { things } = viewOf(this.changes.saved, []);
+    const mark = ids.map((id) => things.get(id)).find(Boolean);
+    if (!mark) return this.warn(`A colleague decided differently in ${counted(ids.length, "place")} of other documents. Their decision stands.`);
+    const first = `“${shortened(mark.value.text, 40)}”: ${STATES[mark.state].toLowerCase()}`;
+    const rest = ids.length > 1 ? `, and ${ids.length - 1} more` : "";
+    const onclick = () => this.guide.step(1, this.view.ordered.filter((thing) => ids.includes(thing.id)));
+    this.warn(`A colleague decided differently, and their decision stands. ${first}${rest}.`, el("button", { type: "button", onclick }, "Show"));
+  }
+
+  finished() {
+    this.choose(null);
+    this.say("Nothing is left. You can send the document on.");
+    part("send").focus();
+  }
+
+  async send() {
+    if (this.guide.left) {
+      const left = this.guide.left;
+      await this.guide.next();
+      if (this.guide.left) return this.say(`Not sent. You still have ${left}.`);
+    }
+    if (!(await this.changes.drained())) return this.say("Not sent. Your decisions must be saved first.");
+    if (this.guide.left) return this.say(`Not sent. You still have ${this.guide.left}.`);
+    try {
+      await call("/submission", { body: {} });
+    } catch (error) {
+      if (![Unreachable, SignedOut, Refused].some((kind) => error instanceof kind)) throw error;
+      this.warn(`Not sent. ${error instanceof Refused ? error.message : "Lockgate did not answer. Try again."}`);
+      return this.changes.sync();
+    }
+    this.#sent = true;
+    this.current = null;
+    this.#update();
+    part("sent").showModal();
+  }
+}

@@ -1,0 +1,200 @@
+// The changes that Lockgate has not confirmed yet, and undo and redo.
+//
+// A change waits in localStorage, under its person and document, until it is answered; its key makes
+// sending it twice harmless. It holds ids, offsets and labels, never words of the document.
+
+import { call, person, Refused, SignedOut, Unreachable } from "./api.js";
+
+const BATCH = 50;
+const RETRY = 3000;
+const POLL = 5000;
+
+const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+
+const looksOf = (entry) => entry.looks ?? entry.change;
+const opposite = (change) => (change.op === "undone" ? change.change : { op: "undone", change });
+
+/** Events: "change" (`saved`, `overlay` or `trouble` is new), "conflict" (detail: mark ids), "refused" (detail: why). */
+export class Changes extends EventTarget {
+  saved = null; // the workbench as Lockgate last gave it
+  trouble = ""; // "unreachable" or "signed-out"
+  stored = true; // whether what waits would survive this page
+  done = [];
+  undone = [];
+  #queue = []; // {change, at, tried, cancelled, looks: what an undo stands for}; once answered, also {undo}
+  #applied = []; // confirmed, and not yet in `saved`
+  #prefix;
+  #tag;
+  #busy = false;
+  #timer;
+  #at = 0;
+
+  constructor(documentId) {
+    super();
+    this.#prefix = `lockgate-changes:${person}:${documentId}:`;
+    this.#storage((storage) => {
+      const keys = Object.keys(storage).filter((key) => key.startsWith(this.#prefix));
+      this.#queue = keys.map((key) => ({ ...JSON.parse(storage[key]), tried: true })).sort((a, b) => a.at - b.at);
+    });
+  }
+
+  /** What is to be laid over `saved`. */
+  get overlay() {
+    return [...this.#applied, ...this.#queue.map((entry) => (entry.cancelled ? opposite(looksOf(entry)) : looksOf(entry)))];
+  }
+
+  /** How many decisions are not saved. */
+  get decisions() {
+    return this.#queue.filter((entry) => entry.change.op !== "seen").length;
+  }
+
+  get unsaved() {
+    return this.#queue.length;
+  }
+
+  /** One step that can be undone. */
+  perform(...changes) {
+    this.done.push(changes.map((change) => this.#add(change)));
+    this.undone = [];
+    this.#changed();
+  }
+
+  /** A change that is no decision. */
+  record(change) {
+    this.#add(change);
+    this.#changed();
+  }
+
+  undo() {
+    return this.#reverse(this.done, this.undone);
+  }
+
+  redo() {
+    return this.#reverse(this.undone, this.done);
+  }
+
+  /** Sends what waits, or else asks what colleagues did; goes on by itself until the sign-in ends. */
+  async sync() {
+    if (this.#busy) return;
+    this.#busy = true;
+    clearTimeout(this.#timer);
+    const before = [this.saved, this.trouble, this.unsaved];
+    try {
+      if (this.#queue.length) await this.#send();
+      else if (!document.hidden || !this.saved || this.trouble) await this.#poll();
+      this.trouble = "";
+    } catch (error) {
+      if (error instanceof Unreachable) this.trouble = "unreachable";
+      else if (error instanceof SignedOut || error instanceof Refused) this.trouble = "signed-out";
+      else throw error;
+    } finally {
+      this.#busy = false;
+    }
+    if ([this.saved, this.trouble, this.unsaved].some((now, at) => now !== before[at])) this.#tell("change");
+    if (this.trouble === "signed-out") return;
+    const due = this.#queue.length || !this.saved;
+    this.#timer = setTimeout(() => this.sync(), this.trouble ? RETRY : due ? 0 : POLL);
+  }
+
+  /** Whether everything is saved, as soon as that is known. */
+  async drained() {
+    while (this.unsaved && !this.trouble) await new Promise((resolve) => this.addEventListener("change", resolve, { once: true }));
+    return !this.unsaved;
+  }
+
+  async #poll() {
+    const { data, tag } = await call("/workbench", { tag: this.#tag });
+    if (data) [this.saved, this.#tag, this.#applied] = [data, tag, []];
+  }
+
+  async #send() {
+    // What may have arrived is settled first, so that its undoing comes before anything later.
+    const tried = this.#queue.filter((entry) => entry.tried);
+    const batch = (tried.length ? tried : this.#queue).slice(0, BATCH);
+    for (const entry of batch) entry.tried = true;
+    let results;
+    try {
+      results = await this.#post(batch.map((entry) => entry.change));
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      results = batch.map(() => ({ error, undo: [], conflicts: [] }));
+    }
+    batch.forEach((entry, at) => this.#settle(entry, results[at]));
+    const conflicts = results.flatMap((result) => result.conflicts);
+    const refusals = results.filter((result, at) => result.error && batch[at].change.op !== "seen");
+    if (conflicts.length) this.#tell("conflict", conflicts);
+    if (refusals.length) this.#tell("refused", refusals.map((result) => result.error.message));
+  }
+
+  // The whole workbench of a long document is large: it is not asked for where the outcome is known.
+  async #post(changes) {
+    const known = changes.every(({ op, everywhere }) => op === "seen" || (op === "decide" && !everywhere));
+    const { data } = await call("/changes", { body: { changes, workbench: !known } });
+    this.#tag = undefined;
+    if (data.workbench) [this.saved, this.#applied] = [data.workbench, []];
+    else if (data.results.some((result) => result.error || result.conflicts.length)) await this.#poll();
+    else this.#applied.push(...changes);
+    return data.results;
+  }
+
+  #settle(entry, result) {
+    entry.undo = result.undo;
+    if (entry.cancelled) {
+      const first = this.#queue[0].at - entry.undo.length;
+      entry.undo.forEach((change, count) => this.#add(change, opposite(looksOf(entry)), first + count));
+    }
+    this.#remove(entry);
+  }
+
+  // A step holds entries, and in place of one that was taken back while it waited, {again: that entry}.
+  #reverse(from, to) {
+    const step = from.pop();
+    if (!step) return null;
+    to.push(
+      [...step].reverse().flatMap((entry) => {
+        if (entry.again) return this.#add(entry.again.change, entry.again.looks);
+        if (entry.undo) return entry.undo.map((change) => this.#add(change, opposite(looksOf(entry))));
+        entry.cancelled = true;
+        if (entry.tried) this.#keep(entry);
+        else this.#remove(entry);
+        return { again: entry };
+      }),
+    );
+    this.#changed();
+    return step.map((entry) => looksOf(entry.again ?? entry)).map((change) => change.change ?? change);
+  }
+
+  #add(change, looks, at = (this.#at = Math.max(Date.now(), this.#at + 1))) {
+    const entry = { change: { ...change, key: newKey() }, looks, at };
+    this.#queue.push(entry);
+    this.#queue.sort((a, b) => a.at - b.at);
+    this.#keep(entry);
+    return entry;
+  }
+
+  #keep(entry) {
+    this.#storage((storage) => storage.setItem(this.#prefix + entry.change.key, JSON.stringify(entry)));
+  }
+
+  #remove(entry) {
+    this.#queue = this.#queue.filter((one) => one !== entry);
+    this.#storage((storage) => storage.removeItem(this.#prefix + entry.change.key));
+  }
+
+  #storage(use) {
+    try {
+      use(window.localStorage);
+    } catch (_) {
+      this.stored = false; // full or forbidden: the page says that it must stay open
+    }
+  }
+
+  #changed() {
+    this.#tell("change");
+    if (!this.trouble) this.sync();
+  }
+
+  #tell(type, detail) {
+    this.dispatchEvent(new CustomEvent(type, { detail }));
+  }
+}

@@ -1,0 +1,88 @@
+// The questions that a decision may need. The dialogs stand in the page; these fill and read them.
+
+import { el, part, shortened } from "./dom.js";
+
+const options = (select, choices) => {
+  const chosen = select.value;
+  select.replaceChildren(...choices.map(({ value, name }) => el("option", { value, selected: value === chosen }, name)));
+};
+
+function complain(dialog, field, text) {
+  const message = dialog.querySelector(".govuk-error-message");
+  message.textContent = text;
+  message.hidden = !text;
+  field?.focus();
+}
+
+// Answers the form's data, or null if it was given up. `wrong` answers [field, what to do] or nothing.
+function ask(dialog, quoted, wrong) {
+  const form = dialog.querySelector("form");
+  dialog.querySelector("[data-quote]").textContent = shortened(quoted, 240);
+  complain(dialog, null, "");
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.onclose = () => dialog.open || resolve(null);
+    form.onsubmit = (event) => {
+      event.preventDefault();
+      const data = new FormData(form);
+      const fault = wrong(data, form);
+      if (fault) return complain(dialog, ...fault);
+      dialog.close();
+      resolve(data);
+    };
+  });
+}
+
+function labelFault(field, needed) {
+  const label = field.value.trim();
+  if (label ? /^[A-Za-z][\p{L}\p{N}_ -]{0,39}$/u.test(label) : !needed) return null;
+  return [field, "Enter a label of up to 40 letters and numbers that starts with a letter, for example Person 3"];
+}
+
+function offerLabels(view) {
+  part("labels").replaceChildren(...view.labels.map((label) => el("option", { value: label })));
+}
+
+export async function askLabel(view, text, label) {
+  const field = part("label-new");
+  offerLabels(view);
+  field.value = label;
+  const asked = ask(part("label"), text, () => labelFault(field, true));
+  field.select();
+  return (await asked)?.get("label").trim();
+}
+
+export async function askKind(view, text) {
+  const field = part("kind-label");
+  offerLabels(view);
+  options(part("kind-category"), view.categories);
+  field.value = "";
+  const data = await ask(part("kind"), text, () => labelFault(field, false));
+  return data && { category: data.get("category"), ...(field.value.trim() && { label: field.value.trim() }) };
+}
+
+export async function askWithholding(view, text) {
+  const holder = part("withhold-from");
+  holder.replaceChildren(
+    ...view.recipients.map(({ audience, name }, at) =>
+      el(
+        "div",
+        { class: "govuk-checkboxes__item" },
+        el("input", { class: "govuk-checkboxes__input", type: "checkbox", name: "audience", value: audience, id: `workbench-from-${at}` }),
+        el("label", { class: "govuk-label govuk-checkboxes__label", for: `workbench-from-${at}` }, name),
+      ),
+    ),
+  );
+  const reason = part("withhold-reason");
+  options(reason, [{ value: "", name: "Choose a reason" }, ...view.withhold_reasons]);
+  reason.selectedIndex = 0;
+  const data = await ask(part("withhold"), text, (given) => {
+    if (!given.has("audience")) return [holder.querySelector("input"), "Choose who must not read it"];
+    return reason.selectedIndex ? null : [reason, "Choose a reason"];
+  });
+  return data && { audiences: data.getAll("audience"), reason: data.get("reason") };
+}
+
+for (const button of document.querySelectorAll(".workbench-dialog [data-close]")) {
+  button.addEventListener("click", () => button.closest("dialog").close());
+}

@@ -1,0 +1,139 @@
+// The redaction officer's workbench: its controls and keys. The page is redaction/_workbench.html.
+
+import { withhold } from "./actions.js";
+import { inUse } from "./api.js";
+import { Bench } from "./bench.js";
+import { counted, part, write } from "./dom.js";
+import { decision } from "./model.js";
+
+const ZOOMS = [0.5, 0.75, 0.9, 1, 1.25, 1.5, 2, 3];
+const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+const TYPING = "input:not([type=checkbox]), select, textarea";
+
+const root = document.getElementById("workbench");
+part("style").media = "all"; // for browsers whose style sheets cannot tell that scripts run
+if (part("notices")) part("filters").before(part("notices"));
+const bench = new Bench(root);
+const { viewer, guide, selecting, search, changes } = bench;
+
+function zoom(by) {
+  viewer.setZoom(ZOOMS[ZOOMS.indexOf(viewer.zoom) + by] ?? viewer.zoom);
+  write(part("zoom"), `${Math.round(viewer.zoom * 100)}%`);
+}
+
+function toggle(name) {
+  const on = part(name).getAttribute("aria-pressed") !== "true";
+  part(name).setAttribute("aria-pressed", on);
+  return on;
+}
+
+function coverPage() {
+  const { page, shown, name } = viewer.sheet;
+  if (shown?.picture) bench.perform(`${name} is covered.`, { op: "cover", item: page.item, page: page.number });
+}
+
+function takeOutSure() {
+  const sure = bench.view.open.filter((thing) => thing.type === "mark" && !thing.doubt);
+  bench.decide(`Taken out: ${counted(sure.length, "place")}.`, decision(sure, "accepted"));
+  part("pages").focus({ preventScroll: true });
+}
+
+function leave() {
+  if (selecting.covering) selecting.setCovering(toggle("cover"));
+  bench.choose(null);
+}
+
+const BUTTONS = {
+  next: () => guide.next(),
+  undo: () => bench.reverse("undo"),
+  redo: () => bench.reverse("redo"),
+  smaller: () => zoom(-1),
+  larger: () => zoom(1),
+  result: () => part("pages").toggleAttribute("data-result", toggle("result")),
+  cover: () => {
+    selecting.setCovering(toggle("cover"));
+    bench.say(selecting.covering ? "Drag over what you want to cover, or click two corners." : "");
+  },
+  "cover-page": coverPage,
+  whole: () => bench.view.may_decide && withhold(bench),
+  rest: takeOutSure,
+  keys: () => part("help").showModal(),
+  send: () => bench.send(),
+};
+
+// Those of the current thing (actions.js) come first. The help overlay lists both.
+const KEYS = {
+  n: BUTTONS.next,
+  u: BUTTONS.undo,
+  r: BUTTONS.redo,
+  "-": BUTTONS.smaller,
+  "+": BUTTONS.larger,
+  "=": BUTTONS.larger,
+  v: BUTTONS.result,
+  "?": BUTTONS.keys,
+  P: BUTTONS["cover-page"],
+  W: BUTTONS.whole,
+  w: () => bench.say("Select a passage first. Shift+W withholds the whole document."),
+  s: () => selecting.startWords(),
+  b: () => selecting.startFrame(),
+  g: () => part("page").select(),
+  "/": () => part("words").select(),
+  f: () => search.step(1),
+  F: () => search.step(-1),
+  ".": () => guide.step(1),
+  ",": () => guide.step(-1),
+};
+const WITH_CONTROL = { z: BUTTONS.undo, Z: BUTTONS.redo, y: BUTTONS.redo, f: KEYS["/"] };
+const REPEATING = ".,+=-fF";
+
+// What a key press means, if anything. Caps Lock changes nothing.
+function meaning(event) {
+  const { target, shiftKey } = event;
+  const key = event.key.length === 1 ? event.key[shiftKey ? "toUpperCase" : "toLowerCase"]() : event.key;
+  if (event.altKey || document.querySelector("dialog[open]") || changes.trouble === "signed-out") return null;
+  if (target.matches(TYPING)) return key === "Escape" && (() => part("pages").focus());
+  if (event.ctrlKey || event.metaKey) return WITH_CONTROL[key];
+  if (key === "Escape") return leave;
+  const making = bench.current && !bench.current.id;
+  if (making && ARROWS[key]) return () => selecting.arrow(...ARROWS[key], shiftKey);
+  if (key === "Enter" && target === part("pages")) return making ? () => bench.act("t") : BUTTONS.next;
+  if (key.length > 1 || key === " " || !part("letters").checked || (event.repeat && !REPEATING.includes(key))) return null;
+  return () => bench.act(key) || KEYS[key]?.();
+}
+
+function showPlace() {
+  const { page, shown } = viewer.sheet;
+  if (document.activeElement !== part("page")) part("page").value = page.sheet + 1;
+  write(part("count"), `of ${viewer.sheets.length}`);
+  if (shown) for (const name of ["cover", "cover-page"]) part(name).hidden = !shown.picture || !bench.view.may_decide;
+}
+
+function jump(event) {
+  event.preventDefault();
+  const sheet = viewer.sheets[Number(part("page").value) - 1];
+  if (!sheet) return bench.say(`Enter a page from 1 to ${viewer.sheets.length}.`);
+  part("pages").focus({ preventScroll: true });
+  viewer.goTo(sheet).then(() => guide.stay());
+}
+
+root.addEventListener("ready", () => {
+  for (const [name, run] of Object.entries(BUTTONS)) part(name).addEventListener("click", run);
+  part("jump").addEventListener("submit", jump);
+  part("filter").addEventListener("change", () => bench.draw());
+  viewer.addEventListener("moved", showPlace);
+  document.addEventListener("keydown", (event) => {
+    const run = meaning(event);
+    if (!run) return;
+    event.preventDefault();
+    run();
+  });
+  if (document.activeElement === document.body) part("pages").focus({ preventScroll: true });
+});
+
+for (const type of ["keydown", "pointerdown", "wheel"]) document.addEventListener(type, () => changes.trouble || inUse(), { passive: true });
+for (const type of ["online", "focus"]) window.addEventListener(type, () => changes.sync());
+window.addEventListener("beforeunload", (event) => {
+  const comesBack = changes.trouble === "signed-out" && changes.stored;
+  if (!comesBack && changes.decisions) event.preventDefault();
+});
+changes.sync();

@@ -1,0 +1,88 @@
+// What the officer sees: the saved workbench with the waiting changes laid over it.
+//
+// A "thing" is whatever can be chosen and decided: a mark, a box, a spot (a picture or handwriting),
+// a withheld passage, or the check of a page that no machine could read. Each has `type`, `id`,
+// `sheet` (the place of its page among all pages of the document) and `state`.
+
+const pageOf = (view, item, number) => view.pages.find((page) => page.item === item && page.number === number);
+const setState = (view, ids, state) => ids.forEach((id) => view.things.has(id) && (view.things.get(id).state = state));
+
+function pageAt(view, item, offset) {
+  const pages = view.pages.filter((page) => page.item === item);
+  return pages.find((page) => page.start <= offset && offset < page.end) ?? pages[0];
+}
+
+function put(view, type, thing, page = pageOf(view, thing.item, thing.page)) {
+  if (page) view.things.set(thing.id, { start: page.start, ...thing, type, sheet: page.sheet });
+}
+
+// How each change looks until Lockgate answers. One that is not here shows only then.
+const EXPECTED = {
+  decide(view, { marks, state, everywhere }) {
+    const ids = Object.keys(marks);
+    setState(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, state);
+  },
+  label: (view, { marks, label }) => marks.forEach((id) => view.things.has(id) && (view.things.get(id).label = label)),
+  select: (view, change) => put(view, "mark", { label: "", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
+  box: (view, change) => put(view, "box", { ...change, id: change.key, unsaved: true }),
+  cover(view, change) {
+    const page = pageOf(view, change.item, change.page);
+    if (page) EXPECTED.box(view, { ...change, x0: 0, y0: 0, x1: page.width, y1: page.height });
+    EXPECTED.checked(view, change);
+  },
+  unbox: (view, { box }) => view.things.delete(box),
+  spots: (view, { spots, state }) => setState(view, spots, state),
+  checked: (view, { item, page }) => setState(view, [`${item}/${page}`], "checked"),
+  seen: (view, { item, pages }) => view.pages.forEach((page) => page.item === item && pages.includes(page.number) && (page.seen = true)),
+  withhold: (view, change) => put(view, "passage", { ...change, id: change.key, unsaved: true }, pageAt(view, change.item, change.start)),
+  unwithhold: (view, { passage }) => view.things.delete(passage),
+  undone(view, { change }) {
+    if (change.op === "decide") for (const [id, state] of Object.entries(change.marks)) setState(view, [id], state);
+    else view.things.delete(change.key);
+  },
+};
+
+/** `early` names a page that counts as shown only because the forms, which lie hidden, showed it. */
+export function viewOf(saved, waiting, early = "") {
+  const pages = saved.items.flatMap((item) => item.pages.map((page) => ({ ...page, item: item.id, file: item.name })));
+  const view = { ...saved, pages, things: new Map() };
+  const numbered = new Map();
+  pages.forEach((page, sheet) => {
+    page.sheet = sheet;
+    if (early === `${page.item}/${page.number}`) page.seen = false;
+    numbered.set(`${page.item}/${page.number}`, page);
+    const check = { id: `${page.item}/${page.number}`, item: page.item, page: page.number, start: Infinity };
+    if (page.unread) put(view, "check", { ...check, state: page.checked ? "checked" : "open" }, page);
+  });
+  for (const [type, things] of [["mark", saved.marks], ["box", saved.boxes], ["spot", saved.spots]]) {
+    for (const thing of things) {
+      if (!thing.id.startsWith("cover.")) put(view, type, thing, numbered.get(`${thing.item}/${thing.page}`)); // a covered spot shows as itself
+    }
+  }
+  for (const passage of saved.withheld) put(view, "passage", passage, pageAt(view, passage.item, passage.start) ?? pages[0]);
+  for (const group of saved.groups) {
+    for (const value of group.values) for (const id of value.marks) Object.assign(view.things.get(id) ?? {}, { group, value });
+  }
+  for (const change of waiting) EXPECTED[change.op]?.(view, change);
+  view.ordered = [...view.things.values()].sort(inOrder);
+  view.open = view.ordered.filter((thing) => thing.state === "open");
+  view.unseen = pages.filter((page) => !page.seen);
+  return view;
+}
+
+export const inOrder = (a, b) => a.sheet - b.sheet || a.start - b.start || a.id.localeCompare(b.id);
+
+/** The marks of some values, in the order of the document. */
+export const marksOf = (view, values) => values.flatMap((value) => value.marks.map((id) => view.things.get(id))).filter(Boolean).sort(inOrder);
+
+/** What one decision for a whole person or kind takes: not the doubts, unless they are the very words of this mark. */
+export const alike = (view, mark) =>
+  marksOf(view, mark.group?.values ?? []).filter((one) => one.state === "open" && (!one.doubt || one.value === mark.value));
+
+/** The change that decides marks, telling Lockgate how they stood on this screen. */
+export const decision = (marks, state, everywhere = false) => ({
+  op: "decide",
+  marks: Object.fromEntries(marks.map((mark) => [mark.id, mark.state])),
+  state,
+  everywhere,
+});

@@ -1,0 +1,172 @@
+// One loaded page: a picture with boxes for its words, or blocks of text; and what is drawn on either.
+// Offsets count code points, as the API's do, so the text is kept as a list of them.
+
+import { el } from "./dom.js";
+
+function placed(element, page, [x0, y0, x1, y1]) {
+  const share = (length, whole) => `${(100 * length) / whole}%`;
+  Object.assign(element.style, {
+    left: share(x0, page.width),
+    top: share(y0, page.height),
+    width: share(x1 - x0, page.width),
+    height: share(y1 - y0, page.height),
+  });
+  return element;
+}
+
+const about = (thing, current) => ({
+  [`data-${thing.type}`]: thing.id ?? true,
+  "data-thing": thing.id,
+  "data-state": thing.state,
+  "data-doubt": thing.doubt,
+  "data-current": thing.id && thing.id === current?.id,
+});
+
+class Page {
+  constructor(page, content) {
+    this.page = page;
+    this.content = content;
+    this.letters = Array.from(content.text);
+  }
+
+  text(start, end) {
+    return this.letters.slice(Math.max(0, start - this.content.start), Math.max(0, end - this.content.start)).join("");
+  }
+}
+
+export class PicturePage extends Page {
+  constructor(page, content, picture) {
+    super(page, content);
+    this.picture = picture;
+    this.words = content.words;
+    this.layer = el("div", { class: "workbench-layer" });
+    this.element = el("div", { class: "workbench-picture" }, picture, el("p", { class: "govuk-visually-hidden" }, content.text), this.layer);
+  }
+
+  /** A pointer's place, in points. */
+  pointAt({ clientX, clientY }) {
+    const { left, top, width, height } = this.element.getBoundingClientRect();
+    const within = (share) => Math.min(1, Math.max(0, share));
+    return [within((clientX - left) / width) * this.page.width, within((clientY - top) / height) * this.page.height];
+  }
+
+  /** The word nearest to a pointer, if it is within so many points; a line counts for more than a column. */
+  wordAt(event, reach = 2) {
+    const [x, y] = this.pointAt(event);
+    let nearest = null;
+    for (const word of this.words) {
+      const far = Math.max(0, word[2] - x, x - word[4]) + 8 * Math.max(0, word[3] - y, y - word[5]);
+      if (far <= reach) [nearest, reach] = [word, far];
+    }
+    return nearest;
+  }
+
+  firstWordBelow(clientY) {
+    const [, y] = this.pointAt({ clientX: 0, clientY });
+    return this.words.find((word) => word[3] >= y);
+  }
+
+  // One box for each line of a range.
+  #lines({ start, end }) {
+    const lines = [];
+    for (const [from, to, x0, y0, x1, y1] of this.words) {
+      if (from >= end || to <= start) continue;
+      const last = lines.at(-1);
+      if (last && y0 < last[3] - (y1 - y0) / 2 && y1 > last[1] && x0 >= last[0]) last.splice(1, 3, Math.min(last[1], y0), x1 + 1, Math.max(last[3], y1));
+      else lines.push([x0 - 1, y0, x1 + 1, y1]);
+    }
+    return lines.map(([x0, y0, x1, y1]) => [x0, y0 - 1.5, x1, y1 + 1.5]);
+  }
+
+  paint(things, current) {
+    const drawn = things.flatMap((thing) => {
+      const boxes = thing.x0 === undefined ? this.#lines(thing) : [[thing.x0, thing.y0, thing.x1, thing.y1]];
+      return boxes.map((box, line) => placed(el("span", { ...about(thing, current), "data-label": !line && thing.label }), this.page, box));
+    });
+    this.layer.replaceChildren(...drawn);
+  }
+}
+
+export class TextPage extends Page {
+  #runs = []; // [element, start, end] of each paragraph and cell
+
+  constructor(page, content) {
+    super(page, content);
+    this.element = el("div", { class: "workbench-text" });
+    let table = null;
+    for (const block of content.blocks) {
+      if (block.kind !== "row") {
+        table = null;
+        const made = this.#run("p", { class: `workbench-${block.kind}` }, block.start, block.end);
+        made.style.setProperty("--level", block.level);
+        this.element.append(made);
+        continue;
+      }
+      if (table?.number !== block.table) {
+        table = { number: block.table, element: el("div", { role: "table", "aria-label": "Table" }) };
+        this.element.append(table.element);
+      }
+      const cells = block.cells.length ? block.cells : [[block.start, block.end]];
+      const role = (start, end) => (block.header && end > start ? "columnheader" : "cell");
+      table.element.append(el("div", { role: "row" }, cells.map((cell) => this.#run("div", { role: role(...cell) }, ...cell))));
+    }
+    if (!this.#runs.length) this.element.append(el("p", { class: "workbench-part" }, "This page has no text."));
+    this.words = this.#runs.flatMap(([, start, end]) => this.#wordsOf(start, end));
+  }
+
+  #run(tag, attributes, start, end) {
+    const made = el(tag, attributes);
+    this.#runs.push([made, start, end]);
+    return made;
+  }
+
+  // Without the punctuation around them, which is no part of a name.
+  #wordsOf(start, end) {
+    const words = [];
+    for (const [piece] of this.text(start, end).matchAll(/[\p{L}\p{N}\p{M}]+(?:[-'’.@/:_][\p{L}\p{N}\p{M}]+)*|\s+|./gsu)) {
+      const length = Array.from(piece).length;
+      if (!/^[\s\p{P}]+$/u.test(piece)) words.push([start, start + length]);
+      start += length;
+    }
+    return words;
+  }
+
+  /** The word at a pointer; with `reach`, the nearest one. */
+  wordAt({ clientX, clientY, target }, reach = 0) {
+    if (!reach && !target.closest("[data-start]")) return null;
+    const caret = document.caretPositionFromPoint?.(clientX, clientY);
+    const range = caret ? null : document.caretRangeFromPoint(clientX, clientY);
+    const [node, units] = caret ? [caret.offsetNode, caret.offset] : [range?.startContainer, range?.startOffset];
+    const piece = node?.parentElement?.closest("[data-start]");
+    if (!piece || !this.element.contains(piece)) return null;
+    const offset = Number(piece.dataset.start) + Array.from(node.textContent.slice(0, units)).length;
+    return this.words.find((word) => word[1] >= offset) ?? this.words.at(-1);
+  }
+
+  firstWordBelow(clientY) {
+    const run = this.#runs.find(([element]) => element.getBoundingClientRect().top >= clientY);
+    return run && this.words.find((word) => word[0] >= run[1]);
+  }
+
+  paint(things, current) {
+    for (const [element, start, end] of this.#runs) {
+      const here = things.filter((thing) => thing.start < end && thing.end > start);
+      const shows = JSON.stringify(here.map((thing) => [thing.start, thing.end, thing.label, about(thing, current)]));
+      if (element.shows === shows) continue;
+      element.shows = shows;
+      const edges = here.flatMap((thing) => [thing.start, thing.end]).filter((edge) => start < edge && edge < end);
+      const cuts = [...new Set([start, end, ...edges])].sort((a, b) => a - b);
+      element.replaceChildren(...cuts.slice(1).map((to, at) => this.#piece(cuts[at], to, here, current)));
+    }
+  }
+
+  // A stretch of text inside one element for each thing that lies on it, the last of them innermost.
+  #piece(start, end, things, current) {
+    return things
+      .filter((thing) => thing.start < end && thing.end > start)
+      .reduceRight(
+        (inner, thing) => el(thing.type === "mark" ? "mark" : "span", { ...about(thing, current), "data-label": thing.start === start && thing.label }, inner),
+        el("span", { "data-start": start }, this.text(start, end)),
+      );
+  }
+}

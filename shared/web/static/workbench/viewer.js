@@ -1,0 +1,263 @@
+// The pages, one below the other: loaded when they come near, dropped when they are far, zoomed,
+// and watched. A page is seen once every part of its height has stood on the screen for a moment.
+
+import { call, Refused, SignedOut, Unreachable } from "./api.js";
+import { el } from "./dom.js";
+import { PicturePage, TextPage } from "./page.js";
+
+const PIXELS_A_POINT = 96 / 72;
+const LOOK = 200; // milliseconds between two looks at what is on the screen
+const EDGE = 12; // pixels at a page's top and bottom that need not be shown
+const OVERLAP = 28; // pixels of the last screen that the next one repeats
+const AHEAD = 2;
+const KEPT = 8;
+const AT_ONCE = 2;
+const RETRY = 4000;
+const SHARP = 1.5; // screen pixels for each pixel of a picture at 100 dpi, from which 200 dpi is fetched
+const LAYERS = ["passage", "spot", "mark", "box", "hit", "words", "frame"];
+
+const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Events: "seen" (detail: a page), "moved", "signed-out". */
+export class Viewer extends EventTarget {
+  sheets = []; // {page, element, shown: the loaded page, covered: shares of its height that were seen}
+  zoom = 1;
+  #view;
+  #current = null;
+  #hits = [];
+  #last = new Map();
+  #loading = 0;
+
+  constructor(element) {
+    super();
+    this.element = element;
+    element.addEventListener("scroll", () => this.#moved(), { passive: true });
+    new ResizeObserver(() => this.#moved()).observe(element);
+    setInterval(() => this.#look(), LOOK);
+  }
+
+  /** Shows a new state. The pages are laid out anew only if they are other pages. */
+  show(view, current, hits) {
+    [this.#view, this.#current, this.#hits] = [view, current, hits];
+    const same = (page, at) => page.item === this.sheets[at].page.item && page.number === this.sheets[at].page.number;
+    if (view.pages.length !== this.sheets.length || !view.pages.every(same)) this.#layOut(view);
+    for (const [at, sheet] of this.sheets.entries()) {
+      sheet.page = view.pages[at];
+      sheet.element.toggleAttribute("data-seen", sheet.page.seen);
+      if (sheet.shown) this.#paint(sheet);
+    }
+  }
+
+  #layOut(view) {
+    this.sheets = view.pages.map((page) => {
+      const name = `${view.items.length > 1 ? `${page.file}, page` : "Page"} ${page.number}`;
+      const element = el("div", { class: "workbench-page", role: "group", "aria-label": name, "data-sheet": page.sheet });
+      element.style.setProperty("--width", `${page.width * PIXELS_A_POINT}px`);
+      element.style.setProperty("--shape", `${page.width} / ${page.height}`);
+      return { page, name, element, shown: null, covered: [], retry: 0 };
+    });
+    this.element.replaceChildren(...this.sheets.map((sheet) => sheet.element));
+  }
+
+  #paint(sheet) {
+    const { page, shown } = sheet;
+    const lies = (thing) =>
+      thing.x0 === undefined ? thing.item === page.item && thing.start < page.end && thing.end > page.start : thing.sheet === page.sheet;
+    const unsaved = this.#current && !this.#current.id ? [this.#current] : [];
+    const things = [...this.#view.ordered, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && lies(thing));
+    shown.paint(things.sort((a, b) => LAYERS.indexOf(a.type) - LAYERS.indexOf(b.type)), this.#current);
+    const check = this.#view.things.get(`${page.item}/${page.number}`);
+    sheet.element.querySelector("[data-check]")?.remove();
+    if (!check) return;
+    const words = check.state === "open" ? "No machine could read this page. Check it yourself." : "No machine could read this page. It was checked.";
+    sheet.element.append(el("p", { "data-check": true, "data-thing": check.id, "data-state": check.state }, words));
+  }
+
+  // --- loading ---------------------------------------------------------------------------------
+  /** The loaded page; null if it cannot be had now, which its place then says. */
+  async load(sheet) {
+    if (sheet.shown) return sheet.shown;
+    sheet.loading ??= this.#fetch(sheet).finally(() => (sheet.loading = null));
+    return sheet.loading;
+  }
+
+  async #fetch(sheet) {
+    const { page, element } = sheet;
+    this.#loading += 1;
+    try {
+      const { data } = await call(`/items/${page.item}/pages/${page.number}`);
+      sheet.shown = data.picture ? new PicturePage(page, data, await this.#picture(data.picture)) : new TextPage(page, data);
+      element.replaceChildren(el("p", { class: "workbench-number", "aria-hidden": "true" }, sheet.name), sheet.shown.element);
+      element.style.height = "";
+      element.dataset.shown = data.picture ? "picture" : "text";
+      this.#paint(sheet);
+      queueMicrotask(() => this.#moved());
+    } catch (error) {
+      if (![Unreachable, SignedOut, Refused].some((kind) => error instanceof kind)) throw error;
+      if (error instanceof SignedOut) this.dispatchEvent(new Event("signed-out"));
+      sheet.retry = Date.now() + RETRY;
+      element.replaceChildren(el("p", { class: "workbench-missing" }, `${sheet.name} cannot be shown just now. Trying again…`));
+    } finally {
+      this.#loading -= 1;
+    }
+    return sheet.shown;
+  }
+
+  async #picture(address) {
+    const picture = el("img", { alt: "", draggable: "false", src: this.#sharpened(address) });
+    await picture.decode().catch((error) => Promise.reject(new Unreachable(error.message)));
+    return picture;
+  }
+
+  #sharpened(address) {
+    const url = new URL(address, window.location.href);
+    url.searchParams.set("dpi", this.zoom * window.devicePixelRatio >= SHARP ? 200 : 100);
+    return url.href;
+  }
+
+  #moved() {
+    if (!this.sheets.length || !this.element.offsetParent) return;
+    const first = this.#at(this.element.scrollTop);
+    const last = this.#at(this.element.scrollTop + this.element.clientHeight);
+    for (const [at, sheet] of this.sheets.entries()) {
+      if (!sheet.shown || (at >= first - KEPT && at <= last + KEPT)) continue;
+      sheet.element.style.height = `calc(${sheet.element.offsetHeight / this.zoom}px * var(--zoom))`;
+      sheet.element.replaceChildren();
+      delete sheet.element.dataset.shown;
+      sheet.shown = null;
+    }
+    // What is on the screen comes first, and alone.
+    const visible = this.sheets.slice(first, last + 1);
+    const near = visible.every((sheet) => sheet.shown) ? [...this.sheets.slice(last + 1, last + 1 + AHEAD), this.sheets[first - 1]] : visible;
+    for (const sheet of near) if (sheet && !sheet.shown && sheet.retry < Date.now() && this.#loading < AT_ONCE) this.load(sheet);
+    this.dispatchEvent(new Event("moved"));
+  }
+
+  // --- where we are ----------------------------------------------------------------------------
+  #at(top) {
+    let [low, high] = [0, this.sheets.length - 1];
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if (this.sheets[middle].element.offsetTop <= top) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  }
+
+  /** The page that the officer is at. */
+  get sheet() {
+    const { scrollTop, clientHeight, scrollHeight } = this.element;
+    const atEnd = scrollTop > 0 && scrollTop + clientHeight >= scrollHeight - 1;
+    return atEnd ? this.sheets.at(-1) : this.sheets[this.#at(scrollTop + clientHeight / 3)];
+  }
+
+  get top() {
+    return this.sheets[this.#at(this.element.scrollTop)];
+  }
+
+  sheetOf(element) {
+    return this.sheets[element?.closest(".workbench-page")?.dataset.sheet];
+  }
+
+  /** The top and bottom of what can be seen of the pages, in the window. */
+  get window() {
+    const { top } = this.element.getBoundingClientRect();
+    return { top: Math.max(0, top), bottom: Math.min(window.innerHeight, top + this.element.clientHeight) };
+  }
+
+  elementOf(thing) {
+    const drawn = this.sheets[thing.sheet].element.querySelectorAll(thing.id ? `[data-thing="${CSS.escape(thing.id)}"]` : `[data-${thing.type}]`);
+    return drawn[thing.head > thing.anchor ? drawn.length - 1 : 0];
+  }
+
+  /** Whether a thing is above the screen (-1), on it (0) or below it (1). */
+  side(thing) {
+    const box = this.elementOf(thing)?.getBoundingClientRect();
+    if (!box) return thing.sheet < this.top.page.sheet ? -1 : 1;
+    const { top, bottom } = this.window;
+    if (box.top < top) return box.bottom > bottom - (bottom - top) / 2 ? 0 : -1;
+    return Math.min(box.bottom, box.top + (bottom - top) / 2) > bottom ? 1 : 0;
+  }
+
+  /** Brings a thing onto the screen, unless it is there. */
+  async reveal(thing) {
+    const sheet = this.sheets[thing.sheet];
+    if (!sheet.shown) await this.goTo(sheet);
+    const element = this.elementOf(thing);
+    if (!element) return this.goTo(sheet);
+    this.element.scrollIntoView({ block: "nearest" });
+    const box = element.getBoundingClientRect();
+    const frame = this.element.getBoundingClientRect();
+    if (this.side(thing)) this.element.scrollTop += box.top - frame.top - frame.height / 4;
+    if (box.left < frame.left || box.right > frame.right) this.element.scrollLeft += box.left - frame.left - frame.width / 4;
+  }
+
+  /** Puts a share of a page's height at the top of the screen. */
+  async goTo(sheet, share = 0) {
+    const scroll = () => {
+      this.element.scrollTop = sheet.element.offsetTop + share * sheet.element.offsetHeight - (share ? OVERLAP : EDGE / 2);
+    };
+    this.element.scrollIntoView({ block: "nearest" });
+    scroll();
+    if (!sheet.shown && (await this.load(sheet))) scroll();
+  }
+
+  setZoom(zoom) {
+    const sheet = this.top;
+    const share = (this.element.scrollTop - sheet.element.offsetTop) / sheet.element.offsetHeight;
+    this.zoom = zoom;
+    this.element.style.setProperty("--zoom", zoom);
+    this.element.scrollTop = sheet.element.offsetTop + share * sheet.element.offsetHeight;
+    for (const { shown } of this.sheets) {
+      if (!shown?.picture || this.#sharpened(shown.picture.src) === shown.picture.src || zoom < 1) continue;
+      this.#picture(shown.picture.src).then(
+        (sharper) => {
+          shown.picture.replaceWith(sharper);
+          shown.picture = sharper;
+        },
+        () => null, // the picture that is there stays
+      );
+    }
+    this.#moved();
+  }
+
+  // --- what was seen ---------------------------------------------------------------------------
+  #onScreen() {
+    const { top, bottom } = this.window;
+    const { scrollTop, clientHeight } = this.element;
+    return this.sheets.slice(this.#at(scrollTop), this.#at(scrollTop + clientHeight) + 1).flatMap((sheet) => {
+      const box = sheet.element.getBoundingClientRect();
+      const shares = [Math.max(0, (top - box.top) / box.height), Math.min(1, (bottom - box.top) / box.height)];
+      return shares[0] < shares[1] ? [[sheet, shares]] : [];
+    });
+  }
+
+  #look() {
+    const watched = this.sheets.length && this.element.offsetParent && !document.hidden && !document.querySelector("dialog[open]");
+    const now = new Map(watched ? this.#onScreen().filter(([sheet]) => sheet.shown) : []);
+    for (const [sheet, [from, to]] of now) {
+      const before = this.#last.get(sheet);
+      if (!before || sheet.page.seen) continue;
+      const stood = [Math.max(from, before[0]), Math.min(to, before[1])];
+      if (stood[0] < stood[1] && !sheet.covered.some(([a, b]) => a <= stood[0] && stood[1] <= b)) sheet.covered.push(stood);
+      if (this.firstUnseen(sheet) === null) this.dispatchEvent(new CustomEvent("seen", { detail: sheet.page }));
+    }
+    this.#last = now;
+    if (watched && this.#onScreen().some(([sheet]) => !sheet.shown)) this.#moved();
+  }
+
+  /** The share of a page's height, from `share` down, at which what was not seen begins; null if there is none. */
+  firstUnseen(sheet, share = 0) {
+    if (sheet.page.seen) return null;
+    const edge = EDGE / sheet.element.offsetHeight;
+    for (const [from, to] of sheet.covered.sort((a, b) => a[0] - b[0])) if (from <= Math.max(share + edge / 4, edge)) share = Math.max(share, to);
+    return share >= 1 - edge ? null : share;
+  }
+
+  /** Waits until what is on the screen is loaded and counts as seen, so that nobody is led past it. */
+  async settled() {
+    await Promise.all(this.#onScreen().map(([sheet]) => this.load(sheet)));
+    const counted = ([sheet, [from, to]]) => !sheet.shown || (this.firstUnseen(sheet, from) ?? 1) >= to - EDGE / sheet.element.offsetHeight;
+    for (let looks = 0; looks < 12 && !this.#onScreen().every(counted); looks += 1) await pause(LOOK / 4);
+  }
+}

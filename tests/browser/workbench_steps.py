@@ -1,0 +1,135 @@
+"""A redaction officer at the workbench, with the mouse or by keyboard alone."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from docx import Document
+from playwright.sync_api import Locator, Page
+
+from tests.browser.visitor import Visitor
+
+SENT = "The document was sent to the approver"
+_MOST_STEPS = 400
+_COUNT = """() => {
+    window.actions = 0;
+    for (const type of ['pointerdown', 'keydown'])
+        window.addEventListener(type, () => { window.actions += 1; }, true);
+}"""
+_SHOWN = """async () =>
+    (await fetch(`${document.getElementById('workbench').dataset.api}/workbench`)).json()"""
+_STAFF = (
+    ("Health visitor", "Sam Okafor"), ("Social worker", "Joanne Whitlock"),
+    ("School nurse", "Priya Raman"), ("Team manager", "Colin Hargreaves"),
+    ("Midwife", "Anita Kowalski"), ("Family support worker", "Gareth Pryce"),
+)  # fmt: skip
+_CONTACTS = (
+    "{job} {name} saw Tilly at home with Becky. The house was warm, with little food in it.",
+    "Tilly Doyle was not brought to her appointment. {job} {name} rang Ms Ashworth.",
+    "{job} {name} recorded that Liam Doyle had moved back in and that Kofi was unsettled.",
+    "{job} {name} visited 14 Larch Grove, found nobody in, and rang 07700 900417.",
+    "{job} {name} spoke to Margaret Ashworth, who was looking after Tilly for the week.",
+)
+_ANALYSIS = (
+    "The record does not show whether this information was shared with children's social care. "
+    "Practice guidance at the time expected a conversation with the safeguarding team within one "
+    "working day, and a written plan setting out who would do what.",
+    "The team was carrying two vacancies and caseloads were well above the recommended level. "
+    "Visits were allocated through a duty system, so that no single practitioner held the whole "
+    "picture of the family.",
+    "Staff who were interviewed said that they lacked confidence in challenging explanations and "
+    "did not know how to escalate a disagreement. Supervision took place, but was about tasks and "
+    "left little time for reflection.",
+)
+
+
+@dataclass(frozen=True)
+class Effort:
+    """Clicks and keystrokes as the browser counted them, page loads, and what they were for."""
+
+    actions: int
+    page_loads: int
+    proposals: int
+    pages: int
+
+
+def report(title: str = "Agency report and chronology") -> bytes:
+    """A Word file of nine pages on the story's family and six unregistered professionals."""
+    word, out = Document(), io.BytesIO()
+    word.add_heading(title, 1)
+    for number in range(36):
+        if not number % 6:
+            word.add_heading(f"Key practice episode {number // 6 + 1}", 2)
+        job, name = _STAFF[number % len(_STAFF)]
+        day = date(2025, 1, 24) + timedelta(days=17 * number)
+        contact = _CONTACTS[number % len(_CONTACTS)].format(job=job, name=name)
+        word.add_paragraph(f"{day:%d/%m/%Y}: {contact}")
+        for more in range(3 - number % 2):
+            word.add_paragraph(_ANALYSIS[(number + more) % len(_ANALYSIS)])
+    word.save(out)
+    return out.getvalue()
+
+
+def settle(page: Page) -> None:
+    """Wait until the workbench has opened and shows what it was asked for."""
+    page.locator("#workbench[data-ready] #workbench-pages:not([aria-busy])").wait_for()
+
+
+def saved(page: Page) -> None:
+    """Wait until Lockgate has confirmed every change."""
+    page.locator("#workbench[data-unsaved='0']").wait_for(state="attached")
+
+
+def offered(page: Page, key: str) -> Locator:
+    """The button of the card that this key stands for."""
+    return page.locator(f"#workbench-card button[data-key='{key}']")
+
+
+def _use(page: Page, button: Locator, key: str, *, keyboard: bool) -> None:
+    if keyboard:
+        page.keyboard.press(key)
+    else:
+        button.click()
+
+
+def decide_all(page: Page, *, keyboard: bool = False, keep: Sequence[str] = ()) -> None:
+    """Follow the workbench's lead to the end: keep these words, take out or cover all else."""
+    card = page.locator("#workbench-card")
+    for _ in range(_MOST_STEPS):
+        settle(page)
+        title = card.locator("h2").inner_text()
+        if title == "Ready to send":
+            return
+        if not card.locator("[data-state=open]").count():
+            _use(page, page.locator("#workbench-next"), "n", keyboard=keyboard)
+            continue
+        key = "a" if offered(page, "a").count() and not keep else "t"
+        key = "k" if any(words in title for words in keep) else key
+        _use(page, offered(page, key), key, keyboard=keyboard)
+    raise AssertionError(f"never ready: {page.inner_text('#workbench-progress')}")
+
+
+def send_on(page: Page, *, keyboard: bool = False) -> None:
+    """Send the document to the approver; with nothing left, Next leads to that button."""
+    send = page.locator("#workbench-send")
+    if keyboard and not send.evaluate("one => one === document.activeElement"):
+        page.keyboard.press("n")
+        page.locator("#workbench-send:focus").wait_for()
+    _use(page, send, "Enter", keyboard=keyboard)
+    page.get_by_role("heading", name=SENT).wait_for()
+
+
+def work_through(officer: Visitor, *, keyboard: bool = False) -> Effort:
+    """From the document's page: see every page, decide everything, and send it on."""
+    page, loads = officer.page, []
+    settle(page)
+    shown = page.evaluate(_SHOWN)
+    page.evaluate(_COUNT)
+    page.on("framenavigated", lambda frame: loads.append(frame.url))
+    decide_all(page, keyboard=keyboard)
+    send_on(page, keyboard=keyboard)
+    pages = sum(len(item["pages"]) for item in shown["items"])
+    return Effort(page.evaluate("window.actions"), len(loads), len(shown["marks"]), pages)
