@@ -10,6 +10,7 @@ import hashlib
 from collections.abc import Sequence
 from dataclasses import replace
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
     decisions_hash,
     require_other_person,
@@ -26,6 +27,7 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.domain.second_reading import Approval, SendBack
 from services.redaction.handlers.authorship import require_approvable
 from services.redaction.handlers.clearance import Clearance, require_clear
 from services.redaction.handlers.reviews import (
@@ -35,14 +37,18 @@ from services.redaction.handlers.reviews import (
     document_authors,
     unreadable,
 )
+from services.redaction.handlers.second_reading import copies_of
 from services.redaction.handlers.withdrawals import announce_submitted, withdraw_edition
 from services.redaction.handlers.withholding import withheld_hash
 from shared.domain.audience import Audience
-from shared.domain.errors import Conflict
+from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry, Vault
+
+NOTE = "redaction-sent-back-note"
+MAX_NOTE = 2000
 
 
 def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None:
@@ -63,6 +69,10 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
         review, state=ReviewState.SUBMITTED, submitted_by=person, submitted_at=clock.now()
     )
     uow.save(submitted)
+    for approval in uow.find(Approval, id=document, stands=True):
+        uow.save(replace(approval, stands=False))
+    for asked in uow.find(SendBack, id=document, answered=False):
+        uow.save(replace(asked, answered=True))
     announce_submitted(submitted, uow)
     _tell_stage(review, "submitted", uow)
 
@@ -90,6 +100,40 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
     _tell_stage(review, "sent-back", uow)
+
+
+def send_back_with_note(
+    document: str, note: str, *, person: str, uow: UnitOfWork, vault: Vault, clock: Clock
+) -> None:
+    """Send a document back with what is to be changed; the log says who did, never the note.
+
+    Raises Invalid ``note-too-long``, and as ``send_back`` does.
+    """
+    if len(note) > MAX_NOTE:
+        raise Invalid("note-too-long", f"Shorten the note to {MAX_NOTE:,} characters or fewer")
+    review = uow.get(Review, document)
+    send_back(document, uow=uow)
+    sealed = vault.seal_value(review.case, NOTE, note.encode()) if note else b""
+    sent = SendBack(document, review.case, sealed, person, clock.now())
+    if known := uow.find(SendBack, id=document):
+        uow.save(replace(sent, revision=known[0].revision))
+    else:
+        uow.add(sent)
+    entry = f"{document}.sent-back.{review.revision}.{_short(person)}"
+    facts: dict[str, str | int] = {"document": document, "by": person}
+    vault.log(LogEntry(entry, "review-sent-back", review.case, facts))
+
+
+def sent_back_note(
+    review: Review, uow: UnitOfWork, vault: Vault, *, answered: bool = False
+) -> str | None:
+    """What was asked for, while the document is back with the officer or once it is ``answered``.
+
+    None if it was not sent back; empty if without a note.
+    """
+    for sent in uow.find(SendBack, id=review.id, answered=answered):
+        return (sent.sealed_note and vault.open_value(sent.case, NOTE, sent.sealed_note)).decode()
+    return None
 
 
 def approve(
@@ -125,6 +169,7 @@ def approve(
             "The register changed after this document was read. It is being read again.",
         )
     answers = require_clear(clearance, audiences, uow)
+    _remember(review, audiences, uow, clock)
     made: list[str] = []
     for item in current_items(review, uow):
         if item.state != "read":
@@ -137,6 +182,24 @@ def approve(
     if made:
         _tell_stage(review, "approved", uow)
     return made
+
+
+def _remember(review: Review, audiences: Sequence[Audience], uow: UnitOfWork, clock: Clock) -> None:
+    """Keep for whom it is approved: these, and whoever has a copy by the same decisions."""
+    copies = copies_of(review, uow)
+    whom = tuple(sorted({*map(str, audiences), *copies.released, *copies.being_made}))
+    approval = Approval(
+        review.id,
+        review.case,
+        whom,
+        review.agency != PARTNERSHIP,
+        stands=True,
+        approved_at=clock.now(),
+    )
+    if known := uow.find(Approval, id=review.id):
+        uow.save(replace(approval, revision=known[0].revision))
+    else:
+        uow.add(approval)
 
 
 def _tell_stage(review: Review, stage: str, uow: UnitOfWork) -> None:

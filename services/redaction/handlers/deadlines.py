@@ -12,13 +12,10 @@ DUTIES = {"C5": "Rapid review to the Panel", "C10": "Local review published"}
 """The clocks that wait for redacted documents, by code."""
 
 
-def on_clock_changed(event: Event, uow: UnitOfWork) -> None:
+def on_deadline_changed(event: Event, uow: UnitOfWork) -> None:
     """Keep the newest that was heard of a clock, in whatever order it is heard."""
     body = event.body
-    if body["code"] not in DUTIES:
-        return
-    runs = body["due_on"] and body["state"] not in {"stopped", "not-started"}
-    due_on = date.fromisoformat(body["due_on"]) if runs else None
+    due_on = date.fromisoformat(body["due_on"]) if body["due_on"] else None
     heard = Deadline(body["clock"], event.case, body["code"], due_on, event.sequence)
     known = uow.find(Deadline, id=heard.id)
     if not known:
@@ -30,4 +27,5 @@ def on_clock_changed(event: Event, uow: UnitOfWork) -> None:
 def next_deadline(case: str, uow: UnitOfWork) -> tuple[date, str] | None:
     """The earliest day on which something is due, and what."""
     clocks = uow.find(Deadline, case=case)
-    return min(((one.due_on, DUTIES[one.code]) for one in clocks if one.due_on), default=None)
+    due = [(one.due_on, DUTIES.get(one.code, "Deadline")) for one in clocks if one.due_on]
+    return min(due, default=None)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.redaction.desk import Desk
-from services.redaction.domain.records import Review
+from services.redaction.domain.records import Item, Review
 from services.redaction.domain.spans import BY_HAND, Category
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import RAPID_REVIEW
@@ -59,3 +59,12 @@ def meant_for(desk: Desk, review: Review) -> list[str]:
     if title.purpose == RAPID_REVIEW:
         return [str(AudienceKind.PANEL), str(AudienceKind.PARTNER)]
     return [title.audience] if title.audience else []
+
+
+def files_named(items: Sequence[Item]) -> list[tuple[str, str]]:
+    """The files of a document that can be shared, by id: ``Main file``, ``Part 2``."""
+    return [
+        (one.id, "Main file" if one.path == "0" else f"Part {one.path[2:]}")
+        for one in items
+        if one.state == "read"
+    ]

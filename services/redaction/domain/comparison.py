@@ -1,0 +1,139 @@
+"""A source beside what recipients read of it, and where they read different things. No I/O."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.reading import Block, Reading
+from services.redaction.domain.records import Region
+from services.redaction.domain.spans import Replacement
+
+Range = tuple[int, int]
+
+
+@dataclass(frozen=True, slots=True)
+class Piece:
+    """A stretch of the source and what is read in its place.
+
+    ``kind`` is ``out`` where the two differ, ``kept`` for what was proposed and left, else empty.
+    """
+
+    source: str
+    result: str
+    kind: str = ""
+    differs: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """Words that recipients read differently: where they stand, and who reads what."""
+
+    words: str
+    places: tuple[Range, ...]
+    readings: tuple[tuple[str, tuple[str, ...]], ...]
+
+
+def merged(ranges: Iterable[Range]) -> list[Range]:
+    """Sorted, and those that overlap as one."""
+    made: list[Range] = []
+    for start, end in sorted(ranges):
+        if made and start < made[-1][1]:
+            made[-1] = (made[-1][0], max(end, made[-1][1]))
+        else:
+            made.append((start, end))
+    return made
+
+
+def _within(made: Sequence[Replacement], start: int, end: int) -> Iterator[Replacement]:
+    for at in range(bisect_right(made, start, key=lambda one: one.end), len(made)):
+        if made[at].start >= end:
+            return
+        yield made[at]
+
+
+def _read(text: str, made: Sequence[Replacement], start: int, end: int) -> str:
+    parts, at = [], start
+    for one in _within(made, start, end):
+        parts += [text[at : max(at, one.start)], one.text]
+        at = one.end
+    return "".join([*parts, text[at:end]])
+
+
+def differences(text: str, written: Mapping[str, Sequence[Replacement]]) -> list[Difference]:
+    """Where recipients read different things; equal places are one line, the longest first."""
+    sets = [set(made) for made in written.values()]
+    uncommon = set.union(*sets) - set.intersection(*sets) if sets else set()
+    found: dict[tuple[str, tuple[tuple[str, tuple[str, ...]], ...]], list[Range]] = {}
+    for start, end in merged((one.start, one.end) for one in uncommon):
+        readers: dict[str, tuple[str, ...]] = {}
+        for audience, made in written.items():
+            read = _read(text, made, start, end)
+            readers[read] = (*readers.get(read, ()), audience)
+        if len(readers) > 1:
+            found.setdefault((text[start:end], tuple(readers.items())), []).append((start, end))
+    lines = [Difference(words, tuple(places), read) for (words, read), places in found.items()]
+    return sorted(lines, key=lambda one: (-len(one.words.split()) // 5, -len(one.places)))
+
+
+def under_boxes(
+    reading: Reading, made: Sequence[Replacement], boxes: Iterable[Region]
+) -> list[Replacement]:
+    """The replacements with the words under each box gone, and its label in their place."""
+    covered = []
+    for box in boxes:
+        label = f"[{box.label.strip('[]') or 'Covered'}]"
+        covered += [
+            Replacement(word.start, word.end, label)
+            for word in reading.pages[box.page - 1].words
+            if box.x0 < word.x1 and word.x0 < box.x1 and box.y0 < word.y1 and word.y0 < box.y1
+        ]
+    labels, joined = {one.text for one in covered}, list[Replacement]()
+    for one in sorted([*made, *covered]):
+        last = joined[-1] if joined else None
+        same = last and one.text == last.text and one.text in labels
+        if last and (one.start < last.end or (same and reading.text[last.end : one.start] == " ")):
+            written = one.text if one.text in labels else last.text
+            joined[-1] = Replacement(last.start, max(last.end, one.end), written)
+        else:
+            joined.append(one)
+    return joined
+
+
+@dataclass(frozen=True, slots=True)
+class Sides:
+    """A text with what one recipient reads instead, what was kept, and where others differ."""
+
+    text: str
+    made: Sequence[Replacement]
+    kept: Sequence[Range]
+    differing: Covered
+
+    def cells(self, block: Block) -> list[list[Piece]]:
+        """A block in pieces; only a table's row has several cells."""
+        return [self._pieces(*cell) for cell in block.cells or ((block.start, block.end),)]
+
+    def _pieces(self, start: int, end: int) -> list[Piece]:
+        pieces, at = [], start
+        for one in _within(self.made, start, end):
+            first, last = max(one.start, start), min(one.end, end)
+            pieces += self._plain(at, first)
+            result = one.text if one.start >= start or one.text.startswith("[Withheld") else ""
+            differs = self.differing.touches(first, last)
+            pieces.append(Piece(self.text[first:last], result, "out", differs))
+            at = last
+        return pieces + self._plain(at, end)
+
+    def _plain(self, start: int, end: int) -> list[Piece]:
+        """What stands as it is; ``kept`` holds the proposals, whatever was decided of them."""
+        inside = [(max(a, start), min(b, end)) for a, b in self.kept if a < end and start < b]
+        edges = sorted({start, end, *(edge for one in inside for edge in one)})
+        return [
+            Piece(self.text[a:b], self.text[a:b], "kept", self.differing.touches(a, b))
+            if (a, b) in inside
+            else Piece(self.text[a:b], self.text[a:b])
+            for a, b in pairwise(edges)
+        ]

@@ -1,0 +1,206 @@
+"""The queue and the second reader's page."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+import pytest
+
+from services.redaction.domain.records import EditionState, ProposalState, Region
+from services.redaction.domain.second_reading import SendBack
+from services.redaction.handlers import proposals, withdrawals
+from shared.ports.source import BytesSource
+from shared.reader.released import released_picture
+from tests.builders.files import pdf_text
+from tests.plain_words import jargon_in, said
+from tests.unit.redaction.service.room import CASE, REGISTER
+from tests.unit.redaction.service.site import (
+    APPROVER,
+    OFFICER,
+    Browser,
+    Site,
+    make_site,
+    reading_site,
+    submitted,
+)
+from tests.unit.redaction.service.test_reader import ticked
+
+PLAIN = b"Amelia lives with Becky.\nAunt Carol came <b>twice</b>."
+PATH = "/documents/doc-1"
+PAGE = f"{PATH}/approval"
+BOTH = ["REVIEWER", "FAMILY:Mother"]
+
+
+@pytest.fixture
+def site(make_database, clock) -> Site:
+    """The service with its people and one case."""
+    return reading_site(make_database, clock)
+
+
+def seen_on(page: str) -> str:
+    """What the form says that the second reader was shown."""
+    return re.findall(r'name="seen" value="(\w+)"', page)[0]
+
+
+def send(who: Browser, path: str, action: str, status: int = 303, **form: object) -> str:
+    """Press a button of the second reader's page."""
+    page = f"{path}/approval"
+    return who.post(page, f"{path}/{action}", status, seen=seen_on(who.get(page)), **form)
+
+
+def queue(who: Browser) -> tuple[str, str]:
+    """The words of what waits, and of what is finished."""
+    waiting, _, finished = said(who.get("/")).partition("Finished: ")
+    return waiting, finished
+
+
+def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site: Site):
+    """Queue and document say the same at each step; a recipient who is dropped is not waited for."""
+    submitted(site, "doc-1", PLAIN)
+    approver = site.browser(APPROVER)
+    assert "Waits for approval" in queue(approver)[0]
+    send(approver, PATH, "approve", audience=BOTH)
+    assert "Released to 0 of 2" in queue(approver)[0]
+    site.work()
+    waiting, finished = queue(approver)
+    assert "Document 1" not in waiting
+    assert "Document 1 Released to 2 of 2" in finished
+    assert "Released to 2 of 2" in approver.get(PATH)
+    [mothers] = [one for one in site.editions("doc-1") if one.audience == "FAMILY:Mother"]
+    site.do(withdrawals.withdraw_edition, mothers, "register-changed")
+    assert "Needs approval again" in queue(approver)[0]
+    assert "Needs approval again" in approver.get(PATH)
+    assert ticked(approver.get(PAGE)) == BOTH
+    send(approver, PATH, "approve", audience="REVIEWER")
+    assert "Released to 1 of 1" in queue(approver)[1]
+
+
+def test_a_document_that_is_sent_on_again_needs_approval_though_its_copies_stand(site: Site):
+    """Approving the same decisions builds nothing and still finishes it."""
+    submitted(site, "doc-1", PLAIN)
+    approver = site.browser(APPROVER)
+    send(approver, PATH, "approve", audience="REVIEWER")
+    site.work()
+    send(approver, PATH, "send-back", note="Look again.")
+    site.submit("doc-1")
+    assert "Needs approval again" in queue(approver)[0]
+    assert "Still has an earlier copy" in approver.get(PAGE)
+    assert "Nothing new" in send(approver, PATH, "approve", audience="REVIEWER")
+    assert "Released to 1 of 1" in queue(approver)[1]
+
+
+def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(site: Site):
+    """The deadline goes when its clock stops."""
+    site.accept("doc-1", PLAIN)
+    site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
+    due = site.hear("deadline.changed", clock="clock-1", code="C5", due_on="2026-03-04")
+    officer, approver = site.browser(OFFICER), site.browser(APPROVER)
+    site.do(
+        proposals.decide, "doc-1", [site.proposals("doc-1")[-1].id], ProposalState.REJECTED,
+        person=OFFICER, clock=site.clock,
+    )  # fmt: skip
+    decided = sum(one != "open" for one in site.states("doc-1"))
+    waiting = queue(officer)[0]
+    assert "Rapid review to the Panel: due 4 March 2026 In 2 days" in waiting
+    assert "H-03 Health return DOCX" in waiting
+    assert (
+        f"1 Waits for decisions {decided} of 3 decided, 0 of 1 page seen No officer yet" in waiting
+    )
+    assert 'data-name="agy-1"' in officer.get("/")
+    officer.get(PATH)
+    assert "seen You" in queue(officer)[0]
+    assert f'data-name="{OFFICER}">An officer' in approver.get("/")
+    site.again(replace(due, sequence=2, body={**due.body, "due_on": ""}))
+    site.again(due)
+    assert "Rapid review" not in queue(officer)[0]
+
+
+def test_source_and_result_stand_side_by_side_for_any_recipient(site: Site):
+    """With where recipients differ; choosing another keeps ticks and note, and text stays text."""
+    submitted(site, "doc-1", PLAIN)
+    approver = site.browser(APPROVER)
+    page = approver.get(PAGE)
+    assert "Amelia lives with Becky . Becomes: [Child A] lives with [Mother] ." in said(page)
+    assert "1 difference between recipients" in page
+    assert "The same words Mother" in said(page)
+    assert "<b>twice" not in page
+    assert "No officer is on record as having been shown 1 page" in page
+    assert jargon_in(page) == []
+    asked = {"to-recipient": "FAMILY:Mother", "audience": "PANEL", "note": "Half a thought"}
+    page = send(approver, PATH, "approval", 200, **asked)
+    assert "Becomes: [Child A] lives with Becky ." in said(page)
+    assert ticked(page) == ["PANEL"]
+    assert "Half a thought" in page
+    assert not site.editions("doc-1")
+    assert 'id="approve"' not in site.browser(OFFICER).get(PAGE)
+
+
+def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site: Site):
+    """Nothing is approved while a question is open; after the last document comes the queue."""
+    submitted(site, "doc-1", b"Amelia is the youngest of four.")
+    second = submitted(site, "doc-2", PLAIN)
+    approver = site.browser(APPROVER)
+    assert ticked(approver.get(PAGE)) == []
+    page = send(approver, PATH, "approve", 409, audience=BOTH)
+    reasons = dict.fromkeys(re.findall(r'name="(reason-\w+)"', page), "already-public")
+    assert reasons
+    assert not site.editions("doc-1")
+    page = send(approver, PATH, "approve", audience=BOTH, **reasons)
+    assert "Document 1 was approved. 2 copies are being built" in page
+    assert "Second reading of Document 2" in page
+    assert ticked(page) == BOTH
+    assert "<title>Redaction" in send(approver, second, "approve", audience=BOTH)
+
+
+def test_a_note_reaches_the_officer_and_the_second_reader_sees_what_changed(site: Site):
+    """The note is sealed and off the log; a page that was open meanwhile approves nothing."""
+    submitted(site, "doc-1", PLAIN)
+    approver, officer = site.browser(APPROVER), site.browser(OFFICER)
+    first = approver.get(PAGE)
+    assert "Since your last look" not in first
+    assert "Say what the officer should" in send(approver, PATH, "send-back", 422, note=" ")
+    assert "y" * 2001 in send(approver, PATH, "send-back", 422, note="y" * 2001)
+    assert "was sent back" in send(approver, PATH, "send-back", note="Take out <i>lives</i>.")
+    assert "Take out &lt;i&gt;lives" in officer.get(PATH)
+    assert "Sent back." in queue(officer)[0]
+    [entry] = site.vault.logged("review-sent-back")
+    assert dict(entry.facts) == {"document": "doc-1", "by": APPROVER}
+    with site.units() as uow:
+        assert b"lives" not in uow.get(SendBack, "doc-1").sealed_note
+    site.add_words("doc-1", "lives")
+    carol = max(site.proposals("doc-1"), key=lambda one: one.start)
+    officer.post(PATH, f"{PATH}/decide", decision="rejected:one", proposal=carol.id)
+    site.submit("doc-1")
+    assert "&lt;i&gt;" not in officer.get(PATH)
+    page = approver.post(PAGE, f"{PATH}/approve", 409, seen=seen_on(first), audience="REVIEWER")
+    assert "changed while you were reading" in page
+    assert not site.editions("doc-1")
+    for words in (said(page), said(approver.get(PAGE))):
+        assert "Now taken out as Place 1 (page 1): Amelia lives with" in words
+        assert re.search(r"No longer taken out as Person[ \d]* \(page 1\):[^:]* Aunt Carol", words)
+        assert "Take out <i>lives</i>." in words
+
+
+@pytest.mark.slow
+def test_the_preview_is_the_file_that_leaves(make_database, clock, without_ocr):
+    """A covered signature reads as its label, and the picture is that of the released page."""
+    site = make_site(make_database, clock)
+    site.open_case(REGISTER)
+    site.accept("doc-1", pdf_text([["Amelia was seen."]] * 5 + [["WIV"]]))
+    [item] = site.items("doc-1")
+    box = Region(proposals.new_region_id(), item.id, "doc-1", CASE, 6, 5.0, 5.0, 500.0, 400.0,
+                 "Signature", OFFICER, clock.now())  # fmt: skip
+    site.do(proposals.draw_region, box)
+    officer = site.browser(OFFICER)
+    page = officer.get(f"{PATH}/preview?part=2")
+    assert "[Signature]" in page
+    assert "WIV" not in page
+    address = f"{PATH}/preview/{item.id}/pages/6.png?audience=REVIEWER"
+    assert address in page
+    site.through("doc-1")
+    assert "WIV Becomes: [Signature]" in said(site.browser(APPROVER).get(PAGE))
+    [edition] = site.editions("doc-1", EditionState.PROVED)
+    left = released_picture(site.sandbox, BytesSource(site.opened(edition)), 6)
+    assert officer.client.get(address).data == left
+    officer.get(address.replace("/6.png", "/7.png"), 404)
