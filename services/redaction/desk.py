@@ -28,6 +28,7 @@ from services.redaction.handlers import (
     approvals,
     clearance,
     editions,
+    page_views,
     proposals,
     registers,
     strangers,
@@ -345,9 +346,11 @@ class Desk:
 
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:
-        """Hand a decided document to the approver."""
+        """Hand a decided document to the approver; in a browser, once every page was shown."""
         with self._change() as uow:
             approvals.submit(document, person=identity().actor, uow=uow, clock=self.clock)
+            if identity().by_cookie:
+                page_views.require_seen(document, uow)
 
     def send_back(self, document: str) -> None:
         """Open a submitted document for decisions again."""
