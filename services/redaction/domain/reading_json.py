@@ -15,7 +15,7 @@ from services.redaction.domain.reading import (
     Reading,
     Spot,
     SpotKind,
-    Word,
+    Words,
 )
 
 
@@ -53,5 +53,5 @@ def _block(raw: dict[str, Any]) -> Block:
 
 
 def _page(raw: dict[str, Any]) -> Page:
-    words = tuple(map(Word._make, raw["words"]))
+    words = Words.of_columns(zip(*raw["words"], strict=True))
     return Page(**{**raw, "source": PageSource(raw["source"]), "words": words})
