@@ -2,7 +2,9 @@
 
 ``{"task": "text", "type": t, "screen": n}`` emits one object: that screen, from the tags of a PDF
 or the rows of a workbook or CSV. ``{"task": "picture", "page": n}`` emits that page as a PNG, or
-nothing if there is no such page. It reads what Lockgate builds, and no other kind of file.
+nothing if there is no such page; a ``watermark`` is drawn into it. ``{"task": "pages", "type": t,
+"first": n, "last": m, "words": bool}`` emits an object for each of these pages (``last`` 0: to the
+end). It reads what Lockgate builds, and no other kind of file.
 """
 
 from __future__ import annotations
@@ -20,8 +22,10 @@ import pypdfium2.raw as pdfium
 
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 from shared.reader.screens import PAGES_AT_ONCE, Passage, Screen, Section, screen_of
+from shared.reader.watermark import watermarked
 
 _ROWS_AT_ONCE = 200
+_ROWS_TO_A_PAGE = 40
 _LONGEST_SIDE = 1400  # pixels
 _HYPHEN_AT_THE_END = {"\x02": "-", "\ufffe": "-"}  # as pdfium gives one that ends a line
 _WRAPS_AFTER = (" ", "-", "/", "\u2013", "\u2014")
@@ -32,21 +36,57 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Emit the screen or the picture. Raises ProgramRefusal ``file-damaged``."""
     try:
         if request["task"] == "picture":
-            _picture(pypdfium2.PdfDocument(source.file()), request["page"], emit)
+            _picture(pypdfium2.PdfDocument(source.file()), request, emit)
+        elif request["task"] == "pages":
+            _pages(request, source, emit)
         elif request["type"] == "pdf":
             emit(asdict(_of_pdf(pypdfium2.PdfDocument(source.file()), request["screen"])))
         else:
-            rows = _workbook_rows(source) if request["type"] == "xlsx" else _csv_rows(source)
-            emit(asdict(_of_rows(list(rows), request["screen"])))
+            emit(asdict(_of_rows(_rows(request, source), request["screen"])))
     except pypdfium2.PdfiumError as error:
         raise ProgramRefusal("file-damaged") from error
 
 
-def _picture(document: Any, number: int, emit: Emit) -> None:
-    if 1 <= number <= len(document):
-        page, out = document[number - 1], io.BytesIO()
-        page.render(scale=_LONGEST_SIDE / max(page.get_size())).to_pil().save(out, "PNG")
+def _picture(document: Any, request: Mapping[str, Any], emit: Emit) -> None:
+    if 1 <= request["page"] <= len(document):
+        page, out = document[request["page"] - 1], io.BytesIO()
+        picture = page.render(scale=_LONGEST_SIDE / max(page.get_size())).to_pil()
+        if request.get("watermark"):
+            picture = watermarked(picture, request["watermark"])
+        picture.save(out, "PNG", compress_level=3)
         emit(out.getvalue())
+
+
+def _pages(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
+    def numbers(count: int) -> range:
+        return range(request["first"], min(request["last"] or count, count) + 1)
+
+    if request["type"] != "pdf":
+        rows = _rows(request, source)
+        heads, count = _heads(rows), screen_of(1, len(rows), _ROWS_TO_A_PAGE)[1]
+        for number in numbers(count):
+            passages = _headed(rows, heads, screen_of(number, len(rows), _ROWS_TO_A_PAGE)[2])
+            emit({"count": count, "section": asdict(Section(number, passages))})
+        return
+    document = pypdfium2.PdfDocument(source.file())
+    for number in numbers(len(document)):
+        page = document[number - 1]
+        section = asdict(_section(page, number))
+        words = list(_words(page)) if request["words"] else []
+        emit({"count": len(document), "section": section, "size": page.get_size(), "words": words})
+        page.close()
+
+
+def _words(page: Any) -> Iterator[tuple[str, float, float, float, float]]:
+    """Each word and its box, in points from the top left."""
+    text, height = page.get_textpage(), page.get_height()
+    letters = "".join(chr(pdfium.FPDFText_GetUnicode(text, at)) for at in range(text.count_chars()))
+    for word in re.finditer(r"[^\s\x02\ufffe]+[\x02\ufffe]?", letters):
+        left, low, _, high = text.get_charbox(word.start(), loose=True)
+        right = text.get_charbox(word.end() - 1, loose=True)[2]
+        said = _whole(word[0].translate(str.maketrans(_HYPHEN_AT_THE_END)))
+        if right > left and high > low:
+            yield said, left, height - high, right, height - low
 
 
 def _of_pdf(document: Any, asked: int) -> Screen:
@@ -153,15 +193,24 @@ def _tag(element: Any) -> str:
     return room.raw.decode("utf-16-le").rstrip("\x00")
 
 
+def _rows(request: Mapping[str, Any], source: ProgramSource) -> list[Passage]:
+    return list(_workbook_rows(source) if request["type"] == "xlsx" else _csv_rows(source))
+
+
 def _of_rows(rows: list[Passage], asked: int) -> Screen:
     number, count, wanted = screen_of(asked, len(rows), _ROWS_AT_ONCE)
+    return Screen(number, count, (Section(0, _headed(rows, _heads(rows), wanted)),))
+
+
+def _heads(rows: list[Passage]) -> list[int]:
+    return [at for at, one in enumerate(rows) if one.kind == "head-row"]
+
+
+def _headed(rows: list[Passage], heads: list[int], wanted: range) -> tuple[Passage, ...]:
+    """These rows, under the headings that their table had further up."""
     shown = rows[wanted.start : wanted.stop]
-    heads = [
-        one
-        for one in rows[: wanted.start]
-        if one.kind == "head-row" and one.table == shown[0].table
-    ]
-    return Screen(number, count, (Section(0, (*heads, *shown)),))
+    above = [rows[at] for at in heads if at < wanted.start and rows[at].table == shown[0].table]
+    return (*above, *shown)
 
 
 def _csv_rows(source: ProgramSource) -> Iterator[Passage]:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Generator
 from typing import Any
 
 from shared.domain.errors import Invalid
 from shared.domain.refusals import refusal_message
 from shared.ports.sandbox import Limits, Sandbox
 from shared.ports.source import Source
+from shared.reader.pages import Box, Page
 from shared.reader.screens import KINDS, Passage, Screen, Section
 
 PROGRAM = "shared.reader.program"
@@ -38,9 +40,47 @@ def _section(untrusted: Any) -> Section:
     return Section(int(untrusted["page"]), passages, bool(untrusted["picture"]))
 
 
-def released_picture(sandbox: Sandbox, source: Source, page: int) -> bytes:
+def released_pages(
+    sandbox: Sandbox,
+    source: Source,
+    file_type: str,
+    first: int,
+    last: int = 0,
+    *,
+    words: bool = False,
+) -> Generator[Page, None, None]:
+    """The pages from ``first`` to ``last`` or the end, as they are read; raises as the sandbox."""
+    request = {"task": "pages", "type": file_type, "first": first, "last": last, "words": words}
+    for number, untrusted in enumerate(sandbox.run(PROGRAM, request, source, _LIMITS), start=first):
+        page = _page(untrusted)
+        if not number == page.number <= page.count:
+            raise _crash()
+        yield page
+
+
+def released_page(
+    sandbox: Sandbox, source: Source, file_type: str, number: int, *, words: bool = False
+) -> Page:
+    """One of them; raises Invalid ``page-missing`` too."""
+    found = list(released_pages(sandbox, source, file_type, number, number, words=words))
+    if not found:
+        raise Invalid("page-missing", "There is no such page.")
+    return found[0]
+
+
+def _page(untrusted: Any) -> Page:
+    try:
+        width, height = map(float, untrusted.get("size", (0, 0)))
+        words = tuple(Box(str(text), *map(float, box)) for text, *box in untrusted.get("words", ()))
+        return Page(int(untrusted["count"]), _section(untrusted["section"]), width, height, words)
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
+        raise _crash() from error
+
+
+def released_picture(sandbox: Sandbox, source: Source, page: int, watermark: str = "") -> bytes:
     """One page of a PDF as a PNG. Raises Invalid ``page-missing``, and as the sandbox does."""
-    untrusted = list(sandbox.run(PROGRAM, {"task": "picture", "page": page}, source, _LIMITS))
+    request = {"task": "picture", "page": page, "watermark": watermark}
+    untrusted = list(sandbox.run(PROGRAM, request, source, _LIMITS))
     if not untrusted:
         raise Invalid("page-missing", "There is no such page.")
     if not isinstance(untrusted[0], bytes) or not untrusted[0].startswith(_PNG):

@@ -52,7 +52,12 @@ class Screen:
 
     def pieces(self, text: str) -> list[str]:
         """A text cut at its labels, such as ``[Child A]``: every second piece is one."""
-        return _LABEL.split(text) if self.redacted else [text]
+        return label_pieces(text) if self.redacted else [text]
+
+
+def label_pieces(text: str) -> list[str]:
+    """Released text cut at its labels."""
+    return _LABEL.split(text)
 
 
 def screen_of(asked: int, things: int, at_once: int) -> tuple[int, int, range]:

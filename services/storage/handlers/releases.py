@@ -32,6 +32,7 @@ from services.storage.domain.releases import (
     receives,
     releasable,
 )
+from services.storage.handlers import search_index
 from services.storage.sealing import case_keys
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release, recall_one
@@ -147,6 +148,7 @@ def _set_items(
         if item.state is ItemState.ACTIVE and item.edition not in kept:
             uow.save(replace(item, state=ItemState.WITHDRAWN))
             _log_item(release, item, "release.item-removed", uow, log)
+            search_index.forget(item.edition, uow)
     known = {item.edition for item in items}
     joining = [edition for edition in wanted if edition.id not in known]
     last = max((item.number for item in items), default=0)
@@ -154,6 +156,7 @@ def _set_items(
         item = _item(release, edition, number, now)
         uow.add(item)
         _log_item(release, item, "release.item-added", uow, log)
+        search_index.queue(edition.id, edition.case, uow)
     return bool(joining)
 
 

@@ -11,10 +11,13 @@ from flask_smorest import Blueprint
 from services.storage.domain.records import Job
 from services.storage.handlers.logbook import Line
 from services.storage.handlers.reading import ReleaseView
+from services.storage.web import reader_api
 from services.storage.web.desk import Desk
 from services.storage.web.downloads import send
 from services.storage.web.key_desk import JobSchema, KeyDesk, KeysSchema, StartSchema
+from services.storage.web.reader import Reader
 from services.storage.web.schemas import (
+    DownloadsSchema,
     ExpirySchema,
     LineSchema,
     ProofQuery,
@@ -37,6 +40,7 @@ def blueprint(desk: Desk, seen: SeenDesk) -> Blueprint:
     """Every API route of the service."""
     api = Blueprint("library_api", __name__, url_prefix="/api/v1")
     _reading_routes(api, desk)
+    reader_api.add(api, Reader(desk))
     _managing_routes(api, desk)
     _log_routes(api, desk)
     _seen_routes(api, seen)
@@ -89,6 +93,14 @@ def _managing_routes(api: Any, desk: Desk) -> None:
     def set_expiry(sent: dict[str, datetime], release: str) -> None:
         """Set when a release ends; one that has ended opens again."""
         desk.change_expiry(release, sent["expires_at"], identity().actor)
+
+    @api.put("/releases/<release>/downloads")
+    @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
+    @api.arguments(DownloadsSchema)
+    @api.response(204)
+    def set_downloads(sent: dict[str, bool], release: str) -> None:
+        """Allow or stop downloading. Reading in the browser goes on."""
+        desk.allow_downloads(release, identity().actor, allow=sent["allowed"])
 
     @api.post("/releases/<release>/reopen")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))

@@ -12,14 +12,21 @@ from datetime import datetime
 from typing import TypeVar
 
 from services.storage.domain.records import CaseFact, RecipientKey, Release, ReleaseItem
-from services.storage.handlers import logbook, lookup, reading, recipient_keys, releases
+from services.storage.handlers import (
+    download_rules,
+    logbook,
+    lookup,
+    reading,
+    recipient_keys,
+    releases,
+)
 from services.storage.handlers.logbook import Line, Question
 from services.storage.handlers.reading import ReleaseView
 from services.storage.transparency.log import Log
 from services.storage.web.bundles import bundle
 from services.storage.web.downloads import Sent, watched
 from services.storage.web.packaging import Packaging, package_name
-from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
+from shared.domain.errors import Conflict, Refused, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Subject, Target
 from shared.ports.clock import Clock
@@ -28,8 +35,7 @@ from shared.ports.sandbox import Sandbox
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext, Vault
-from shared.reader.released import TYPES, released_picture, released_screen
-from shared.reader.screens import Screen
+from shared.reader.released import TYPES
 
 T = TypeVar("T")
 BUNDLE = "bundle.zip"
@@ -50,12 +56,12 @@ class Desk:
 
     def release_target(self, release_id: str) -> Target:
         """Whose release it is; raises Invalid ``release-missing``."""
-        release = self._read(lambda uow: uow.get(Release, release_id))
+        release = self.read(lambda uow: uow.get(Release, release_id))
         return Target(case=release.case, people=frozenset({release.person}))
 
     def releases_of(self, person: str, case: str = "") -> list[ReleaseView]:
         """Everything released to a person, newest first; for a guest, in their one ``case``."""
-        own = self._read(lambda uow: reading.releases_of_person(person, uow=uow, clock=self.clock))
+        own = self.read(lambda uow: reading.releases_of_person(person, uow=uow, clock=self.clock))
         return [view for view in own if case in {"", view.release.case}]
 
     def releases_of_cases(self, may: Callable[[str], bool]) -> list[ReleaseView]:
@@ -70,19 +76,19 @@ class Desk:
                 for view in reading.releases_of_case(case, uow=uow, clock=self.clock)
             ]
 
-        return self._read(work)
+        return self.read(work)
 
     def release(self, release_id: str) -> ReleaseView:
         """One release, for its manager; raises Invalid ``release-missing``."""
-        return self._read(lambda uow: reading.release_view(release_id, uow=uow, clock=self.clock))
+        return self.read(lambda uow: reading.release_view(release_id, uow=uow, clock=self.clock))
 
     def recall(self, release_id: str, reason: str, actor: str) -> None:
         """Recall a release; see ``releases.recall``."""
-        self._write(lambda uow: releases.recall(release_id, reason, actor, uow=uow, log=self.log))
+        self.write(lambda uow: releases.recall(release_id, reason, actor, uow=uow, log=self.log))
 
     def change_expiry(self, release_id: str, expires_at: datetime, actor: str) -> None:
         """Set when a release ends; see ``releases.change_expiry``."""
-        self._write(
+        self.write(
             lambda uow: releases.change_expiry(
                 release_id, expires_at, actor, uow=uow, log=self.log, clock=self.clock
             )
@@ -90,9 +96,17 @@ class Desk:
 
     def reopen(self, release_id: str, expires_at: datetime, actor: str) -> None:
         """Open a recalled release again; see ``releases.reopen``."""
-        self._write(
+        self.write(
             lambda uow: releases.reopen(
                 release_id, expires_at, actor, uow=uow, log=self.log, clock=self.clock
+            )
+        )
+
+    def allow_downloads(self, release_id: str, actor: str, *, allow: bool) -> None:
+        """Say whether one release may be downloaded."""
+        self.write(
+            lambda uow: download_rules.set_for_release(
+                release_id, actor, allow=allow, uow=uow, log=self.log
             )
         )
 
@@ -100,7 +114,7 @@ class Desk:
 
     def newest_key(self, person: str) -> RecipientKey | None:
         """The public key that a person gave last."""
-        return self._read(lambda uow: recipient_keys.newest_key(person, uow=uow))
+        return self.read(lambda uow: recipient_keys.newest_key(person, uow=uow))
 
     def keys_of(self, release: Release) -> tuple[RecipientKey | None, bool]:
         """The key that a release is sealed to, and whether another one waits for confirmation."""
@@ -110,11 +124,11 @@ class Desk:
             waits = newest is not None and newest.id != release.recipient_key
             return recipient_keys.key_of(release, uow=uow), waits
 
-        return self._read(work)
+        return self.read(work)
 
     def register_key(self, person: str, text: str) -> RecipientKey:
         """Keep a person's public key; see ``recipient_keys.register``."""
-        return self._write(
+        return self.write(
             lambda uow: recipient_keys.register(
                 person, text, uow=uow, log=self.log, clock=self.clock
             )
@@ -122,26 +136,41 @@ class Desk:
 
     def confirm_key(self, release_id: str, typed: str, actor: str) -> None:
         """Seal a release to its recipient's newest key; see ``recipient_keys.confirm``."""
-        self._write(
+        self.write(
             lambda uow: recipient_keys.confirm(release_id, typed, actor, uow=uow, log=self.log)
         )
 
     def remove_key(self, release_id: str, actor: str) -> None:
         """Seal a release to no key any more; see ``recipient_keys.remove``."""
-        self._write(lambda uow: recipient_keys.remove(release_id, actor, uow=uow, log=self.log))
+        self.write(lambda uow: recipient_keys.remove(release_id, actor, uow=uow, log=self.log))
 
     # --- reading --------------------------------------------------------------------------------
 
     def readable(self, release_id: str, subject: Subject) -> ReleaseView:
         """A release that its recipient may read now; see ``reading.readable_release``."""
-        return self._read(
+        return self.read(
             lambda uow: reading.readable_release(release_id, subject, uow=uow, clock=self.clock)
         )
+
+    def own(self, release_id: str, subject: Subject) -> ReleaseView:
+        """A release for its recipient, also when it is closed; see ``reading.own_release``."""
+        return self.read(
+            lambda uow: reading.own_release(release_id, subject, uow=uow, clock=self.clock)
+        )
+
+    def _downloadable(self, release_id: str, subject: Subject) -> ReleaseView:
+        view = self.readable(release_id, subject)
+        if not view.downloads:
+            raise Refused(
+                "download-not-allowed",
+                "These documents can be read in the browser, but not downloaded.",
+            )
+        return view
 
     def open_item(
         self, release_id: str, item_id: str, subject: Subject
     ) -> tuple[ReleaseItem, Source]:
-        """One file, checked and on record; see ``reading.readable_item``."""
+        """One file, checked and on record; Refused ``download-not-allowed`` where it is not."""
         item, context = self._readable_item(release_id, item_id, subject)
         return item, self.vault.open(item.object, context, Actor(subject.person, RELEASE_READ))
 
@@ -159,33 +188,9 @@ class Desk:
         """Whether a file opens as a web page. What is sealed to a key never leaves in the clear."""
         return self.sandbox is not None and not release.recipient_key and item.file_type in TYPES
 
-    def screen(self, release_id: str, item_id: str, subject: Subject, number: int) -> Screen:
-        """One screen of a file, made from the released bytes; checked and on record as a download.
-
-        Raises Refused ``download-only`` for a file that is not shown.
-        """
-        sandbox, item = self._shown(release_id, item_id, subject)
-        source = self.open_item(release_id, item_id, subject)[1]
-        return released_screen(sandbox, source, item.file_type, number)
-
-    def picture(self, release_id: str, item_id: str, subject: Subject, page: int) -> bytes:
-        """One page of a PDF as a PNG; raises as ``screen``, and Invalid ``page-missing``."""
-        sandbox, item = self._shown(release_id, item_id, subject)
-        if item.file_type != "pdf":
-            raise Invalid("page-missing", "There is no such page.")
-        return released_picture(sandbox, self.open_item(release_id, item_id, subject)[1], page)
-
-    def _shown(
-        self, release_id: str, item_id: str, subject: Subject
-    ) -> tuple[Sandbox, ReleaseItem]:
-        item, _ = self._readable_item(release_id, item_id, subject)
-        if self.sandbox is None or not self.shows(self.readable(release_id, subject).release, item):
-            raise Refused("download-only", "This document can only be downloaded.")
-        return self.sandbox, item
-
     def everything(self, release_id: str, subject: Subject) -> Sent:
         """All files of a release as a ZIP, or as a package where it is sealed to a key."""
-        items = self.readable(release_id, subject).items
+        items = self._downloadable(release_id, subject).items
         sealed = self._sealed(release_id, subject, BUNDLE, items)
         return sealed or Sent(BUNDLE, self.bundle(release_id, subject))
 
@@ -194,7 +199,7 @@ class Desk:
     ) -> Sent | None:
         """These files as a package for the key that the release is sealed to; None without one."""
         view = self.readable(release_id, subject)
-        key = self._read(lambda uow: recipient_keys.key_of(view.release, uow=uow))
+        key = self.read(lambda uow: recipient_keys.key_of(view.release, uow=uow))
         if key is None:
             return None
         content = self.bundle(release_id, subject, items)
@@ -208,7 +213,7 @@ class Desk:
         self, release_id: str, subject: Subject, items: Sequence[ReleaseItem] | None = None
     ) -> Iterator[bytes]:
         """Files of a release, or all, as a ZIP; each is checked again as its turn comes."""
-        view = self.readable(release_id, subject)
+        view = self._downloadable(release_id, subject)
 
         def edition(item: ReleaseItem) -> Source:
             return self.open_item(release_id, item.id, subject)[1]
@@ -220,32 +225,31 @@ class Desk:
 
         taken = view.items if items is None else items
         made = bundle(view.reference, view.release.audience, taken, edition, certificate)
-        return watched(made, lambda: self.readable(release_id, subject))
+        return watched(made, lambda: self._downloadable(release_id, subject))
 
     def _readable_item(
         self, release_id: str, item_id: str, subject: Subject
     ) -> tuple[ReleaseItem, ObjectContext]:
-        return self._read(
-            lambda uow: reading.readable_item(
-                release_id, item_id, subject, uow=uow, clock=self.clock
-            )
-        )
+        """A file that may be downloaded now, and what it is sealed as."""
+        view = self._downloadable(release_id, subject)
+        item = view.item(item_id)
+        return item, reading.edition_context(view.release, item)
 
     # --- the log --------------------------------------------------------------------------------
 
     def ask(self, question: Question, limit: int = 0) -> list[Line]:
         """Entries of the log, newest first."""
-        return self._read(lambda uow: logbook.answer(question, uow=uow, limit=limit))
+        return self.read(lambda uow: logbook.answer(question, uow=uow, limit=limit))
 
     def by_names(self, question: Question, called: Callable[[str], str]) -> lookup.Found:
         """The question with its typed reference and name looked up; see ``lookup``."""
-        documents = self._read(lambda uow: lookup.documents_meant(question, uow=uow))
-        known = self._read(lookup.everybody) if question.actor else []
+        documents = self.read(lambda uow: lookup.documents_meant(question, uow=uow))
+        known = self.read(lookup.everybody) if question.actor else []
         return lookup.found(question, documents, known, called)
 
     def titles(self, lines: Sequence[Line]) -> dict[str, str]:
         """What the documents of these entries are called, by the id that an entry has."""
-        return self._read(lambda uow: lookup.titles_in(lines, uow=uow))
+        return self.read(lambda uow: lookup.titles_in(lines, uow=uow))
 
     def export(self, question: Question, actor: str) -> Iterator[str]:
         """Entries of the log as CSV; that they were taken out is on the log itself."""
@@ -256,29 +260,30 @@ class Desk:
 
     def checkpoint(self) -> str:
         """The log's present signed checkpoint."""
-        return self._read(self.log.checkpoint)
+        return self.read(self.log.checkpoint)
 
     def inclusion(self, index: int, size: int) -> tuple[bytes, ...]:
         """An inclusion proof; raises Invalid ``log-range``."""
-        return self._read(lambda uow: self.log.inclusion(uow, index, size))
+        return self.read(lambda uow: self.log.inclusion(uow, index, size))
 
     def consistency(self, old: int, new: int) -> tuple[bytes, ...]:
         """A consistency proof; raises Invalid ``log-range``."""
-        return self._read(lambda uow: self.log.consistency(uow, old, new))
+        return self.read(lambda uow: self.log.consistency(uow, old, new))
 
     def cases(self) -> list[CaseFact]:
         """Every case heard of, by reference."""
-        return self._read(lambda uow: uow.find(CaseFact, order_by="reference"))
+        return self.read(lambda uow: uow.find(CaseFact, order_by="reference"))
 
     def expire(self) -> None:
         """Mark every release whose time is over."""
-        self._write(lambda uow: releases.expire(uow=uow, log=self.log, clock=self.clock))
+        self.write(lambda uow: releases.expire(uow=uow, log=self.log, clock=self.clock))
 
-    def _read(self, work: Callable[[UnitOfWork], T]) -> T:
+    def read(self, work: Callable[[UnitOfWork], T]) -> T:
+        """Run in a unit of work that changes nothing."""
         with self.units() as uow:
             return work(uow)
 
-    def _write(self, work: Callable[[UnitOfWork], T]) -> T:
+    def write(self, work: Callable[[UnitOfWork], T]) -> T:
         """Run and commit; what lost a race against another writer may be tried again."""
         try:
             with self.units() as uow:

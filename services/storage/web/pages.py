@@ -10,12 +10,21 @@ from typing import Any
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
-from services.storage.domain.records import ReleaseState
+from services.storage.domain.records import CaseFact, Release, ReleaseState
 from services.storage.domain.releases import EMERGENCY, MANAGER_REASONS
+from services.storage.handlers import corrections, download_rules
 from services.storage.transparency.publishing import Publisher
+from services.storage.web import reader_pages
 from services.storage.web.desk import Desk
 from services.storage.web.downloads import download, send
-from services.storage.web.schemas import LastDayForm, QuestionSchema, RecallSchema, to_question
+from services.storage.web.reader import Reader
+from services.storage.web.schemas import (
+    DownloadsSchema,
+    LastDayForm,
+    QuestionSchema,
+    RecallSchema,
+    to_question,
+)
 from services.storage.web.words import (
     KINDS,
     REASONS,
@@ -28,7 +37,6 @@ from shared.domain.calendar import end_of_day
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.domain.purposes import purpose_called
-from shared.reader.screens import number_in
 from shared.web.forms import Form, read_form
 from shared.web.guard import guarded, identity, may, subject
 
@@ -46,7 +54,9 @@ def blueprint(
     pages.add_app_template_filter(object_called)
     pages.add_app_template_filter(purpose_called)
     _bundle_pages(pages, desk)
+    reader_pages.add(pages, Reader(desk, called))
     _release_pages(pages, desk)
+    _download_pages(pages, desk)
     _log_pages(pages, desk, called, publisher)
     return pages
 
@@ -55,39 +65,15 @@ def blueprint(
 
 
 def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
+    @pages.app_template_global()
+    def being_corrected(release: Release) -> int:
+        return desk.read(lambda uow: corrections.being_corrected(release.id, uow))
+
     @pages.get("/")
     @guarded(Action.OWN_BUNDLES)
     def bundles() -> str:
         found = desk.releases_of(identity().actor, subject().bound_to)
         return render_template("library/bundles.html", bundles=found, shows=desk.shows)
-
-    @pages.get("/bundles/<release>")
-    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
-    def bundle(release: str) -> str:
-        view = desk.readable(release, subject())
-        back = url_for("library.bundles")
-        return render_template("library/bundle.html", bundle=view, shows=desk.shows, back=back)
-
-    @pages.get("/bundles/<release>/read/<item>")
-    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
-    def read(release: str, item: str) -> str:
-        view = desk.readable(release, subject())
-        screen = desk.screen(release, item, subject(), number_in(request.args.get("part", "")))
-        here: dict[str, Any] = {"release": release, "item": item}
-        return render_template(
-            "library/read.html",
-            bundle=view,
-            item=next(one for one in view.items if one.id == item),
-            screen=screen,
-            address=lambda part: url_for("library.read", part=part, **here),
-            picture=lambda page: url_for("library.picture", page=page, **here),
-            back=url_for("library.bundle", release=release),
-        )
-
-    @pages.get("/bundles/<release>/read/<item>/pages/<int:page>.png")
-    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
-    def picture(release: str, item: str, page: int) -> Response:
-        return Response(desk.picture(release, item, subject(), page), mimetype="image/png")
 
     @pages.get("/bundles/<release>/files/<item>")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]), file=True)
@@ -108,7 +94,10 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.OWN_ACCOUNT)
     def releases() -> str:
         found = desk.releases_of_cases(_manages)
-        return render_template("library/releases.html", releases=found, reasons=REASONS)
+        cases = [case for case in desk.cases() if _manages(case.id)]
+        return render_template(
+            "library/releases.html", releases=found, reasons=REASONS, cases=cases
+        )
 
     @pages.get("/releases/<release>")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
@@ -149,6 +138,38 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
         except Invalid as error:
             return _manage(desk, release, _day_errors(form, error), form.typed), 422
         return _done(release, "The bundle is open again.")
+
+
+def _download_pages(pages: Blueprint, desk: Desk) -> None:
+    @pages.post("/releases/<release>/downloads")
+    @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
+    def downloads(release: str) -> Redirect | tuple[str, int]:
+        form = read_form(DownloadsSchema())
+        if not form.ok:
+            return _manage(desk, release, form.errors), 422
+        allow = form.values["allowed"]
+        desk.allow_downloads(release, identity().actor, allow=allow)
+        return _done(release, "Downloading is allowed." if allow else "Downloading is stopped.")
+
+    @pages.get("/cases/<case>/downloads")
+    @guarded(Action.RELEASE_MANAGE, lambda args: Target(case=args["case"]))
+    def case_downloads(case: str) -> str:
+        return render_template(
+            "library/downloads.html",
+            case=desk.read(lambda uow: uow.get(CaseFact, case)),
+            rules=desk.read(lambda uow: download_rules.of_case(case, uow)),
+            back=url_for("library.releases"),
+        )
+
+    @pages.post("/cases/<case>/downloads")
+    @guarded(Action.RELEASE_MANAGE, lambda args: Target(case=args["case"]))
+    def set_case_downloads(case: str) -> Redirect:
+        kinds, actor = set(request.form.getlist("kinds")), identity().actor
+        desk.write(
+            lambda uow: download_rules.set_for_case(case, kinds, actor, uow=uow, log=desk.log)
+        )
+        flash("Who may download is saved.", "success")
+        return redirect(url_for("library.releases"), 303)
 
 
 def _manages(case: str) -> bool:

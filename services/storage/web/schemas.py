@@ -38,6 +38,7 @@ class ReleaseSchema(Schema):
     person = fields.String(attribute="release.person")
     state = fields.String(attribute="release.state")
     readable = fields.Boolean()
+    downloads = fields.Boolean()
     opened_at = fields.AwareDateTime(attribute="release.opened_at")
     expires_at = fields.AwareDateTime(attribute="release.expires_at")
     recall_reason = fields.String(attribute="release.recall_reason")
@@ -51,6 +52,15 @@ class RecallSchema(Schema):
         required=True,
         validate=validate.OneOf(list(MANAGER_REASONS), error="Choose a reason."),
         error_messages={"required": "Choose a reason."},
+    )
+
+
+class DownloadsSchema(Schema):
+    """Whether the files of a release may be downloaded."""
+
+    allowed = fields.Boolean(
+        required=True,
+        error_messages=dict.fromkeys(("required", "invalid"), "Choose whether to allow it."),
     )
 
 

@@ -76,7 +76,7 @@ def test_a_relatives_first_page_leads_straight_to_the_letter(site: Site):
     assert "[Child A] mattered." in said(page)
     assert f'<p class="govuk-body">{LONG.replace("<b>", "&lt;b&gt;")}</p>' in page
     assert "Leave this page quickly" in page
-    assert openings(site.room) == [("per-mother", LETTER)]
+    assert openings(site.room) == [("storage", LETTER), ("per-mother", LETTER)]  # counted, read
 
 
 def test_only_the_recipient_reads_and_only_while_the_release_is_open(site: Site):

@@ -1,0 +1,94 @@
+"""What a search of a bundle means.
+
+A page is found if it holds every word; a word also finds longer words that begin with it. Words in
+quotation marks or square brackets, and a word with the number or letter after it (``Person 1``,
+``Child A``), must stand together. Case and accents do not count.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from dataclasses import dataclass
+from functools import lru_cache
+
+LONGEST = 200
+_AROUND = 90
+_TERM = re.compile(r'"([^"]*)"|(\[[^\[\]]*\])|([^\s"]+(?: (?:\d+|[a-z])(?![^\s"]))?)')
+_NOT_ASCII = re.compile(r"[^\x00-\x7f]")
+_TYPED_AS = {"\u2018": "'", "\u2019": "'", "\u201c": '"', "\u201d": '"', "\u2013": "-"}
+_CITATION = re.compile(
+    r"([a-z]-\d+|document \d+)(?:,? file (\d{1,4})(?: of \d+)?)?(?:,? p(?:age|\.)? ?(\d{1,7}))?"
+)
+
+Piece = tuple[str, bool]
+"""Some text, and whether it was searched for."""
+
+
+def folded(text: str) -> str:
+    """The text as it is compared, of the same length."""
+    return _NOT_ASCII.sub(lambda found: _base(found[0]), text).lower()
+
+
+@lru_cache(maxsize=4096)
+def _base(letter: str) -> str:
+    return _TYPED_AS.get(letter) or unicodedata.normalize("NFD", letter)[0]
+
+
+def citation_in(typed: str) -> tuple[str, int, int] | None:
+    """Reference, file and page if all that was typed is a citation, such as ``H-03, page 4``."""
+    found = _CITATION.fullmatch(" ".join(folded(typed).split()))
+    return (found[1], int(found[2] or 1), int(found[3] or 1)) if found else None
+
+
+@dataclass(frozen=True, slots=True)
+class Query:
+    """Typed words, ready to be looked for; false if there are none."""
+
+    terms: tuple[re.Pattern[str], ...] = ()
+
+    @classmethod
+    def of(cls, typed: str) -> Query:
+        """Anything can be typed: nothing in it is an operator but quotation marks."""
+        terms = []
+        for quoted, label, word in _TERM.findall(" ".join(folded(typed[:LONGEST]).split())):
+            words = (quoted or label or word.strip(",.;:?!()")).split()
+            if words:
+                whole = words[-1][-1].isalnum() and (quoted or words[1:] or word[-1:].isdigit())
+                # The look back stands after the first word, so that the search can skip to it.
+                first = re.escape(words[0])
+                start = rf"{first}(?<![a-z0-9]{first})" if words[0][0].isalnum() else first
+                pattern = r"\s+".join([start, *map(re.escape, words[1:])])
+                terms.append(re.compile(pattern + ("(?![a-z0-9])" if whole else "")))
+        return cls(tuple(terms))
+
+    def __bool__(self) -> bool:
+        return bool(self.terms)
+
+    def finds(self, folded_page: str) -> bool:
+        """Whether every term stands on a page."""
+        return bool(self) and all(term.search(folded_page) for term in self.terms)
+
+    def spans(self, text: str) -> list[tuple[int, int]]:
+        """Where any term stands, in order."""
+        plain = folded(text) if self else ""
+        return sorted(found.span() for term in self.terms for found in term.finditer(plain))
+
+    def marked(self, text: str) -> list[Piece]:
+        """The whole text, cut where terms begin and end."""
+        pieces, done = [], 0
+        for start, end in self.spans(text):
+            if end > done:
+                pieces += [(text[done:start], False), (text[max(start, done) : end], True)]
+                done = end
+        return [piece for piece in (*pieces, (text[done:], False)) if piece[0]]
+
+    def snippet(self, page: str) -> list[Piece]:
+        """The words around the first place where a term stands."""
+        text = " ".join(page.split())
+        start, end = next(iter(self.spans(text)), (0, 0))
+        left = max(0, start - _AROUND)
+        left = text.find(" ", left, start) + 1 or left if left else 0
+        right = end + _AROUND
+        right = max(end, text.rfind(" ", end, right)) if right < len(text) else len(text)
+        return self.marked("… " * (left > 0) + text[left:right] + " …" * (right < len(text)))

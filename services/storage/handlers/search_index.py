@@ -1,0 +1,139 @@
+"""The search index: the text of each released edition, read from that edition and sealed.
+
+It is kept in segments, each committed with the count of pages done, so indexing goes on after any
+interruption. Segments are bound to their edition, and go when it is withdrawn.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable, Iterator
+from contextlib import closing
+from dataclasses import dataclass, replace
+
+from services.storage.domain.reader_records import IndexSegment, IndexState, SearchIndex
+from services.storage.domain.records import CaseKey, EditionFact, KeyState
+from shared.domain.errors import Conflict, Corrupt, Invalid
+from shared.observe.log import logger
+from shared.ports.sandbox import Sandbox
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Actor, ObjectContext, Vault
+from shared.reader.pages import Page
+from shared.reader.released import TYPES, released_pages
+
+PAGE_END = "\f"
+SLICE_SECONDS = 5.0
+_INDEXER = Actor("storage", "index")
+_PAGES_AT_ONCE = 50
+_CHARACTERS = 250_000  # four bytes each still fit into a sealed value
+
+
+def queue(edition: str, case: str, uow: UnitOfWork) -> None:
+    """Have an edition indexed, unless it is already."""
+    if not uow.count(SearchIndex, id=edition):
+        uow.add(SearchIndex(edition, case))
+
+
+def forget(edition: str, uow: UnitOfWork) -> None:
+    """Delete an edition's index."""
+    for segment in uow.find(IndexSegment, edition=edition):
+        uow.remove(IndexSegment, segment.id)
+    uow.remove(SearchIndex, edition)
+
+
+@dataclass(frozen=True, slots=True)
+class Indexer:
+    """Builds and opens indexes. Several may work on one edition: the slower one gives way."""
+
+    units: UnitOfWorkFactory
+    vault: Vault
+    sandbox: Sandbox
+
+    def tick(self) -> None:
+        """A slice of whatever waits."""
+        with self.units() as uow:
+            waiting = uow.find(SearchIndex, state=IndexState.WAITING, limit=100)
+        self.work(waiting, SLICE_SECONDS)
+
+    def work(self, indexes: Iterable[SearchIndex], seconds: float) -> None:
+        """Go on with those that wait, for about so long and for one segment at least."""
+        end = time.monotonic() + seconds
+        for index in indexes:
+            if index.state is IndexState.WAITING:
+                try:
+                    self._extend(index, end)
+                except Conflict:
+                    logger().info("index-overtaken", edition=index.id)
+                if time.monotonic() >= end:
+                    return
+
+    def text(self, index: SearchIndex) -> str:
+        """The pages that are done, each followed by ``PAGE_END``."""
+        with self.units() as uow:
+            segments = uow.find(IndexSegment, edition=index.id, order_by=("first", "id"))
+        sealed = [one.sealed_text for one in segments]
+        return b"".join(self.vault.open_values(index.case, _purpose(index), sealed)).decode()
+
+    def _extend(self, index: SearchIndex, end: float) -> None:
+        with self.units() as uow:
+            edition = uow.get(EditionFact, index.id)
+            alive = uow.count(CaseKey, id=index.case, state=KeyState.ACTIVE)
+        if not alive or edition.file_type not in TYPES:
+            self._commit(replace(index, state=IndexState.FAILED))
+            return
+        context = ObjectContext(
+            edition.case, edition.document, edition.version, "edition", edition.audience
+        )
+        try:
+            source = self.vault.open(edition.object, context, _INDEXER)
+            pages = released_pages(self.sandbox, source, edition.file_type, index.done + 1)
+            with closing(pages):
+                for batch in _batches(pages):
+                    index = self._add(index, batch)
+                    if time.monotonic() >= end:
+                        return
+        except (Invalid, Corrupt) as error:
+            logger().warning("index-failed", edition=index.id, reason=error.code)
+            self._commit(replace(index, state=IndexState.FAILED))
+
+    def _add(self, index: SearchIndex, batch: list[Page]) -> SearchIndex:
+        text = "".join(page.text.replace(PAGE_END, " ") + PAGE_END for page in batch)
+        first, last = batch[0].number, batch[-1]
+        segments = [
+            IndexSegment(
+                f"{index.id}.{first}.{at:010d}",
+                index.id,
+                first,
+                self.vault.seal_value(
+                    index.case,
+                    _purpose(index),
+                    text[at : at + _CHARACTERS].encode(errors="replace"),
+                ),
+            )
+            for at in range(0, len(text), _CHARACTERS)
+        ]
+        state = IndexState.DONE if last.number == last.count else IndexState.WAITING
+        self._commit(replace(index, state=state, pages=last.count, done=last.number), *segments)
+        return replace(index, pages=last.count, done=last.number, revision=index.revision + 1)
+
+    def _commit(self, index: SearchIndex, *segments: IndexSegment) -> None:
+        with self.units() as uow:
+            if not uow.count(SearchIndex, id=index.id):
+                raise Conflict("index-gone", "The document was withdrawn meanwhile.")
+            uow.save(index)
+            for segment in segments:
+                uow.add(segment)
+            uow.commit()
+
+
+def _purpose(index: SearchIndex) -> str:
+    return f"search-index/{index.id}"
+
+
+def _batches(pages: Iterable[Page]) -> Iterator[list[Page]]:
+    batch = []
+    for page in pages:
+        batch.append(page)
+        if len(batch) == _PAGES_AT_ONCE or page.number == page.count:
+            yield batch
+            batch = []

@@ -1,0 +1,294 @@
+"""Reading a release in the browser: contents, pages, search, the key to the labels, the place.
+
+Everything comes from the released editions, and access is checked anew by every method. No page
+and no snippet of one is given out before its opening is on the log.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import accumulate
+
+from services.storage.domain.reader_records import IndexState, ReadingPlace, SearchIndex
+from services.storage.domain.records import ItemState, ReleaseItem
+from services.storage.domain.search import Piece, Query, citation_in, folded
+from services.storage.handlers import search_index
+from services.storage.handlers.reading import ReleaseView, edition_context
+from services.storage.handlers.search_index import PAGE_END, Indexer
+from services.storage.sealing import objects
+from services.storage.web.desk import Desk
+from shared.domain.errors import Invalid, Refused
+from shared.domain.ids import new_id
+from shared.domain.policy import Subject
+from shared.ports.source import Source
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import RELEASE_READ, Actor
+from shared.reader.pages import Box, Page
+from shared.reader.released import released_page, released_picture
+from shared.web.layout import uk_date
+
+HITS_AT_ONCE = 20
+_PATIENCE = 10.0  # seconds for which a search indexes what is not indexed yet
+_NAMING = re.compile(r"\[((?!Day 0|Withheld)[A-Z][\w '-]{0,58})\]")
+"""A label for somebody or something; dates, ages and withheld passages are written otherwise."""
+
+
+@dataclass(frozen=True, slots=True)
+class Hit:
+    """A page that was found."""
+
+    item: ReleaseItem
+    page: int
+    citation: str
+    pieces: list[Piece]
+
+    @property
+    def snippet(self) -> str:
+        """The words around what was found."""
+        return "".join(text for text, _ in self.pieces)
+
+
+@dataclass(frozen=True, slots=True)
+class Found:
+    """Some hits of ``total``, how many each item has, and the items that were not all searched."""
+
+    total: int = 0
+    hits: Sequence[Hit] = ()
+    by_item: Counter[str] = field(default_factory=Counter)
+    unsearched: Sequence[ReleaseItem] = ()
+
+
+@dataclass(slots=True)
+class Label:
+    """A label, where it stands first, and on how many pages."""
+
+    text: str
+    item: ReleaseItem
+    page: int
+    pages: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Reader:
+    """The reader over storage's desk; ``called`` names a person for the watermark."""
+
+    desk: Desk
+    called: Callable[[str], str] = str
+
+    def page_counts(self, view: ReleaseView) -> dict[str, int]:
+        """By item, for those that are counted by now."""
+        return {item.id: index.pages for item, index in self._indexes(view) if index.pages}
+
+    def page(self, view: ReleaseView, item: ReleaseItem, number: int, *, words: bool) -> Page:
+        """One page, with its ``words`` in their places if asked.
+
+        Raises Refused ``download-only`` and Invalid ``page-missing``.
+        """
+        source = self._opened(view, item, number)
+        return released_page(self._indexer.sandbox, source, item.file_type, number, words=words)
+
+    def picture(self, view: ReleaseView, item: ReleaseItem, number: int) -> bytes:
+        """One page of a PDF as a PNG with the watermark in it; raises as ``page``."""
+        if item.file_type != "pdf":
+            raise _no_page()
+        source = self._opened(view, item, number)
+        return released_picture(self._indexer.sandbox, source, number, self.watermark(view))
+
+    def watermark(self, view: ReleaseView) -> str:
+        """Who reads, and when."""
+        return f"{self.called(view.release.person)}, {uk_date(self.desk.clock.now())}"
+
+    def check_page(self, view: ReleaseView, item: ReleaseItem, number: int) -> None:
+        """Raise as ``page`` unless it can be shown, so that the log names no other page."""
+        if not self.desk.shows(view.release, item):
+            raise _download_only()
+        if not 1 <= number <= (self.page_count(view, item) or 1):
+            raise _no_page()
+
+    def page_count(self, view: ReleaseView, item: ReleaseItem) -> int:
+        """How many pages a file has, counted now if need be; 0 if it cannot be read."""
+        for _, index in self._indexes(view, item):
+            if index.pages:
+                return index.pages
+            self._indexer.work([index], 0)
+        return sum(index.pages for _, index in self._indexes(view, item))
+
+    def _opened(self, view: ReleaseView, item: ReleaseItem, number: int) -> Source:
+        self.check_page(view, item, number)
+        actor = Actor(view.release.person, RELEASE_READ, str(number))
+        return self.desk.vault.open(item.object, edition_context(view.release, item), actor)
+
+    def taken_back(self, view: ReleaseView, item_id: str) -> ReleaseItem | None:
+        """The file, if it was in the release and is no longer."""
+        gone = self.desk.read(
+            lambda uow: uow.find(
+                ReleaseItem, id=item_id, release=view.release.id, state=ItemState.WITHDRAWN
+            )
+        )
+        return next(iter(gone), None)
+
+    def successor(self, view: ReleaseView, item_id: str) -> ReleaseItem | None:
+        """What took the place of a file that was made again, so that links to it go on working.
+
+        None where the document has several files: any of them could be the one.
+        """
+        old = self.taken_back(view, item_id)
+        files = [one for one in view.items if old and one.document == old.document]
+        return files[0] if len(files) == 1 else None
+
+    def cited(self, view: ReleaseView, typed: str) -> tuple[ReleaseItem, int] | None:
+        """The file and page that a typed citation means, if the bundle has that file."""
+        reference, file, page = citation_in(typed) or ("", 0, 0)
+        files = [one for one in view.items if view.reference_of(one).lower() == reference]
+        return (files[file - 1], page) if 1 <= file <= len(files) else None
+
+    # --- search ---------------------------------------------------------------------------------
+
+    def search(self, view: ReleaseView, query: Query, skip: int = 0, within: str = "") -> Found:
+        """The pages that hold the words, in the bundle's order; ``within`` keeps to one item."""
+        if not query:
+            return Found()
+        indexes, hits, total = self._ready(view), [], 0
+        by_item: Counter[str] = Counter()
+        for item, text in self._texts(indexes):
+            pages = text.split(PAGE_END)
+            for number, plain in enumerate(folded(text).split(PAGE_END), start=1):
+                if not query.finds(plain):
+                    continue
+                by_item[item.id] += 1
+                total += within in {"", item.id}
+                if within in {"", item.id} and skip < total <= skip + HITS_AT_ONCE:
+                    pieces = query.snippet(pages[number - 1])
+                    hits.append(Hit(item, number, view.citation(item, number), pieces))
+        self._record(view, hits)
+        return Found(total, hits, by_item, _unsearched(view, indexes))
+
+    def labels(self, view: ReleaseView) -> tuple[list[Label], list[ReleaseItem]]:
+        """The labels in the bundle by name and number, and the items that were not all read."""
+        indexes = self._ready(view)
+        found: dict[str, Label] = {}
+        for item, text in self._texts(indexes):
+            for number, page in enumerate(text.split(PAGE_END), start=1):
+                for label in set(_NAMING.findall(_without_notice(page, number))):
+                    found.setdefault(label, Label(label, item, number)).pages += 1
+        return sorted(found.values(), key=_in_order), _unsearched(view, indexes)
+
+    def _record(self, view: ReleaseView, hits: Sequence[Hit]) -> None:
+        def work(uow: UnitOfWork) -> None:
+            stored = {key: objects.find(uow, key) for key in {hit.item.object for hit in hits}}
+            entries = [
+                objects.opening(
+                    new_id("open"),
+                    stored[hit.item.object],
+                    Actor(view.release.person, RELEASE_READ, str(hit.page)),
+                )
+                for hit in hits
+            ]
+            self.desk.log.append_many(uow, entries)
+
+        if hits:
+            self.desk.write(work)
+
+    @property
+    def _indexer(self) -> Indexer:
+        if self.desk.sandbox is None:
+            raise _download_only()
+        return Indexer(self.desk.units, self.desk.vault, self.desk.sandbox)
+
+    def _ready(self, view: ReleaseView) -> list[tuple[ReleaseItem, SearchIndex]]:
+        if view.release.recipient_key:
+            raise _download_only()
+        indexes = self._indexes(view)
+        if all(index.state is not IndexState.WAITING for _, index in indexes):
+            return indexes
+        self._indexer.work([index for _, index in indexes], _PATIENCE)
+        return self._indexes(view)
+
+    def _texts(
+        self, indexes: Sequence[tuple[ReleaseItem, SearchIndex]]
+    ) -> Iterator[tuple[ReleaseItem, str]]:
+        """One file at a time, so that memory does not grow with the bundle."""
+        return ((item, self._indexer.text(index)) for item, index in indexes if index.done)
+
+    def _indexes(
+        self, view: ReleaseView, *only: ReleaseItem
+    ) -> list[tuple[ReleaseItem, SearchIndex]]:
+        """Of the files that are shown; one that was released without an index is queued."""
+        items = [one for one in only or view.in_order if self.desk.shows(view.release, one)]
+        editions = [one.edition for one in items]
+
+        def queued(uow: UnitOfWork) -> list[SearchIndex]:
+            for item in uow.find(ReleaseItem, id=[one.id for one in items], state=ItemState.ACTIVE):
+                search_index.queue(item.edition, item.case, uow)
+            return uow.find(SearchIndex, id=editions)
+
+        found = self.desk.read(lambda uow: uow.find(SearchIndex, id=editions)) if items else []
+        if len(found) < len(items):
+            found = self.desk.write(queued)
+        by_edition = {one.id: one for one in found}
+        return [(one, by_edition[one.edition]) for one in items if one.edition in by_edition]
+
+    # --- the place ------------------------------------------------------------------------------
+
+    def places(self, view: ReleaseView) -> dict[str, ReadingPlace]:
+        """Where the recipient stopped in each file that they began, the latest first."""
+        found = self.desk.read(
+            lambda uow: uow.find(
+                ReadingPlace, release=view.release.id, order_by="kept_at", descending=True
+            )
+        )
+        there = {one.id for one in view.items}
+        return {one.id: one for one in found if one.id in there}
+
+    def keep_place(self, view: ReleaseView, item: ReleaseItem, page: int, passage: int) -> None:
+        """Remember it; raises as ``page``."""
+        self.check_page(view, item, page)
+        place = ReadingPlace(item.id, view.release.id, page, passage, self.desk.clock.now())
+        self.desk.write(
+            lambda uow: (uow.save if uow.count(ReadingPlace, id=item.id) else uow.add)(place)
+        )
+
+
+def open_to(desk: Desk, release: str, item: str, who: Subject) -> tuple[ReleaseView, ReleaseItem]:
+    """A release and one of its files, if ``who`` may read them now."""
+    view = desk.readable(release, who)
+    return view, view.item(item)
+
+
+def highlights(page: Page, query: Query) -> list[Box]:
+    """The words of a page that a search finds."""
+    spans = query.spans(" ".join(word.text for word in page.words))
+    ends = accumulate(len(word.text) + 1 for word in page.words)
+    return [
+        word
+        for word, end in zip(page.words, ends, strict=True)
+        if any(left < end - 1 and right > end - 1 - len(word.text) for left, right in spans)
+    ]
+
+
+def _without_notice(page: str, number: int) -> str:
+    """An edition's first page explains labels by an example, which stands for nobody."""
+    return re.sub(r"such as\s+\[Child A\]", "", page, count=1) if number == 1 else page
+
+
+def _in_order(label: Label) -> tuple[str, int]:
+    name, _, number = label.text.rpartition(" ")
+    return (name.lower(), int(number)) if number.isdecimal() else (label.text.lower(), 0)
+
+
+def _unsearched(
+    view: ReleaseView, indexes: Sequence[tuple[ReleaseItem, SearchIndex]]
+) -> list[ReleaseItem]:
+    done = {item.id for item, index in indexes if index.state is IndexState.DONE}
+    return [item for item in view.in_order if item.id not in done]
+
+
+def _no_page() -> Invalid:
+    return Invalid("page-missing", "There is no such page.")
+
+
+def _download_only() -> Refused:
+    return Refused("download-only", "This can only be downloaded.")

@@ -1,0 +1,288 @@
+"""The reader: contents, pages on the record, search, labels, notes, the place, downloads."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+import re
+from dataclasses import replace
+from functools import cache
+
+import pytest
+from PIL import Image, ImageChops
+
+from services.redaction.editions.text_edition import build_text_edition
+from services.storage.domain.reader_records import IndexSegment, SearchIndex
+from services.storage.domain.records import LogLeaf
+from services.storage.domain.search import Query, citation_in, folded
+from services.storage.handlers.search_index import Indexer
+from services.storage.handlers.seen import Sought, who_saw
+from shared.adapters.sandbox_process import ProcessSandbox
+from shared.domain.errors import Refused
+from shared.ports.source import BytesSource
+from shared.reader.released import released_picture
+from tests.plain_words import jargon_in, said
+from tests.unit.redaction.service.room import paragraphs
+from tests.unit.storage.builders import Room
+from tests.unit.storage.test_web import Site, items_of, release_of
+
+pytestmark = pytest.mark.slow
+
+SANDBOX = ProcessSandbox()
+ROUTINE = [f"Entry {number}: [Health Visitor 1] made a routine call." for number in range(110)]
+DISCLOSURE = "[Sibling 1] spoke of the café <b>quarrel</b> to [Person 12]."
+ROWS = "".join(f"{number},[Person 1] visited\r\n" for number in range(2100)).encode()
+SAME_SITE = {"Sec-Fetch-Site": "same-origin"}
+
+
+@cache
+def edition_of(*lines: str) -> bytes:
+    """A text edition with these paragraphs."""
+    return build_text_edition(paragraphs("\n".join(lines)), [], title="Redacted document")
+
+
+def release_report(room: Room) -> None:
+    """A reviewer has a report that ends in a disclosure; a father has it without."""
+    room.hear("case.opened", reference="CSPR-2026-001")
+    room.grant("mem-1", "per-reviewer")
+    room.grant("mem-2", "per-father", "FAMILY:Father")
+    room.hear(
+        "membership.granted", membership="mem-3", person="per-manager",
+        role="partnership-manager", agency="", audience="",
+    )  # fmt: skip
+    room.hear("edition.proved", **room.edition("ed-1", data=edition_of(*ROUTINE, DISCLOSURE)))
+    room.hear("edition.proved", **room.edition("ed-2", "FAMILY:Father", data=edition_of(*ROUTINE)))
+    room.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
+
+
+class Recipient:
+    """One person's way to their release and its first file."""
+
+    def __init__(self, site: Site, person: str) -> None:
+        self.release = release_of(site.room, person)
+        self.item = items_of(site.room, self.release)[0].id
+        self.browser, self.headers = site.client(person), site.bearer(person)
+        self.bundle = f"/bundles/{self.release.id}"
+        self.document = f"{self.bundle}/read/{self.item}"
+
+    def api(self, path: str, sent: dict | None = None, **query: object):
+        """GET, or PUT what is sent."""
+        return self.browser.open(
+            f"/api/v1/releases/{self.release.id}{path}", method="PUT" if sent else "GET",
+            json=sent, query_string=query, headers=self.headers,
+        )  # fmt: skip
+
+    def note(self, text: str, version: int):
+        """Save a note on the first page."""
+        return self.api(f"/files/{self.item}/pages/1/note", {"text": text, "version": version})
+
+    def post(self, path: str, form_on: str, **fields: object):
+        """Send a form with the token of a page."""
+        token = re.search(r'csrf-token" content="([^"]+)', self.browser.get(form_on).text)[1]
+        return self.browser.post(path, data={"csrf_token": token, **fields}, headers=SAME_SITE)
+
+
+@pytest.fixture
+def site(room: Room) -> Site:
+    """The service over those releases."""
+    release_report(room)
+    return Site(room, sandbox=SANDBOX, called=lambda _person: "Zoë Reader")
+
+
+def saw(room: Room, page: int) -> set[str]:
+    """Who is on record for a page of the report."""
+    with room.units() as uow:
+        return {one.actor for one in who_saw(Sought("case-1", "doc-1", page), uow=uow)}
+
+
+def at_rest(room: Room) -> bytes:
+    """Every row and blob."""
+    with room.engine.connect() as connection:
+        tables = room.units.tables.metadata.sorted_tables
+        rows = [tuple(row) for table in tables for row in connection.execute(table.select())]
+    return repr(rows).encode() + b"".join(room.blobs.kept.values())
+
+
+@pytest.mark.parametrize(
+    ("typed", "page", "found"),
+    [
+        ("bruis", "Bruising was seen", True),
+        ("use", "because", False),
+        ("seen BRUISING", "Bruising was seen", True),
+        ("seen fracture", "Bruising was seen", False),
+        ('"was seen"', "Bruising was\nseen", True),
+        ("\u201cseen was\u201d", "Bruising was seen", False),
+        ("Person 1", "[Person 12] at 1 pm", False),
+        ("child a", "[Child A] slept", True),
+        ("child a", "[Child B] had a nap", False),
+        ("[Mother]", "her mother", False),
+        ("cafe mum's", "İ Café, mum\u2019s", True),
+        (".* ( \\", "anything", False),
+        ('""', "anything", False),
+    ],
+)
+def test_what_a_search_finds(typed, page, found):
+    """Every word from its beginning; phrases and labels whole; nothing is an operator."""
+    query = Query.of(typed)
+    assert query.finds(folded(page)) is found
+    assert "".join(text for text, _ in query.marked(page)) == page
+
+
+def test_a_citation_is_understood_as_it_is_written():
+    """And ordinary words are not."""
+    assert citation_in("H-03, page 4") == citation_in("h-03 p4") == ("h-03", 1, 4)
+    assert citation_in("H-03, file 2, page 4") == ("h-03", 2, 4)
+    assert citation_in("H-03 bruise") is None
+
+
+def test_a_page_has_its_citation_and_only_that_page_is_on_record(site: Site):
+    """A page that is not there is explained, and is on nobody's record."""
+    reviewer = Recipient(site, "per-reviewer")
+    page = reviewer.browser.get(f"{reviewer.document}?page=2&words=routine").text
+    assert ">H-03, page 2</a>" in page
+    assert "<mark>routine</mark>" in page
+    assert "<rect x=" in page
+    assert "Zoë Reader, 2 March 2026" in page
+    for typed in ("99", "two", "0", "9" * 5000):
+        wrong = reviewer.browser.get(reviewer.document, query_string={"page": typed})
+        assert (wrong.status_code, "Enter a page from 1 to 3." in wrong.text) == (422, True)
+    assert reviewer.api(f"/files/{reviewer.item}/pages/99").status_code == 404
+    assert [saw(site.room, number) for number in (1, 2, 99)] == [set(), {"per-reviewer"}, set()]
+    [entry] = reviewer.api("/contents").json["items"]
+    assert (entry["title"], entry["agency"], entry["pages"]) == ("H-03 Health return", "Health", 3)
+    cited = reviewer.browser.get(f"{reviewer.bundle}/search?words=H-03, page 3")
+    assert cited.location.endswith(f"{reviewer.item}?page=3")
+    pages = ("", "/labels", "/notes", "/search?words=routine", f"/read/{reviewer.item}")
+    assert [jargon_in(reviewer.browser.get(reviewer.bundle + one).text) for one in pages] == [
+        []
+    ] * 5
+
+
+def test_the_picture_of_a_page_carries_the_readers_name(site: Site):
+    """In its pixels."""
+    reviewer = Recipient(site, "per-reviewer")
+    served = reviewer.browser.get(f"{reviewer.document}/pages/1.png").data
+    source = BytesSource(edition_of(*ROUTINE, DISCLOSURE))
+    assert served == released_picture(SANDBOX, source, 1, "Zoë Reader, 2 March 2026")
+    both = (served, released_picture(SANDBOX, source, 1))
+    changed = ImageChops.difference(*(Image.open(io.BytesIO(one)).convert("L") for one in both))
+    _, top, _, bottom = changed.getbbox()
+    assert bottom - top > changed.height / 2
+
+
+def test_each_searches_their_own_edition_through_a_sealed_index(site: Site):
+    """The page that is quoted is on record, and the index goes with its edition."""
+    reviewer, father = Recipient(site, "per-reviewer"), Recipient(site, "per-father")
+    [hit] = reviewer.api("/search", words="cafe quarrel").json["hits"]
+    assert (hit["citation"], DISCLOSURE in hit["snippet"]) == ("H-03, page 3", True)
+    assert (saw(site.room, 3), saw(site.room, 2)) == ({"per-reviewer"}, set())
+    assert father.api("/search", words="quarrel").json == {"total": 0, "hits": [], "unsearched": []}
+    assert "<mark>" in father.post(f"{father.bundle}/search", father.bundle, words="routine").text
+    shown = reviewer.browser.get(f"{reviewer.bundle}/search?words=quarrel").text
+    assert "&lt;b&gt;<mark>quarrel</mark>" in shown
+    assert reviewer.browser.get(f"{reviewer.bundle}/search?words=+").status_code == 422
+    key = said(reviewer.browser.get(f"{reviewer.bundle}/labels").text)
+    assert re.search(r"Health Visitor 1\s*H-03, page 1\s*3 pages\s*Person 12\s*H-03, page 3", key)
+    assert b"routine" not in at_rest(site.room)
+    with site.room.units() as uow:
+        [theirs], [his] = (uow.find(IndexSegment, edition=one) for one in ("ed-1", "ed-2"))
+        uow.save(replace(his, sealed_text=theirs.sealed_text))
+        uow.commit()
+    assert father.api("/search", words="quarrel").status_code == 500
+    site.room.hear("document.withdrawn", document="doc-1", reason="wrong-child", person="per-1")
+    with site.room.units() as uow:
+        assert (uow.count(IndexSegment), uow.count(SearchIndex)) == (0, 0)
+    assert reviewer.api("/status").json == {"items": []}
+
+
+def test_indexing_goes_on_where_it_stopped_and_says_what_it_could_not_read(site: Site):
+    """A sheet has pages too; a damaged file is named, never passed off as holding nothing."""
+    room = site.room
+    sheet = room.edition("ed-3", document="doc-2", data=ROWS) | {"file_type": "csv"}
+    room.hear("edition.proved", **sheet)
+    room.hear("edition.proved", **room.edition("ed-4", document="doc-3", data=b"%PDF broken"))
+    with room.units() as uow:
+        fresh = uow.get(SearchIndex, "ed-3")
+    for _ in ("one worker", "another, too late"):
+        Indexer(room.units, room.vault, SANDBOX).work([fresh], 0)
+    with room.units() as uow:
+        begun = uow.get(SearchIndex, "ed-3")
+    assert (begun.done, begun.pages) == (50, 53)
+    reviewer = Recipient(site, "per-reviewer")
+    found = reviewer.api("/search", words="Person 1", skip=40).json
+    assert (found["total"], [one["page"] for one in found["hits"]]) == (53, list(range(41, 54)))
+    assert found["unsearched"] == [items_of(room, reviewer.release)[2].id]
+
+
+def test_notes_are_private_sealed_and_never_overwritten_unseen(site: Site):
+    """A repeated save changes nothing; a stale one keeps both texts."""
+    reviewer = Recipient(site, "per-reviewer")
+    assert [reviewer.note("=ask the GP", 0).json["version"] for _ in range(2)] == [1, 1]
+    assert reviewer.note("other window", 0).json["text"] == "=ask the GP\n\nother window"
+    assert reviewer.note("=ask the midwife", 2).json["text"] == "=ask the midwife"
+    form = f"{reviewer.document}/pages/2/note"
+    assert reviewer.post(form, reviewer.bundle, text="by form", version=0).status_code == 303
+    refused = reviewer.post(form, reviewer.bundle, text="x" * 20_001, version=1)
+    assert (refused.status_code, "x" * 20_001 in refused.text) == (422, True)
+    assert b"midwife" not in at_rest(site.room)
+    for other in ("per-manager", "per-father"):
+        assert site.client(other).get(f"{reviewer.bundle}/notes.csv").status_code == 404
+    site.room.clock.move(days=29)
+    export = site.client("per-reviewer").get(f"{reviewer.bundle}/notes.csv").data
+    rows = [row[:2] for row in csv.reader(io.StringIO(export.decode("utf-8-sig")))]
+    assert rows[1:] == [["H-03, page 1", "'=ask the midwife"], ["H-03, page 2", "by form"]]
+
+
+def test_links_and_notes_outlast_a_new_copy_of_the_document(site: Site):
+    """Also a note that reaches the server only afterwards."""
+    reviewer, room = Recipient(site, "per-reviewer"), site.room
+    room.hear("edition.proved", **room.edition("ed-3", version=2, data=edition_of(*ROUTINE)))
+    assert reviewer.note("late thought", 0).json["current"] is False
+    newer = reviewer.browser.get(f"{reviewer.document}?page=1").location.removeprefix("/library")
+    assert reviewer.item not in newer
+    assert "earlier copy: late thought" in said(reviewer.browser.get(newer).text)
+
+
+def test_a_relative_comes_back_to_their_place_in_text(site: Site):
+    """From any phone; a recall ends it."""
+    father = Recipient(site, "per-father")
+    assert father.api("/place", {"item": father.item, "page": 2, "passage": 7}).status_code == 204
+    assert father.api("/place", {"item": father.item, "page": 9}).status_code == 404
+    assert "Carry on reading" in site.client("per-father").get(father.bundle).text
+    page = site.client("per-father").get(father.document).text
+    assert ("Page 2 of 3" in page, 'data-passage="7"' in page) == (True, True)
+    assert ("<img" in page, "/files/" in page, "<textarea" in page) == (False, False, False)
+    recall = f"/api/v1/releases/{father.release.id}/recall"
+    site.client().post(recall, json={"reason": "safety"}, headers=site.bearer("per-manager"))
+    asked = ("/status", "/contents", "/search", "/notes", f"/files/{father.item}/pages/1")
+    assert {father.api(path).status_code for path in asked} == {403}
+    assert father.browser.get(f"{father.bundle}/notes.csv").status_code == 403
+
+
+def test_a_release_says_whether_it_may_be_downloaded(site: Site):
+    """Allowed unless a manager says otherwise, for the case or for one release, on the log."""
+    father, reviewer = Recipient(site, "per-father"), Recipient(site, "per-reviewer")
+
+    def statuses(who: Recipient) -> set[int]:
+        pages = (who.browser.get(who.bundle + one) for one in ("/all", f"/files/{who.item}"))
+        return {
+            one.status_code for one in (*pages, who.api("/bundle"), who.api(f"/files/{who.item}"))
+        }
+
+    assert statuses(father) == {200}
+    manager, form = Recipient(site, "per-reviewer"), "/cases/case-1/downloads"
+    manager.browser, manager.headers = site.client("per-manager"), site.bearer("per-manager")
+    assert manager.post(form, form, kinds="REVIEWER").status_code == 303
+    assert (statuses(father), statuses(reviewer)) == ({403}, {200})
+    assert "Download" not in father.browser.get(father.bundle).text
+    assert father.browser.get(father.document).status_code == 200
+    assert reviewer.api("/downloads", {"allowed": False}).status_code == 404
+    under_way = reviewer.browser.get(f"{reviewer.bundle}/all", buffered=False)
+    assert manager.api("/downloads", {"allowed": False}).status_code == 204
+    assert (statuses(reviewer), manager.api("").json["downloads"]) == ({403}, False)
+    with pytest.raises(Refused, match="not downloaded"):
+        under_way.get_data()
+    with site.room.units() as uow:
+        changes = uow.find(LogLeaf, entry_kind="release.downloads-changed")
+    assert [json.loads(one.body)["facts"]["allowed"] for one in changes] == ["no", "no"]
