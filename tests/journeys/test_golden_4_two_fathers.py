@@ -1,0 +1,136 @@
+"""Two fathers, one mother, and a sibling who is placed for adoption: each reads only their own."""
+
+from __future__ import annotations
+
+import html
+import re
+from typing import Any
+
+import pytest
+
+from services.commands.demo import cast
+from services.commands.demo.client import Player, wait_for
+from services.commands.demo.story import READERS, Story
+from services.redaction import pipeline
+from services.redaction.domain.records import EditionState
+from tests.builders import files
+from tests.installations import Lockgate, fresh_settings
+from tests.unit.redaction.service.site import make_site
+from tests.unit.redaction.service.test_withholding import found, proved, withhold, words_of
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+
+A, B, MOTHER, GRANDMOTHER = (
+    f"FAMILY:{one}" for one in ("Father A", "Father B", "Mother", "Grandmother")
+)
+ADOPTER = {
+    "label": "Adopter 1", "kind": "person", "role": "other", "names": ["Imogen Verrall"],
+    "addresses": ["5 Tenter Croft, Skipton BD23 1ZZ"],
+}  # fmt: skip
+DISCLOSURE = "Kofi told a teaching assistant that his mum had been crying behind a locked door."
+INFORMANT = "A neighbour reported shouting and breaking glass on most weekends."
+REPORT = files.pdf_text([[
+    "The school has known the household for three years.",
+    "Rebecca Ashworth collects the children.",
+    "Daniel Kwame Mensah lives at Flat 3, 27 Corporation Street, Dewsbury WF13 1QW.",
+    "Liam Patrick Doyle lives at 9 Quarry Rise, Halifax HX1 5ZZ.",
+    DISCLOSURE,
+    "Attendance stayed good.",
+    INFORMANT,
+    "Kofi is now placed with Imogen Verrall at 5 Tenter Croft, Skipton BD23 1ZZ.",
+]])  # fmt: skip
+SPOKEN = {"teaching assistant", "locked door", "neighbour", "breaking glass"}
+PLACEMENT = {"Verrall", "Tenter Croft", "BD23 1ZZ"}
+OWN = {A: {"Mensah", "Corporation Street"}, B: {"Liam", "Quarry Rise"}, MOTHER: {"Rebecca"}}
+OWN[GRANDMOTHER] = set()
+PERSONAL = PLACEMENT.union(*OWN.values())
+
+
+def read_by(player: Player) -> tuple[str, bytes, str]:
+    """The address of somebody's release, its one file, and its page in the reader."""
+
+    def released() -> Any:
+        return [one for one in player.api("GET", "/library/api/v1/releases") if one["items"]]
+
+    (release,) = wait_for("a release", released)
+    api, item = f"/library/api/v1/releases/{release['id']}", release["items"][0]["id"]
+    shown = f"{player.base}/library/bundles/{release['id']}/read/{item}?view=text"
+    page = player.browser().get(shown, timeout=60)
+    assert page.status_code == 200
+    return api, player.call("GET", f"{api}/files/{item}").content, html.unescape(page.text)
+
+
+@pytest.mark.long
+def test_golden_4_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp_path, monkeypatch):
+    """They are not in his file, his reader or his search; the reviewer and the other have them."""
+    monkeypatch.setitem(cast.REGISTER, "entries", [*cast.REGISTER["entries"], ADOPTER])
+    running = Lockgate(fresh_settings(tmp_path / "data"))
+    try:
+        story = Story(running.players(), lambda _: None, audiences=tuple(READERS.values()))
+        story.open_case()
+        story.invite()
+        story.fill_register()
+        story.ask_agencies()
+        story.documents.append(story._send("school", "report.pdf", REPORT))
+        story.decide_redactions()
+
+        approver = story.players["approver"]
+        place = f"/redaction/api/v1/documents/{story.documents[0]}"
+        early = approver.attempt("POST", f"{place}/approvals", json={"audiences": [B]})
+        assert early.json()["code"] == "risks-unanswered"
+        asking = f"/redaction/documents/{story.documents[0]}/release?audience={B}"
+        page = approver.browser().get(approver.base + asking, timeout=60).text
+        told, rang = re.findall(r'name="reported" value="(\w+)"', page)
+        chosen = {f"withhold-{told}": B, f"withhold-{rang}": B}
+        reasons = {f"why-{told}": "disclosure", f"why-{rang}": "informant"}
+        approver.submit(asking, asking, **chosen, **reasons)
+        story.approve()
+
+        manager = story.players["manager"]
+        for key, audience in READERS.items():
+            reader = story.players[key]
+            (release,) = wait_for(
+                "a release", lambda r=reader: r.api("GET", "/library/api/v1/releases")
+            )
+            manager.api(
+                "PUT", f"/library/api/v1/releases/{release['id']}/downloads", json={"allowed": True}
+            )
+            api, file, page = read_by(reader)
+            wanted = {"Attendance"} | (set() if audience == B else SPOKEN)
+            asked = SPOKEN | PLACEMENT | {"Attendance"}
+            hit = {
+                one
+                for one in asked
+                if reader.api("GET", f"{api}/search", params={"words": one})["total"]
+            }
+            assert found(file, asked) == {one for one in asked if one in page} == hit == wanted, key
+            assert ("[Withheld]" in page) == ("[Withheld]" in words_of(file)) == (audience == B)
+            assert not found(file, {"disclosure", "informant"})
+    finally:
+        running.stop()
+
+
+def test_golden_4_four_bundles_differ_by_their_own_and_a_broken_withholding_fails_the_proof(
+    make_database, clock, monkeypatch
+):
+    """The placement is in none. A builder that forgets the passages releases nothing to him."""
+    site = make_site(make_database, clock, really_prove=True)
+    site.open_case({**cast.REGISTER, "entries": [*cast.REGISTER["entries"], ADOPTER]})
+    site.accept("doc-1", REPORT)
+    site.decide_all("doc-1")
+    for one in site.look("doc-1", B).risks:
+        if one.risk.kind == "reported-speech":
+            ((start, end),) = one.risk.places
+            withhold(site, B, start=start, end=end)
+    with monkeypatch.context() as broken:
+        broken.setattr(pipeline, "with_withheld", lambda _text, labels, _withheld: labels)
+        broken.setattr(pipeline, "with_covers", lambda _reading, _withheld, boxes: boxes)
+        site.through("doc-1", B)
+    (stopped,) = site.editions("doc-1", EditionState.BLOCKED)
+    assert (stopped.reason, stopped.places) == ("verifier-found", ("withheld passage page 1",))
+    assert not site.sent("edition.proved")
+
+    site.through("doc-1", *OWN)
+    for audience, own in OWN.items():
+        spoken = set() if audience == B else SPOKEN
+        assert found(*proved(site, audience), PERSONAL | SPOKEN) == own | spoken, audience
