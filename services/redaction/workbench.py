@@ -12,9 +12,7 @@ from typing import Any
 from PIL import Image
 
 from services.redaction.desk import Desk
-from services.redaction.domain.decisions import in_doubt, places_of
-from services.redaction.domain.groups import grouped
-from services.redaction.domain.labels import Labeller
+from services.redaction.domain.decisions import places_of
 from services.redaction.domain.pagination import ShownPage
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
 from services.redaction.domain.records import (
@@ -28,13 +26,13 @@ from services.redaction.domain.records import (
     Spot,
 )
 from services.redaction.domain.register import Register
-from services.redaction.domain.workbench_records import PageViews
+from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.handlers import changes
-from services.redaction.handlers.labels import open_labels, proposal_labels, reserving
+from services.redaction.handlers.marks import Marks
 from services.redaction.handlers.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.page_views import views_of
 from services.redaction.handlers.registers import open_register
-from services.redaction.handlers.reviews import current_proposals, current_spots
+from services.redaction.handlers.reviews import current_spots
 from services.redaction.handlers.withholding import passages_of
 from services.redaction.pages.named import KINDS_OF_FINDING, recipients_of
 from shared.domain.errors import Conflict, Invalid
@@ -46,6 +44,8 @@ from shared.web.retry import while_nothing_stands
 
 Json = dict[str, Any]
 MOST_HITS = 1000
+_MANY_MARKS = 2000
+_LAST_PAGE = 999_999
 _BOX = ("id", "item", "page", "x0", "y0", "x1", "y1")
 _PASSAGE = ("id", "item", "start", "end", "whole", "audiences", "reason", "lost")
 _BLOCK = ("kind", "level", "start", "end", "cells", "table", "header")
@@ -53,7 +53,10 @@ _BLOCK = ("kind", "level", "start", "end", "cells", "table", "header")
 
 @dataclass(frozen=True, slots=True)
 class _Rows:
-    """All that is stored of a document but its proposals, of which ``revisions`` are the trace."""
+    """All that is stored of a document but its proposals.
+
+    Of those, how many have each revision and the count of the case's changes tell any change.
+    """
 
     review: Review
     register: CaseRegister
@@ -62,7 +65,8 @@ class _Rows:
     checks: Sequence[PageCheck]
     spots: Sequence[Spot]
     passages: Sequence[Passage]
-    revisions: Sequence[object]
+    revisions: Mapping[tuple[Any, ...], int]
+    changes: int
 
     @classmethod
     def of(cls, document: str, uow: UnitOfWork) -> _Rows:
@@ -77,7 +81,8 @@ class _Rows:
             uow.find(PageCheck, document=document),
             current_spots(review, uow),
             passages_of(review, uow),
-            sorted(uow.tally(Proposal, ("revision", "fingerprint"), item=items).items()),
+            dict(sorted(uow.tally(Proposal, ("revision",), item=items).items())),
+            uow.count(AppliedChange, case=review.case),
         )
 
     @property
@@ -96,6 +101,7 @@ class Workbench:
     def __init__(self, desk: Desk) -> None:
         self._desk = desk
         self._files = OpenFiles(desk.vault, desk.clock)
+        self._marks = Marks(desk.units, desk.vault, desk.clock)
         self._registers: Cache[Register] = Cache(desk.clock, MINUTE, 50)
         self._recipients: Cache[list[tuple[str, str]]] = Cache(desk.clock, MINUTE, 200)
 
@@ -104,48 +110,36 @@ class Workbench:
         with self._desk.units() as uow:
             return _Rows.of(document, uow).tag
 
-    def view(self, document: str) -> tuple[Json, str]:
-        """The document with all that was proposed and decided, and its entity tag."""
+    def view(self, document: str, *, marks: bool = True) -> tuple[Json, str]:
+        """The document with all that was proposed and decided, and its entity tag.
+
+        Without ``marks``, one that has very many is answered as an outline, which has no tag.
+        """
         with self._desk.units() as uow:
             rows = _Rows.of(document, uow)
-            found = current_proposals(rows.review, uow)
-            used = uow.tally(Proposal, ("entry",), case=rows.review.case)
+        loading = not marks and sum(rows.revisions.values()) > _MANY_MARKS
         files = {item.id: self._open(item) for item, _ in rows.views}
-        order = {item: place for place, item in enumerate(files)}
-        found.sort(key=lambda one: order[one.item])
-        words = [files[one.item].reading.text[one.start : one.end] for one in found]
-        by_id, record = self._labels(rows.register, files, found)
-        labels = [by_id[one.id] for one in found]
-        handed_out = open_labels(record, self._desk.vault).assigned.values()
-        in_use = {*(entry for (entry,) in used), *handed_out}
-        in_use |= {entry.label for entry in self._register(record).entries}
-        me = identity().actor
         shown = {
             "state": rows.review.state,
-            "may_decide": rows.may_decide,
+            "may_decide": rows.may_decide and not loading,
+            "loading": loading,
             "items": [_item(files[item.id], views, rows.checks) for item, views in rows.views],
-            "groups": [
-                {
-                    **_some(group, ("id", "label", "kind", "doubt")),
-                    "values": [
-                        _some(one, ("id", "text", "marks")) for one in group.values.values()
-                    ],
-                }
-                for group in grouped(zip(found, words, labels, strict=True))
-            ],
-            "marks": [
-                _mark(one, label, files[one.item], me)
-                for one, label in zip(found, labels, strict=True)
-            ],
+            "groups": [],
+            "marks": [],
+            "labels": [],
             "boxes": [_some(one, (*_BOX, "label")) for one in rows.boxes],
             "spots": [_some(one, (*_BOX, "kind", "state")) for one in rows.spots],
             "withheld": [_some(one, _PASSAGE) for one in rows.passages],
             "recipients": self._recipients_of(rows),
-            "labels": sorted(in_use - {""}),
             "categories": _choices(KINDS_OF_FINDING),
             "withhold_reasons": _choices(REASONS),
         }
-        return shown, replace(rows, register=record).tag
+        if loading:
+            return shown, ""
+        found, record = self._marks.of(
+            rows.review, rows.register, self._register(rows.register), files, identity().actor
+        )
+        return shown | found, replace(rows, register=record).tag
 
     def page(self, document: str, item: str, number: int, picture: str) -> Json:
         """One page's text with its words, if it has a ``picture``, or else its blocks."""
@@ -199,7 +193,8 @@ class Workbench:
         return self._files.open(item, Actor(identity().actor, "review", pages))
 
     def _page(self, document: str, item: str, number: int) -> tuple[OpenFile, ShownPage]:
-        file = self._open(self._desk.file(document, item), str(number))
+        pages = str(number) if 1 <= number <= _LAST_PAGE else ""
+        file = self._open(self._desk.file(document, item), pages)
         if not 1 <= number <= len(file.pagination.pages):
             raise Invalid("page-missing", "There is no such page.")
         return file, file.pagination.pages[number - 1]
@@ -210,27 +205,6 @@ class Workbench:
             (actor, record.id, record.version),
             lambda: open_register(record, self._desk.vault, actor).register,
         )
-
-    def _labels(
-        self, record: CaseRegister, files: Mapping[str, OpenFile], found: Sequence[Proposal]
-    ) -> tuple[dict[str, str], CaseRegister]:
-        """Each mark's label by id, and the register's record once it holds the new ones."""
-        desk, register = self._desk, self._register(record)
-
-        def label(labeller: Labeller) -> tuple[dict[str, str], Labeller]:
-            by_id: dict[str, str] = {}
-            for item, file in files.items():
-                its = [one for one in found if one.item == item]
-                by_id |= proposal_labels(file.reading.text, its, register, labeller)
-            return by_id, labeller
-
-        by_id, used = reserving(record.id, label, units=desk.units, vault=desk.vault)
-        with desk.units() as uow:
-            now = uow.get(CaseRegister, record.id)
-        same = (
-            now.version == record.version and open_labels(now, desk.vault).assigned == used.assigned
-        )
-        return by_id, now if same else record
 
     def _recipients_of(self, rows: _Rows) -> list[Json]:
         key = (identity().actor, rows.review.id, rows.register.version)
@@ -267,19 +241,4 @@ def _item(file: OpenFile, views: PageViews, checks: Sequence[PageCheck]) -> Json
             }
             for page in file.pagination.pages
         ],
-    }
-
-
-def _mark(proposal: Proposal, label: str, file: OpenFile, me: str) -> Json:
-    return {
-        "id": proposal.id,
-        "item": proposal.item,
-        "page": file.pagination.number_at(proposal.start),
-        "start": proposal.start,
-        "end": proposal.end,
-        "category": proposal.category,
-        "label": label,
-        "doubt": in_doubt(proposal),
-        "state": proposal.state,
-        "mine": proposal.decided_by == me,
     }

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from flask import Response, jsonify, request, url_for
+from flask import Response, request, url_for
 from flask_smorest import Blueprint
 
 from services.redaction import workbench_schemas as schemas
@@ -15,8 +16,8 @@ from services.redaction.workbench import Workbench
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded
 
-_PAGE = "/items/<item>/pages/<int(max=999999):page>"
-_BODY = 4 << 20  # a decision on 50,000 marks
+_PAGE = "/items/<item>/pages/<int:page>"
+_BODY = 2 << 20  # a decision on 30,000 marks
 
 
 def blueprint(desk: Desk) -> Blueprint:
@@ -32,15 +33,16 @@ def blueprint(desk: Desk) -> Blueprint:
 
     @api.get("/workbench")
     @guarded(Action.REDACTION_SEE, document_of)
+    @api.arguments(schemas.OutlineSchema, location="query")
     @api.response(200, schemas.WorkbenchSchema)
     @api.alt_response(304, description="Nothing changed since the ETag in If-None-Match.")
-    def workbench(document: str) -> Response:
+    def workbench(asked: dict[str, bool], document: str) -> Response:
         """A document's pages and marks, grouped by person and value."""
         known = request.if_none_match
         if known and known.contains_weak(tag := bench.tag(document)):
             return _tagged(Response(status=304), tag)
-        shown, tag = bench.view(document)
-        return _tagged(jsonify(shown), tag)
+        shown, tag = bench.view(document, marks=asked["marks"])
+        return _tagged(_json(shown), tag) if tag else _json(shown)
 
     @api.get(_PAGE)
     @guarded(Action.REDACTION_SEE, item_of)
@@ -48,7 +50,7 @@ def blueprint(desk: Desk) -> Blueprint:
     def see_page(document: str, item: str, page: int) -> Response:
         """One page: its text, and the words on its picture or else its blocks."""
         picture = url_for(".page_picture", document=document, item=item, page=page)
-        return jsonify(bench.page(document, item, page, picture))
+        return _json(bench.page(document, item, page, picture))
 
     @api.get(f"{_PAGE}/picture")
     @guarded(Action.REDACTION_SEE, item_of)
@@ -64,7 +66,7 @@ def blueprint(desk: Desk) -> Blueprint:
     @api.response(200, schemas.HitsSchema)
     def search(asked: dict[str, str], document: str) -> Response:
         """Where some words stand in the document."""
-        return jsonify(bench.search(document, asked["words"]))
+        return _json(bench.search(document, asked["words"]))
 
     @api.post("/changes")
     @guarded(Action.REDACTION_DECIDE, document_of, max_body=_BODY)
@@ -77,10 +79,15 @@ def blueprint(desk: Desk) -> Blueprint:
             for one in body["changes"]
         ]
         shown = bench.view(document)[0] if body["workbench"] else None
-        return jsonify(results=results, workbench=shown)
+        return _json({"results": results, "workbench": shown})
 
     made: Blueprint = api
     return made
+
+
+def _json(body: object) -> Response:
+    """Without the sorting of keys, which is half the cost of many marks."""
+    return Response(json.dumps(body, separators=(",", ":")), mimetype="application/json")
 
 
 def _tagged(response: Response, tag: str) -> Response:

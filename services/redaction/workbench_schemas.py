@@ -16,7 +16,7 @@ from services.redaction.domain.spans import Category
 from shared.domain.errors import Invalid
 
 Field = fields.Field[Any]
-_MOST_MARKS = 50_000
+_MOST_MARKS = 30_000  # SQLite takes 32,766 values in one question
 _LABEL = r"[A-Za-z][\w \-]{0,39}"
 _LABEL_ERROR = (
     "Enter a label of up to 40 characters that starts with a letter, for example Person 3"
@@ -119,6 +119,12 @@ class ChangesSchema(Schema):
     workbench = fields.Boolean(load_default=True)
 
 
+class OutlineSchema(Schema):
+    """With ``marks=false`` a document with thousands answers at once without them: ``loading``."""
+
+    marks = fields.Boolean(load_default=True)
+
+
 class SearchSchema(Schema):
     """Words to look for, whatever their case."""
 
@@ -146,6 +152,7 @@ class WorkbenchSchema(Schema):
 
     state = fields.String()
     may_decide = fields.Boolean()
+    loading = fields.Boolean()
     items = _shape(
         "File", "id name", "", "paged",
         pages=_shape(

@@ -187,8 +187,11 @@ def _select(work: _Work, change: Change) -> int:
             other = work.texts.get(item.id) or by.open(item).reading.text
             for one in by_hand(item, other, whole_words(other, words), category, label, salt):
                 made.setdefault(one.id, one)
-    kept = uow.find(Proposal, id=tuple(made)[1:], state=ProposalState.REJECTED)
-    work.conflicts += [made.pop(one.id).id for one in kept if work.theirs(one)]
+        kept = uow.find(
+            Proposal, case=record.id, fingerprint=first.fingerprint, state=ProposalState.REJECTED
+        )
+        theirs = {one.id for one in kept if work.theirs(one)} & made.keys() - {first.id}
+        work.conflicts += [made.pop(key).id for key in sorted(theirs)]
     return sum(proposals.add_accepted(one, by.person, uow, by.clock) for one in made.values())
 
 

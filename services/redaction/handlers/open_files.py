@@ -12,6 +12,7 @@ from collections.abc import Callable, Hashable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Generic, TypeVar
+from weakref import WeakValueDictionary
 
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
@@ -35,9 +36,21 @@ class Cache(Generic[T]):
         self._clock, self._lifetime, self._room, self._size = clock, lifetime, room, size
         self._kept: OrderedDict[Hashable, tuple[datetime, int, T]] = OrderedDict()
         self._lock = threading.Lock()
+        self._making: WeakValueDictionary[Hashable, threading.Semaphore] = WeakValueDictionary()
 
     def get(self, key: Hashable, make: Callable[[], T]) -> T:
-        """The value that is kept, or a new one."""
+        """The value that is kept, or a new one, made once however many ask for it together."""
+        with self._lock:
+            making = self._making.setdefault(key, threading.Semaphore())
+        with making:
+            return self._get(key, make)
+
+    def forget(self, key: Hashable) -> None:
+        """Keep this value no longer."""
+        with self._lock:
+            self._kept.pop(key, None)
+
+    def _get(self, key: Hashable, make: Callable[[], T]) -> T:
         now = self._clock.now()
         with self._lock:
             if key in self._kept and self._kept[key][0] > now:

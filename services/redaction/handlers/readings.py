@@ -21,6 +21,7 @@ from services.redaction.domain.decisions import (
 )
 from services.redaction.domain.likeness import page_marks, sketch
 from services.redaction.domain.pagination import Pagination
+from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.reading_json import to_bytes
 from services.redaction.domain.records import (
@@ -43,6 +44,7 @@ from services.redaction.handlers import case_decisions
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reviews import open_reading, reading_context, unreadable
 from services.redaction.handlers.withdrawals import withdraw_editions
+from services.redaction.handlers.withholding import carried_passages
 from services.redaction.metrics import measured
 from services.redaction.readers.assemble import MAX_BLOCKS, MAX_TEXT
 from services.redaction.readers.client import Attachment, OnAttachment, Progress, ReadResult
@@ -132,6 +134,7 @@ def on_document_accepted(
     found, fresh = _proposals(found, secrets, detect, added)
     prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
     texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
+    withheld = _withheld_before(review, found, units, vault)
 
     def start(decided: Sequence[Proposal]) -> list[Proposal]:
         chosen = case_decisions.selected_words(
@@ -145,7 +148,7 @@ def on_document_accepted(
             for p in case_decisions.applied(event.case, carried, uow)
         ]
 
-    _settle(review, found, start, prints, secrets.version, uow)
+    _settle(review, found, start, withheld, prints, secrets.version, uow)
 
 
 def _begin(event: Event, units: UnitOfWorkFactory) -> Review:
@@ -403,6 +406,18 @@ def _added_by_hand(review: Review, units: UnitOfWorkFactory, vault: Vault) -> li
     return list(found)
 
 
+def _withheld_before(
+    review: Review, found: Sequence[ReadItem], units: UnitOfWorkFactory, vault: Vault
+) -> list[Passage]:
+    """What was withheld in the version before, as it stands in this one."""
+    with units() as uow:
+        earlier = _earlier_items(review, uow)
+    now = [(one.item, one.reading.text if one.reading else "") for one in found]
+    return carried_passages(
+        earlier, now, units=units, text_of=lambda item: open_reading(item, vault, READER).text
+    )
+
+
 def _by_hand(proposal: Proposal, text: str) -> ByHand:
     return ByHand(
         text[proposal.start : proposal.end],
@@ -428,6 +443,7 @@ def _settle(
     review: Review,
     found: list[ReadItem],
     start: Callable[[Sequence[Proposal]], list[Proposal]],
+    withheld: Sequence[Passage],
     prints: Mapping[str, ItemPrint],
     register_version: int,
     uow: UnitOfWork,
@@ -447,8 +463,7 @@ def _settle(
         if entry.reading:
             pages = len(Pagination(entry.reading).pages)
             uow.add(PageViews(entry.item.id, review.id, review.case, pages, ()))
-    for kept in prints.values():
-        uow.add(kept)
+    _add_all([*prints.values(), *withheld], uow)
     ids = tuple(item.id for item in earlier)
     fresh = start(uow.find(Proposal, item=ids) if ids else [])
     uow.add_all(fresh)

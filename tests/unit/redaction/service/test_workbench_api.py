@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import json
 import secrets
 from dataclasses import dataclass, replace
 from functools import partial
 
 import pytest
 
+from services.redaction.disputed import DETECT
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.reading import Block, BlockKind, Spot, SpotKind
 from services.redaction.domain.records import EditionState
+from services.redaction.domain.register import load_register
 from services.redaction.handlers import page_views
 from shared.domain.policy import Role
 from tests.unit.redaction.service.room import paragraphs, worded_pages
@@ -21,7 +24,7 @@ COLLEAGUE = "per-colleague"
 
 
 @dataclass
-class Bench:
+class _Bench:
     """One person at one document."""
 
     site: Site
@@ -79,7 +82,7 @@ class Bench:
 
 
 @pytest.fixture
-def bench(make_database, clock) -> Bench:
+def bench(make_database, clock) -> _Bench:
     """An officer at a short document, in a case that has a second officer."""
     site = reading_site(make_database, clock)
     read = site.consumers["document.accepted"]
@@ -90,7 +93,7 @@ def bench(make_database, clock) -> Bench:
         role=Role.REDACTION_OFFICER.value, agency="", audience="",
     )  # fmt: skip
     site.accept("doc-1", TEXT.encode())
-    return Bench(site)
+    return _Bench(site)
 
 
 def test_work_is_grouped_by_person_and_certain_matches_start_taken_out(bench):
@@ -274,3 +277,37 @@ def test_a_person_cannot_send_on_a_page_never_shown_but_a_program_may(bench):
     unseen.ask("POST", "/submission", 204)
     review = site.review("doc-3")
     assert [number for _, number in site.do(page_views.unseen, review)] == [1, 2]
+
+
+def test_a_document_with_thousands_of_marks_shows_its_pages_first(bench):
+    """The outline allows no decision, so that no page counts as seen without its marks."""
+    long = bench.another("doc-2", "Amelia slept.\n" * 2001)
+    outline = long.ask("GET", "/workbench?marks=false").json
+    assert (outline["loading"], outline["may_decide"], outline["marks"]) == (True, False, [])
+    assert outline["items"] == long.view["items"]
+    assert bench.ask("GET", "/workbench?marks=false").json == bench.view
+
+
+def test_every_look_is_logged_although_the_file_is_kept_in_memory(bench, monkeypatch):
+    """Once a minute for each person and page."""
+    bench.ask("GET", "/workbench")
+    actors, really = [], bench.site.vault.open
+    monkeypatch.setattr(bench.site.vault, "open", lambda *a: actors.append(a[2]) or really(*a))
+    other, page = replace(bench, person=COLLEAGUE), f"/items/{bench.item}/pages/1"
+    for _ in range(2):
+        other.ask("GET", page)
+        other.ask("GET", page)
+        bench.site.clock.forward(60)
+    assert [(one.id, one.pages) for one in actors] == [(COLLEAGUE, "1")] * 2
+
+
+def test_a_registered_number_at_the_end_of_a_line_is_one_proposal():
+    """The address on the next line does not take its last digits."""
+    address = "27 Larkfield Road, Eastwick, EW4 7QT"
+    entry = {
+        "label": "Child A", "kind": "person", "names": ["Maisie"], "addresses": [address],
+        "identifiers": [{"type": "nhs", "value": "9434765919"}],
+    }  # fmt: skip
+    text = f"NHS number 943 476 5919\n{address}"
+    found = DETECT(text, load_register(json.dumps({"case": "c", "entries": [entry]})))
+    assert [text[one.start : one.end] for one in found] == ["943 476 5919", address]
