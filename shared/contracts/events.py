@@ -470,6 +470,7 @@ _event(
     reason=_code(),
     attempts=_count(),
 )
+_event("pack.readable", "notification", ("storage.facts",), pack=_id(), documents=_ids())
 _event("delivery.settled", "notification", ("intake.facts",), delivery=_id())
 _event(
     "panel.pack-sent",

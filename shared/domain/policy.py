@@ -147,7 +147,9 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.REDACTION_DECIDE: frozenset({(_R.REDACTION_OFFICER, _S.CASE)}),
     _A.REDACTION_APPROVE: frozenset({(_R.REDACTION_APPROVER, _S.CASE)}),
     _A.RELEASE_MANAGE: frozenset({(_R.MANAGER, _S.CASE)}),
-    _A.RELEASE_READ: frozenset({(_R.REVIEWER, _S.SELF), (_R.FAMILY, _S.SELF)}),
+    _A.RELEASE_READ: frozenset(
+        (role, _S.SELF) for role in (_R.REVIEWER, _R.FAMILY, _R.SIGNATORY, _R.PANEL)
+    ),
     _A.MESSAGE_SEND: frozenset(
         {(_R.REVIEWER, _S.CASE), (_R.FAMILY, _S.CASE), (_R.PANEL, _S.CASE), (_R.PANEL, _S.ANY)}
     ),

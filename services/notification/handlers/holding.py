@@ -90,6 +90,8 @@ def stop_deliveries(pack: Pack, reason: str, uow: UnitOfWork) -> None:
 def _hold(held: Pack, event: Event, uow: UnitOfWork, clock: Clock) -> None:
     uow.save(held)
     stop_deliveries(held, held.reason, uow)
+    unreadable = {"pack": held.id, "documents": []}
+    uow.emit("pack.readable", case=held.case, aggregate=held.id, body=unreadable)
     if held.reason == _REPLACED:
         return
     tell_all(

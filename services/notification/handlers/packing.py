@@ -272,6 +272,8 @@ def _settle(pack: Pack, ready: tuple[Annex, ...], sealed: SealedObject, packer: 
                 by_mail=pack.by_mail,
             )
         )
+        readable = {"pack": pack.id, "documents": list(pack.annexes)}
+        uow.emit("pack.readable", case=pack.case, aggregate=pack.id, body=readable)
         if packer.by_gateway or packer.by_mail:
             _queue(current, DeliveryKind.PANEL_PACK, uow, packer.clock)
         if not packer.by_mail:

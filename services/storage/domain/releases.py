@@ -1,8 +1,9 @@
 """The rules of releases: who receives what, under which name, and until when.
 
 * A person receives the editions made for exactly the audience of a current membership: a reviewer
-  those for REVIEWER, a family member those for their own ``FAMILY:<label>``. No other role
-  receives releases, and a role never receives another role's audience.
+  those for REVIEWER, a family member those for their own ``FAMILY:<label>``, a partner those for
+  PARTNER, the Panel's secretariat those for PANEL that are in a pack. No other role receives
+  releases, and a role never receives another role's audience.
 * Of one document only the newest version heard of counts, also when nothing of it is proved or all
   of it is withdrawn: an older version never comes back. A version may have several editions, one
   for each file inside it.
@@ -40,16 +41,23 @@ MANAGER_REASONS: dict[str, str] = {
 """Why a manager recalls a release: code and sentence."""
 
 _AUDIENCE_OF = {Role.REVIEWER: AudienceKind.REVIEWER, Role.FAMILY: AudienceKind.FAMILY}
+BY_OFFICE: dict[str, str] = {Role.SIGNATORY: "PARTNER", Role.PANEL: "PANEL"}
+"""Roles that have their audience by office. Other e-mails tell them what there is to read."""
 _ENDINGS = {"text": "txt", "plain": "txt", "jpeg": "jpg", "tiff": "tif", "markdown": "md"}
 _ENDING = re.compile(r"[a-z0-9]{1,5}")
 
 
 def receives(role: str, audience: str) -> bool:
-    """Whether a membership of this role and audience opens a release; anything odd does not."""
+    """Whether a membership of this role receives the audience that it names; nothing odd does."""
     try:
         return _AUDIENCE_OF.get(Role(role)) is Audience.parse(audience).kind
     except (ValueError, Invalid):
         return False
+
+
+def audience_of(role: str, audience: str) -> str:
+    """The audience of the release that a membership opens; empty if it opens none."""
+    return BY_OFFICE.get(role) or (audience if receives(role, audience) else "")
 
 
 def releasable(

@@ -128,6 +128,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "membership.revoked": ("redaction.facts", "storage.facts", "notification.facts"),
     "nil-return.signed": ("notification.work",),
     "pack.drafted": ("notification.work",),
+    "pack.readable": ("storage.facts",),
     "panel.pack-noted": ("notification.work",),
     "panel.pack-sent": ("intake.work",),
     "panel.receipt-recorded": ("intake.work",),

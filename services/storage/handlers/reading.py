@@ -15,7 +15,7 @@ from services.storage.domain.records import (
     ReleaseItem,
     ReleaseState,
 )
-from services.storage.domain.releases import is_readable
+from services.storage.domain.releases import audience_of, is_readable
 from services.storage.handlers import download_rules
 from shared.domain.audience import AudienceKind
 from shared.domain.document_names import FAMILY_LETTER, sender_of
@@ -136,7 +136,7 @@ def own_release(release_id: str, subject: Subject, *, uow: UnitOfWork, clock: Cl
     view = release_view(release_id, uow=uow, clock=clock)
     release = view.release
     holds = any(
-        held.case == release.case and held.audience == release.audience
+        held.case == release.case and audience_of(held.role, held.audience) == release.audience
         for held in subject.memberships
     )
     if not subject.person or subject.person != release.person or not holds:

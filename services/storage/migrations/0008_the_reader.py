@@ -32,7 +32,7 @@ def upgrade() -> None:
         "pack_fact",
         sa.Column("id", TEXT, autoincrement=False, nullable=False),
         sa.Column("case", TEXT, nullable=False),
-        sa.Column("editions", TEXT, nullable=False),
+        sa.Column("documents", TEXT, nullable=False),
         sa.Column("sequence", sa.BigInteger(), nullable=False),
         sa.PrimaryKeyConstraint("id", name=op.f("pk_pack_fact")),
     )
