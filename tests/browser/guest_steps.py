@@ -27,6 +27,7 @@ def come_in(guest: Visitor, link: str, manager: Visitor) -> None:
     guest.page.goto(link)
     guest.look("link")
     guest.press("Ask them to ring me")
+    guest.look("code")
     manager.press("Show a code to read out")
     guest.fill(code=manager.page.inner_text("#code"))
     guest.press("Continue")
