@@ -74,11 +74,11 @@ class DownloadRule:
 
 @dataclass(frozen=True, slots=True)
 class PackFact:
-    """The editions in the Panel's pack ``id``, as last heard; none while it is held back."""
+    """The documents in the Panel's pack ``id``, as last heard; none while it is held back."""
 
     id: str
     case: str
-    editions: tuple[str, ...]
+    documents: tuple[str, ...]
     sequence: int
 
 

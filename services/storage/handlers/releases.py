@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from services.storage.domain.reader_records import PackFact
 from services.storage.domain.records import (
     CaseKey,
     DocumentFact,
@@ -22,20 +23,22 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.domain.releases import (
+    BY_OFFICE,
     MANAGER_REASONS,
     MEMBERSHIP_REVOKED,
     STORAGE,
+    audience_of,
     check_expiry,
     default_expiry,
     is_readable,
     item_name,
-    receives,
     releasable,
 )
 from services.storage.handlers import search_index
 from services.storage.sealing import case_keys
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release, recall_one
+from shared.domain.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
@@ -51,20 +54,28 @@ def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     if not uow.find(CaseKey, id=case, state=KeyState.ACTIVE):
         return
     recipients = {
-        (fact.person, fact.audience)
+        (fact.person, audience)
         for fact in uow.find(MembershipFact, case=case, revoked=False)
-        if receives(fact.role, fact.audience)
+        if (audience := audience_of(fact.role, fact.audience))
     }
     releases = {(one.person, one.audience): one for one in uow.find(Release, case=case)}
     for key, release in releases.items():
         if key not in recipients and release.state is not ReleaseState.RECALLED:
             recall_one(release, MEMBERSHIP_REVOKED, STORAGE, uow, log)
-    withdrawn = frozenset(fact.id for fact in uow.find(DocumentFact, case=case))
+    wanted = {one: _wanted(case, one, uow) for one in {audience for _, audience in recipients}}
     for person, audience in sorted(recipients):
-        editions = uow.find(EditionFact, case=case, audience=audience)
-        wanted = releasable(editions, withdrawn)
-        _settle_one(case, person, audience, releases.get((person, audience)), wanted,
+        _settle_one(case, person, audience, releases.get((person, audience)), wanted[audience],
                     uow, log, clock)  # fmt: skip
+
+
+def _wanted(case: str, audience: str, uow: UnitOfWork) -> list[EditionFact]:
+    """What a release for this audience holds now."""
+    withdrawn = frozenset(fact.id for fact in uow.find(DocumentFact, case=case))
+    editions = releasable(uow.find(EditionFact, case=case, audience=audience), withdrawn)
+    if audience != AudienceKind.PANEL:
+        return editions
+    packed = {document for pack in uow.find(PackFact, case=case) for document in pack.documents}
+    return [one for one in editions if one.document in packed]
 
 
 def _settle_one(
@@ -115,6 +126,8 @@ def _open(
 
 
 def _say_open(release: Release, items: int, uow: UnitOfWork) -> None:
+    if release.audience in BY_OFFICE.values():
+        return
     uow.emit(
         "release.opened",
         case=release.case,
@@ -130,6 +143,8 @@ def _say_open(release: Release, items: int, uow: UnitOfWork) -> None:
 
 
 def _say_late(release: Release, uow: UnitOfWork) -> None:
+    if release.audience in BY_OFFICE.values():
+        return
     uow.emit(
         "release.joined-late",
         case=release.case,
@@ -228,17 +243,13 @@ def reopen(
         raise Conflict("release-not-recalled", "Only a recalled release is opened again.")
     if not _is_recipient(release, uow):
         raise Conflict("recipient-gone", "The recipient no longer has this place in the case.")
-    withdrawn = frozenset(fact.id for fact in uow.find(DocumentFact, case=release.case))
-    editions = uow.find(EditionFact, case=release.case, audience=release.audience)
-    wanted = releasable(editions, withdrawn)
+    wanted = _wanted(release.case, release.audience, uow)
     _open(_again(release, expires_at, uow), wanted, actor, uow, log, clock)
 
 
 def _is_recipient(release: Release, uow: UnitOfWork) -> bool:
     held = uow.find(MembershipFact, case=release.case, person=release.person, revoked=False)
-    return any(
-        fact.audience == release.audience and receives(fact.role, fact.audience) for fact in held
-    )
+    return any(audience_of(fact.role, fact.audience) == release.audience for fact in held)
 
 
 def expire(*, uow: UnitOfWork, log: Log, clock: Clock) -> int:

@@ -11,7 +11,7 @@ from flask import Blueprint, Response, flash, redirect, render_template, request
 from werkzeug.wrappers import Response as Redirect
 
 from services.storage.domain.records import CaseFact, Release, ReleaseState
-from services.storage.domain.releases import EMERGENCY, MANAGER_REASONS
+from services.storage.domain.releases import BY_OFFICE, EMERGENCY, MANAGER_REASONS
 from services.storage.handlers import corrections, download_rules
 from services.storage.transparency.publishing import Publisher
 from services.storage.web import reader_pages
@@ -73,7 +73,10 @@ def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.OWN_BUNDLES)
     def bundles() -> str:
         found = desk.releases_of(identity().actor, subject().bound_to)
-        return render_template("library/bundles.html", bundles=found, shows=desk.shows)
+        by_office = any(role in BY_OFFICE for role in identity().all_roles)
+        return render_template(
+            "library/bundles.html", bundles=found, shows=desk.shows, by_office=by_office
+        )
 
     @pages.get("/bundles/<release>/files/<item>")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]), file=True)

@@ -137,7 +137,7 @@ class Reader:
         """
         old = self.taken_back(view, item_id)
         files = [one for one in view.items if old and one.document == old.document]
-        return files[0] if len(files) == 1 else None
+        return files[0] if old and len(files) == 1 and files[0].number > old.number else None
 
     def cited(self, view: ReleaseView, typed: str) -> tuple[ReleaseItem, int] | None:
         """The file and page that a typed citation means, if the bundle has that file."""

@@ -286,3 +286,29 @@ def test_a_release_says_whether_it_may_be_downloaded(site: Site):
     with site.room.units() as uow:
         changes = uow.find(LogLeaf, entry_kind="release.downloads-changed")
     assert [json.loads(one.body)["facts"]["allowed"] for one in changes] == ["no", "no"]
+
+
+def test_partners_read_their_edition_and_the_panel_only_what_a_pack_holds(site: Site):
+    """In the browser alone, unless a manager allows more; a pack that is held back closes."""
+    room, data = site.room, edition_of(*ROUTINE)
+    for person, role, seat in (
+        ("per-partner", "delegated-safeguarding-partner", "LA"),
+        ("per-panel", "panel-secretariat", ""),
+    ):
+        body = {"person": person, "role": role, "agency": "", "audience": seat}
+        room.hear("membership.granted", membership=f"mem-{person}", **body)
+    room.hear("edition.proved", **room.edition("ed-3", "PARTNER", data=data))
+    room.hear("edition.proved", **room.edition("ed-4", "PANEL", data=data))
+    room.hear("edition.proved", **room.edition("ed-5", "PANEL", document="doc-2", data=data))
+    assert site.client().get("/api/v1/releases", headers=site.bearer("per-panel")).json == []
+    ready = room.hear("pack.readable", pack="pack-1", documents=["doc-1"])
+    for person, edition in (("per-partner", "ed-3"), ("per-panel", "ed-4")):
+        who = Recipient(site, person)
+        assert [one.edition for one in items_of(room, who.release)] == [edition]
+        assert "H-03, page 1" in who.browser.get(who.document).text
+        assert who.api("/bundle").status_code == 403
+    room.repeat(replace(ready, sequence=2, body={"pack": "pack-1", "documents": []}))
+    room.repeat(ready)
+    assert who.api("/status").json == {"items": []}
+    told = {body["person"] for kind, body in room.sent() if kind == "release.opened"}
+    assert told == {"per-reviewer", "per-father"}
