@@ -226,7 +226,7 @@ def _item(file: OpenFile, views: PageViews, checks: Sequence[PageCheck]) -> Json
     checked = {one.page for one in checks if one.item == item.id}
     return {
         "id": item.id,
-        "name": "Main file" if item.path == "0" else f"Attachment {item.path[2:]}",
+        "name": "Main file" if item.path == "0" else f"Part {item.path[2:]}",
         "paged": bool(file.reading.pages),
         "pages": [
             {

@@ -68,6 +68,14 @@ def blueprint(desk: Desk) -> Blueprint:
         """Where some words stand in the document."""
         return _json(bench.search(document, asked["words"]))
 
+    @api.post("/search")
+    @guarded(Action.REDACTION_SEE, document_of)
+    @api.arguments(schemas.SearchSchema)
+    @api.response(200, schemas.HitsSchema)
+    def search_by_body(body: dict[str, str], document: str) -> Response:
+        """The same with the words in the body, so that no proxy logs a name."""
+        return _json(bench.search(document, body["words"]))
+
     @api.post("/changes")
     @guarded(Action.REDACTION_DECIDE, document_of, max_body=_BODY)
     @api.arguments(schemas.ChangesSchema)

@@ -261,6 +261,7 @@ def test_a_long_text_is_shown_whole_page_by_page_and_searched(bench):
     assert count > 1
     assert "\n".join(page["text"] for page in pages) == paragraphs(text).text
     [hit] = long.ask("GET", "/search?words=visit++77").json["hits"]
+    assert long.ask("POST", "/search", json={"words": "VISIT 77"}).json["hits"] == [hit]
     assert "Visit 77" in pages[hit["page"] - 1]["text"]
 
 
