@@ -40,6 +40,8 @@ class SharedFile:
     ) -> Iterator[Edition]:
         """The editions whose text is another with these ``spans`` out, or with ``new_labels``."""
         taken = accepted_spans(self.proposals)
+        if spans == taken and new_labels is None:
+            return
         for edition in self.editions:
             audience = Audience.parse(edition.audience)
             theirs = [

@@ -16,6 +16,7 @@ from services.redaction.domain.records import ProposalState, Region
 from services.redaction.domain.records import Spot as SpotRecord
 from services.redaction.readers.client import read_document
 from shared.ports.vault import Actor, ObjectContext
+from tests.plain_words import said
 from tests.unit.redaction.service.room import CASE, REGISTER, worded_pages
 from tests.unit.redaction.service.site import (
     APPROVER,
@@ -31,7 +32,7 @@ from tests.unit.redaction.service.test_release_api import LETTER, PLAIN, SPOTS, 
 pytestmark = pytest.mark.slow
 
 PATH = "/documents/doc-1"
-ANSWER = re.compile(r'<select[^>]*name="(reason-[0-9a-f]+)"')
+ANSWER = re.compile(r'name="(reason-[0-9a-f]+)" type="radio" value="needed')
 
 
 @pytest.fixture
@@ -100,6 +101,7 @@ def test_copies_that_differ_and_values_decided_two_ways_are_shown_with_links(sit
     page = approver.get(PATH)
     assert "the copies differ" in page
     assert "not decided yet in" in page
+    assert "“Carol”" in approver.get(f"{PATH}/approval"), "which word it is about"
     assert "Document 1, page 2" in page, "the copy came first and has the first number"
     text = approver.post(PATH, f"{PATH}/approve", audience=["REVIEWER"])
     assert "Decide both alike" in text
@@ -204,9 +206,9 @@ def test_preview_per_recipient_on_the_page(site: Site):
     site.accept("doc-1", PLAIN)
     officer = site.browser(OFFICER)
     mothers = officer.get(f"{PATH}/preview?audience=FAMILY:Mother")
-    assert "[Child A] lives with Becky." in mothers
+    assert "[Child A] lives with Becky." in said(mothers)
     assert "Document 1 for Mother" in mothers
-    assert "[Child A] lives with [Mother]." in officer.get(f"{PATH}/preview?audience=PANEL")
+    assert "[Child A] lives with [Mother]" in said(officer.get(f"{PATH}/preview?audience=PANEL"))
     assert "Family: Child A" not in mothers
 
 
@@ -237,13 +239,14 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     page = officer.get(f"{people}?from=doc-1")
     assert f'href="{PATH}" class="govuk-back-link"' in page
     [stranger] = re.findall(r"person=([0-9a-f]+)", page)
-    assert 'value="Carol" checked' in officer.get(f"{people}?person={stranger}")
-    assert "Add as one new" not in site.browser(APPROVER).get(f"{people}?person={stranger}")
+    hers = f"{people}?person={stranger}"
+    assert 'value="Carol" checked' in officer.get(hers)
+    assert "Add as one new" not in site.browser(APPROVER).get(hers)
     form = {"stranger": stranger, "version": 1, "label": "Carol", "role": "relative"}
-    assert "holds a name" in officer.post(people, people, 422, **form, names="Carol")
+    assert "holds a name" in officer.post(hers, people, 422, **form, names="Carol")
     form["label"] = "Aunt"
-    assert "Choose at least one name" in officer.post(people, people, 422, **form)
-    assert "Added to the register" in officer.post(people, people, **form, names="Carol")
+    assert "Choose at least one name" in officer.post(hers, people, 422, **form)
+    assert "Added to the register" in officer.post(hers, people, **form, names="Carol")
     site.work()
     assert "Everybody who was found is on the register" in officer.get(people)
 
