@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
+from tests.browser import approval_steps, workbench_steps
 from tests.browser.visitor import Visitor
 
 RECIPIENTS = ("REVIEWER", "PANEL", "FAMILY:Father A", "FAMILY:Father B")
@@ -48,8 +49,10 @@ def decide_first(officer: Visitor) -> str:
     The answer is where the document's page is.
     """
     assert _open_next(officer, "Waits for decisions", "a document with proposals")
-    image = officer.page.locator("img.lockgate-page")
-    assert image.evaluate("one => one.naturalWidth") > 500
+    workbench_steps.settle(officer.page)
+    officer.follow("Use forms instead")
+    officer.page.locator("img.lockgate-page").scroll_into_view_if_needed()
+    officer.page.wait_for_function("() => document.images[0].naturalWidth > 500")
     officer.press("Take out everywhere")
     officer.reads("saved")
     officer.press("Keep")
@@ -72,24 +75,19 @@ def decide_first(officer: Visitor) -> str:
     officer.follow("Preview as a recipient")
     officer.follow("Father B", "preview as a father")
     officer.back()
+    officer.follow("Use the workbench")
     _finish(officer)
     return officer.page.url
 
 
-def _finish(officer: Visitor) -> None:
-    rest = officer.page.get_by_role("button", name=re.compile("Take out all"))
-    if rest.count():
-        officer.press("Take out all")
-        officer.reads("accepted")
-    if officer.page.get_by_role("button", name="Withhold the whole page").count():
-        officer.press("Withhold the whole page")  # the scan, on a machine without tesseract
-    cover = officer.page.get_by_role("button", name="Cover every region that waits")
-    if cover.count():
-        officer.look("regions that wait")
-        officer.press("Cover every region that waits")
-        officer.reads("decided")
-    officer.press("Send to the approver")
-    officer.reads("The document was sent to the approver")
+def _finish(officer: Visitor, keep: Iterable[str] = ()) -> None:
+    workbench_steps.settle(officer.page)
+    for words in keep:
+        workbench_steps.keep_all(officer.page, words)
+    workbench_steps.decide_all(officer.page)
+    workbench_steps.send_on(officer.page)
+    officer.look("sent on")
+    officer.follow("Go to the queue")
 
 
 def decide_rest(officer: Visitor) -> None:
@@ -110,19 +108,15 @@ def _open_called(person: Visitor, reference: str, state: str) -> None:
 def redact(officer: Visitor, reference: str, keep: Iterable[str] = ()) -> None:
     """Keep these words where they are proposed, take out all else, and send the document on."""
     _open_called(officer, reference, "Waits for decisions")
-    for words in keep:
-        if officer.page.locator(".lockgate-proposal mark", has_text=words).count():
-            officer.press(f"Keep : {words}")
-    _finish(officer)
+    _finish(officer, keep)
 
 
 def approve(approver: Visitor, reference: str, recipient: str) -> None:
     """Approve a document for this recipient, and for those that its page has ticked."""
     _open_called(approver, reference, "Waits for approval")
-    approver.page.locator(f"[name=audience][value='{recipient}']").check()
-    approver.press("Approve")
+    approval_steps.tick(approver.page, [recipient])
     _answer_risks(approver)
-    approver.reads("Approved. ")
+    approver.reads("was approved. ")
 
 
 def try_own_approval(officer: Visitor) -> None:
@@ -133,39 +127,26 @@ def try_own_approval(officer: Visitor) -> None:
 
 
 def approve_all(approver: Visitor, count: int) -> None:
-    """Approve each document for each recipient."""
+    """Approve each document for each recipient; one leads to the next, the last to the queue."""
     approver.navigate("Redaction")
     links = approver.page.locator("main tr", has_text="Waits for approval").get_by_role("link")
-    places = [link.get_attribute("href") for link in links.all()]
-    assert len(places) == count
-    for number, place in enumerate(places):
-        _open(approver, place)
-        if not number:
-            approver.look("a document to approve")
-            approver.press("Approve")
-            approver.refuses("audience", says="Choose at least one recipient")
-        for recipient in RECIPIENTS:
-            approver.page.locator(f"[name=audience][value='{recipient}']").check()
-        approver.press("Approve")
+    assert links.count() == count
+    _open(approver, links.first.get_attribute("href"))
+    approver.look("a document to approve")
+    approver.press("Approve")
+    approver.refuses("audience", says="Choose at least one recipient")
+    approval_steps.tick(approver.page, RECIPIENTS)
+    for _ in range(count):
         _answer_risks(approver)
-        approver.reads(f"Approved. {len(RECIPIENTS)}")
-        approver.navigate("Redaction")
-    _open(approver, places[0])
+        approver.reads(f"was approved. {len(RECIPIENTS)}")
     approver.look("approved and being built")
+    assert not approver.page.get_by_text("Waits for approval", exact=True).count()
 
 
 def _answer_risks(approver: Visitor) -> None:
-    """Say of everything that remains visible why it may stand, then approve."""
-    if not approver.page.get_by_role("heading", name="What remains visible").count():
-        return
-    approver.look("what remains visible")
-    reasons = approver.page.locator("main select[name^='reason-']")
-    first = reasons.first.get_attribute("id") or ""
-    approver.press("Save the answers")
-    approver.refuses(first, says="Choose a reason")
-    for reason in reasons.all():
-        reason.select_option("needed-for-learning")
-    approver.press("Save the answers")
-    approver.reads("on the record")
-    approver.look("answers on the record")
-    approver.press("Approve for")
+    """Say of everything that remains visible why it may stand, and approve."""
+    if approver.page.locator(approval_steps.REASONS).count():
+        approver.press("Approve")
+        approver.reads("There is a problem")
+        approver.look("what remains visible")
+    approval_steps.answer_and_approve(approver.page)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
@@ -34,15 +33,21 @@ _CONTACTS = (
     "{job} {name} spoke to Margaret Ashworth, who was looking after Tilly for the week.",
 )
 _ANALYSIS = (
-    "The record does not show whether this information was shared with children's social care. "
-    "Practice guidance at the time expected a conversation with the safeguarding team within one "
-    "working day, and a written plan setting out who would do what.",
-    "The team was carrying two vacancies and caseloads were well above the recommended level. "
-    "Visits were allocated through a duty system, so that no single practitioner held the whole "
-    "picture of the family.",
-    "Staff who were interviewed said that they lacked confidence in challenging explanations and "
-    "did not know how to escalate a disagreement. Supervision took place, but was about tasks and "
-    "left little time for reflection.",
+    (
+        "The record does not show whether this information was shared with children's social care. "
+        "Practice guidance at the time expected a conversation with the safeguarding team within one "
+        "working day, and a written plan setting out who would do what."
+    ),
+    (
+        "The team was carrying two vacancies and caseloads were well above the recommended level. "
+        "Visits were allocated through a duty system, so that no single practitioner held the whole "
+        "picture of the family."
+    ),
+    (
+        "Staff who were interviewed said that they lacked confidence in challenging explanations and "
+        "did not know how to escalate a disagreement. Supervision took place, but was about tasks and "
+        "left little time for reflection."
+    ),
 )
 
 
@@ -95,19 +100,25 @@ def _use(page: Page, button: Locator, key: str, *, keyboard: bool) -> None:
         button.click()
 
 
-def decide_all(page: Page, *, keyboard: bool = False, keep: Sequence[str] = ()) -> None:
-    """Follow the workbench's lead to the end: keep these words, take out or cover all else."""
+def keep_all(page: Page, words: str) -> None:
+    """Keep these words wherever they are marked on the pages that are loaded."""
+    marks = page.locator("[data-mark]:not([data-state=rejected])", has_text=words)
+    for _ in range(marks.count()):
+        marks.first.click()
+        offered(page, "k").click()
+
+
+def decide_all(page: Page, *, keyboard: bool = False) -> None:
+    """Follow the workbench's lead to the end: take out or cover all that waits."""
     card = page.locator("#workbench-card")
     for _ in range(_MOST_STEPS):
         settle(page)
-        title = card.locator("h2").inner_text()
-        if title == "Ready to send":
+        if card.locator("h2").inner_text() == "Ready to send":
             return
         if not card.locator("[data-state=open]").count():
             _use(page, page.locator("#workbench-next"), "n", keyboard=keyboard)
             continue
-        key = "a" if offered(page, "a").count() and not keep else "t"
-        key = "k" if any(words in title for words in keep) else key
+        key = "a" if offered(page, "a").count() else "t"
         _use(page, offered(page, key), key, keyboard=keyboard)
     raise AssertionError(f"never ready: {page.inner_text('#workbench-progress')}")
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from collections.abc import Sequence
 from typing import Any
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, session, url_for
@@ -21,6 +22,7 @@ from services.redaction.domain.records import (
     Proposal,
     ProposalState,
     Region,
+    Review,
     ReviewState,
     Spot,
     SpotState,
@@ -30,6 +32,7 @@ from services.redaction.domain.strangers import is_stranger
 from services.redaction.handlers import page_views
 from services.redaction.handlers.approvals import sent_back_note
 from services.redaction.handlers.proposals import new_region_id
+from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.second_reading import take
 from services.redaction.pages import approval, preview
 from services.redaction.pages.named import (
@@ -48,6 +51,7 @@ from shared.web.guard import guarded, identity, may
 
 IMAGE_DPI = 100
 _POINTS = 72
+_LONG = 30  # pages, above which the workbench does not wait for the forms to be made
 _FORMS = "redaction-forms"
 _EDGES = ("left", "top", "right", "bottom")
 _COLOURS = {
@@ -306,84 +310,100 @@ def _asked(name: str) -> str:
 
 
 def _page(desk: Desk, document: str, form: Form) -> str:
+    forms = _wants_forms() or bool(form.errors)
+    with desk.units() as uow:
+        review = uow.get(Review, document)
+        deciding = review.state is ReviewState.PROPOSED and may(
+            Action.REDACTION_DECIDE, Target(case=review.case)
+        )
+        items = current_items(review, uow)
+        editions = uow.find(Edition, document=document, order_by="approved_at")
+        count = sum(seen.pages for _, seen in page_views.views_of(review, uow))
+        if deciding:
+            take(review, identity().actor, uow)
+        note = sent_back_note(review, uow, desk.vault)
+        uow.commit()
+    item, workbench = _chosen_item(items), deciding and count > 0
+    long = workbench and not forms and count > _LONG
+    shown: dict[str, Any] = {"page": _chosen_number(count)}
+    if not long:
+        shown = _forms(desk, document, item, deciding=deciding)
+    return render_template(
+        "redaction/document.html",
+        review=review,
+        items=items,
+        item=item,
+        called=documents_named(desk, review.case),
+        deciding=deciding,
+        workbench=workbench and not forms,
+        offers_workbench=workbench and forms,
+        long=long,
+        note=note,
+        next_document=next_document(desk, review) if deciding else None,
+        is_letter=bool(desk.addressee(document)),
+        stopped=_stopped(editions),
+        why=WHY,
+        refusal=refusal_message,
+        named=audience_named,
+        warning_words=_warning,
+        form=form,
+        errors=form.errors,
+        **shown,
+    )
+
+
+def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> dict[str, Any]:
+    """What the forms show of one page, which an officer has thereby been shown."""
     sight = desk.sight(document)
-    item = _chosen_item(sight)
     reading = desk.reading(item) if item and item.state == "read" else None
     pages = views.screens(reading) if reading else 0
     page = _chosen_number(pages)
     proposals = [p for p in sight.proposals if item and p.item == item.id]
     here = views.on_screen(reading, proposals, page) if reading else ()
-    deciding = sight.review.state is ReviewState.PROPOSED and may(
-        Action.REDACTION_DECIDE, Target(case=sight.review.case)
-    )
-    workbench = deciding and any(one.state == "read" for one in sight.items)
-    forms = _wants_forms() or bool(form.errors)
     first_shown = False
     with desk.units() as uow:
         if deciding and item and reading:
             first_shown = bool(page_views.mark_seen(item, reading, [page], uow=uow))
         unseen = page_views.unseen(sight.review, uow) if deciding else []
-        if deciding:
-            take(sight.review, identity().actor, uow)
-        note = sent_back_note(sight.review, uow, desk.vault)
         uow.commit()
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
         Action.REDACTION_APPROVE, Target(case=sight.review.case)
     )
-    return render_template(
-        "redaction/document.html",
-        sight=sight,
-        item=item,
-        reading=reading,
-        page=page,
-        pages=pages,
-        paged=bool(reading and page <= len(reading.pages)),
-        blocks=views.shown_blocks(reading, proposals, page) if reading else (),
-        workbench=workbench and not forms,
-        offers_workbench=workbench and forms,
-        first_shown=first_shown,
-        unseen=unseen,
-        note=note,
-        next_document=next_document(desk, sight.review) if deciding else None,
-        here=[(p, views.context_of(reading, p)) for p in here] if reading else [],
-        open_count=sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
-        next_open=_next_open(sight, item, reading, page),
-        labels=sorted({p.label for p in sight.proposals}),
-        unchecked=unread_unchecked(sight.items, sight.checks),
-        spots=[one for one in sight.spots if item and (one.item, one.page) == (item.id, page)],
-        open_spots=_open_spots(sight),
-        spot_kinds=SPOTS,
-        unregistered=len({p.fingerprint for p in sight.proposals if is_stranger(p)}),
-        looked=desk.look(document, ()) if approving else None,
-        findings=KINDS_OF_FINDING,
-        named=audience_named,
-        warning_words=_warning,
-        answered=any(one.answers for one in sight.editions),
-        is_letter=bool(desk.addressee(sight.review.id)),
-        called=documents_named(desk, sight.review.case),
-        how_found=how_found,
-        own_work=identity().actor in desk.authors(document),
-        stopped=_stopped(sight),
-        why=WHY,
-        refusal=refusal_message,
-        deciding=deciding,
-        approving=approving,
-        state=state_of(desk, sight.review),
-        categories=CATEGORIES,
-        reasons=REASONS,
-        reason_words=dict(REASONS),
-        form=form,
-        errors=form.errors,
-    )
+    return {
+        "sight": sight,
+        "reading": reading,
+        "page": page,
+        "pages": pages,
+        "paged": bool(reading and page <= len(reading.pages)),
+        "blocks": views.shown_blocks(reading, proposals, page) if reading else (),
+        "first_shown": first_shown,
+        "unseen": unseen,
+        "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
+        "open_count": sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
+        "next_open": _next_open(sight, item, reading, page),
+        "labels": sorted({p.label for p in sight.proposals}),
+        "unchecked": unread_unchecked(sight.items, sight.checks),
+        "spots": [one for one in sight.spots if item and (one.item, one.page) == (item.id, page)],
+        "open_spots": _open_spots(sight),
+        "spot_kinds": SPOTS,
+        "unregistered": len({p.fingerprint for p in sight.proposals if is_stranger(p)}),
+        "looked": desk.look(document, ()) if approving else None,
+        "findings": KINDS_OF_FINDING,
+        "answered": any(one.answers for one in sight.editions),
+        "how_found": how_found,
+        "own_work": identity().actor in desk.authors(document),
+        "approving": approving,
+        "state": state_of(desk, sight.review),
+        "categories": CATEGORIES,
+        "reasons": REASONS,
+        "reason_words": dict(REASONS),
+    }
 
 
-def _chosen_item(sight: Sight) -> Item | None:
+def _chosen_item(items: Sequence[Item]) -> Item | None:
     wanted = _asked("item")
-    return next(
-        (item for item in sight.items if item.id == wanted),
-        sight.items[0] if sight.items else None,
-    )
+    return next((item for item in items if item.id == wanted), items[0] if items else None)
 
 
 def _chosen_number(pages: int) -> int:
@@ -432,9 +452,9 @@ def _open_spots(sight: Sight) -> list[tuple[Item, int, list[Spot]]]:
     return [(items[key], page, spots) for (key, page), spots in waiting.items()]
 
 
-def _stopped(sight: Sight) -> list[Edition]:
+def _stopped(editions: Sequence[Edition]) -> list[Edition]:
     """Editions that were stopped and not made since."""
-    newest = {(one.item, one.audience): one for one in sight.editions}
+    newest = {(one.item, one.audience): one for one in editions}
     return [one for one in newest.values() if one.state is EditionState.BLOCKED]
 
 

@@ -43,13 +43,14 @@ function mark(bench, thing) {
     const label = await askLabel(view, bench.textOf(thing), thing.label);
     if (label && label !== thing.label) bench.perform(`The label is now ${label}.`, { op: "label", marks: same.map((one) => one.id), label });
   };
+  const kind = named(view.categories, "value", thing.category);
   const others = new Set(all.map((one) => one.value).filter((value) => value !== thing.value));
   return {
     title: bench.textOf(thing),
     facts: [
-      `${named(view.categories, "value", thing.category)}. ${thing.label && `Label: ${thing.label}.`}`,
+      thing.label.toLowerCase() === kind.toLowerCase() || !thing.label ? `${kind}.` : `${kind}, written as [${thing.label}].`,
       thing.doubt && thing.state === "open" && "Lockgate is not sure about this one.",
-      others.size && `“All” also takes ${[...others].slice(0, 3).map((value) => value.text).join(", ")}${others.size > 3 ? ` and ${others.size - 3} more` : ""}.`,
+      others.size && `“All” also takes ${[...others].slice(0, 2).map((value) => value.text).join(", ")}${others.size > 2 ? ` and ${others.size - 2} more` : ""}.`,
     ],
     actions: [
       all.length > 1 && ["a", `Take out all ${all.length}`, decide(all, "accepted")],

@@ -15,6 +15,7 @@ export class Bench {
   view = null;
   current = null;
   #sent = false;
+  #stale = false;
   #asked = new Set();
 
   constructor(root) {
@@ -42,6 +43,7 @@ export class Bench {
     const first = !this.view;
     this.root.dataset.trouble = trouble;
     this.root.dataset.unsaved = unsaved;
+    if (trouble === "signed-out") this.root.querySelector("dialog[open]")?.close();
     const kept = stored ? "kept in this browser" : "kept only while this page is open";
     for (const line of this.root.querySelectorAll("[data-kept]")) {
       write(line, decisions ? `${counted(decisions, "decision is", "decisions are")} ${kept}, and will be saved.` : "Nothing is lost.");
@@ -51,15 +53,19 @@ export class Bench {
     this.view = viewOf(saved, overlay, this.root.dataset.early);
     if (this.#sent) this.view.may_decide = false;
     if (this.current?.id) this.current = this.view.things.get(this.current.id) ?? null;
-    this.draw();
+    this.#stale = true;
     if (first) this.#open();
+    else queueMicrotask(() => this.#stale && this.draw()); // once, also if the next thing is chosen meanwhile
   }
 
   async #open() {
+    this.draw();
     const { item, page } = this.root.dataset;
     const sheet = this.viewer.sheets.find((one) => one.page.item === item && String(one.page.number) === page) ?? this.viewer.sheets[0];
     this.root.dispatchEvent(new Event("ready"));
     await this.viewer.goTo(sheet);
+    if (this.view.loading) this.changes.sync();
+    while (this.view.loading) await new Promise((resolve) => this.changes.addEventListener("change", resolve, { once: true }));
     const linked = this.view.things.get(window.location.hash.slice(1));
     if (linked) await this.choose(linked);
     else if (!this.current) this.guide.stay();
@@ -69,10 +75,12 @@ export class Bench {
   draw() {
     const { view, changes } = this;
     const { open, pages, unseen } = view;
+    this.#stale = false;
     this.viewer.show(view, this.current, this.search.hits);
     showCard(this);
     showList(this);
-    write(part("progress"), `${open.length ? `${open.length} to decide` : "All decided"} · ${pages.length - unseen.length} of ${counted(pages.length, "page")} seen`);
+    const decided = view.loading ? "Loading" : open.length ? `${open.length} to decide` : "All decided";
+    write(part("progress"), `${decided} · ${pages.length - unseen.length} of ${counted(pages.length, "page")} seen`);
     Object.assign(part("bar"), { max: view.things.size + pages.length, value: view.things.size + pages.length - open.length - unseen.length });
     part("send").classList.toggle("govuk-button--secondary", Boolean(this.guide.left));
     for (const control of this.root.querySelectorAll("[data-deciding]")) control.hidden = !view.may_decide;

@@ -8,6 +8,7 @@ import { call, person, Refused, SignedOut, Unreachable } from "./api.js";
 const BATCH = 50;
 const RETRY = 3000;
 const POLL = 5000;
+const IDLE = 15; // times as long as the last whole answer took, before colleagues' changes are asked for again
 
 const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 
@@ -28,6 +29,7 @@ export class Changes extends EventTarget {
   #busy = false;
   #timer;
   #at = 0;
+  #interval = POLL;
 
   constructor(documentId) {
     super();
@@ -93,7 +95,7 @@ export class Changes extends EventTarget {
     if ([this.saved, this.trouble, this.unsaved].some((now, at) => now !== before[at])) this.#tell("change");
     if (this.trouble === "signed-out") return;
     const due = this.#queue.length || !this.saved;
-    this.#timer = setTimeout(() => this.sync(), this.trouble ? RETRY : due ? 0 : POLL);
+    this.#timer = setTimeout(() => this.sync(), this.trouble ? RETRY : due ? 0 : this.#interval);
   }
 
   /** Whether everything is saved, as soon as that is known. */
@@ -103,7 +105,10 @@ export class Changes extends EventTarget {
   }
 
   async #poll() {
-    const { data, tag } = await call("/workbench", { tag: this.#tag });
+    const began = Date.now();
+    // At first without the marks of a long document, so that its first page does not wait for them.
+    const { data, tag } = await call(this.saved ? "/workbench" : "/workbench?marks=false", { tag: this.#tag });
+    if (data) this.#interval = Math.max(POLL, IDLE * (Date.now() - began));
     if (data) [this.saved, this.#tag, this.#applied] = [data, tag, []];
   }
 

@@ -17,11 +17,18 @@ export function el(tag, attributes = {}, ...children) {
   return made;
 }
 
-/** Gives an element new children. The focus stays on the one of the same `data-key`, else goes to the document. */
+/** Gives an element these children; those that it has stay in place.
+ * The focus stays on the one of the same `data-key`, else goes to the document. */
 export function refill(holder, children) {
   const focused = holder.contains(document.activeElement) && document.activeElement;
-  holder.replaceChildren(...children.filter(Boolean));
-  if (!focused) return;
+  const wanted = new Set(children);
+  for (const old of [...holder.children]) if (!wanted.has(old)) old.remove();
+  let next = holder.firstElementChild;
+  for (const child of children) {
+    if (child === next) next = next.nextElementSibling;
+    else holder.insertBefore(child, next);
+  }
+  if (!focused || focused === document.activeElement) return;
   const again = [...holder.querySelectorAll("[data-key]")].find((one) => one.dataset.key === focused.dataset.key);
   (again ?? part("pages")).focus({ preventScroll: true });
 }

@@ -25,7 +25,7 @@ export class Guide {
   }
 
   async next() {
-    if (this.#busy) return;
+    if (this.#busy || this.bench.view.loading) return;
     this.#busy = true;
     this.viewer.element.setAttribute("aria-busy", "true");
     try {

@@ -91,6 +91,7 @@ function meaning(event) {
   const { target, shiftKey } = event;
   const key = event.key.length === 1 ? event.key[shiftKey ? "toUpperCase" : "toLowerCase"]() : event.key;
   if (event.altKey || document.querySelector("dialog[open]") || changes.trouble === "signed-out") return null;
+  if (event.repeat && key === "Enter") return () => null; // held down, it would go on and send the document
   if (target.matches(TYPING)) return key === "Escape" && (() => part("pages").focus());
   if (event.ctrlKey || event.metaKey) return WITH_CONTROL[key];
   if (key === "Escape") return leave;

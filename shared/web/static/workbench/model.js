@@ -5,7 +5,8 @@
 // `sheet` (the place of its page among all pages of the document) and `state`.
 
 const pageOf = (view, item, number) => view.pages.find((page) => page.item === item && page.number === number);
-const setState = (view, ids, state) => ids.forEach((id) => view.things.has(id) && (view.things.get(id).state = state));
+const alter = (view, ids, how) => ids.forEach((id) => view.things.has(id) && view.things.set(id, { ...view.things.get(id), ...how }));
+const setState = (view, ids, state) => alter(view, ids, { state });
 
 function pageAt(view, item, offset) {
   const pages = view.pages.filter((page) => page.item === item);
@@ -22,7 +23,7 @@ const EXPECTED = {
     const ids = Object.keys(marks);
     setState(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, state);
   },
-  label: (view, { marks, label }) => marks.forEach((id) => view.things.has(id) && (view.things.get(id).label = label)),
+  label: (view, { marks, label }) => alter(view, marks, { label }),
   select: (view, change) => put(view, "mark", { label: "", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
   box: (view, change) => put(view, "box", { ...change, id: change.key, unsaved: true }),
   cover(view, change) {
@@ -42,14 +43,16 @@ const EXPECTED = {
   },
 };
 
-/** `early` names a page that counts as shown only because the forms, which lie hidden, showed it. */
-export function viewOf(saved, waiting, early = "") {
+// Made once for each answer of Lockgate, and never altered: a long document has thousands of marks.
+const indexes = new WeakMap();
+
+function indexOf(saved) {
+  if (indexes.has(saved)) return indexes.get(saved);
   const pages = saved.items.flatMap((item) => item.pages.map((page) => ({ ...page, item: item.id, file: item.name })));
   const view = { ...saved, pages, things: new Map() };
   const numbered = new Map();
   pages.forEach((page, sheet) => {
     page.sheet = sheet;
-    if (early === `${page.item}/${page.number}`) page.seen = false;
     numbered.set(`${page.item}/${page.number}`, page);
     const check = { id: `${page.item}/${page.number}`, item: page.item, page: page.number, start: Infinity };
     if (page.unread) put(view, "check", { ...check, state: page.checked ? "checked" : "open" }, page);
@@ -63,8 +66,19 @@ export function viewOf(saved, waiting, early = "") {
   for (const group of saved.groups) {
     for (const value of group.values) for (const id of value.marks) Object.assign(view.things.get(id) ?? {}, { group, value });
   }
-  for (const change of waiting) EXPECTED[change.op]?.(view, change);
-  view.ordered = [...view.things.values()].sort(inOrder);
+  view.things = new Map([...view.things].sort(([, a], [, b]) => inOrder(a, b)));
+  indexes.set(saved, view);
+  return view;
+}
+
+/** `early` names a page that counts as shown only because the forms, which lie hidden, showed it. */
+export function viewOf(saved, overlay, early = "") {
+  const index = indexOf(saved);
+  const pages = index.pages.map((page) => ({ ...page, seen: page.seen && early !== `${page.item}/${page.number}` }));
+  const view = { ...index, pages, things: new Map(index.things) };
+  for (const change of overlay) EXPECTED[change.op]?.(view, change);
+  view.ordered = [...view.things.values()];
+  if (view.ordered.at(-1)?.unsaved) view.ordered.sort(inOrder);
   view.open = view.ordered.filter((thing) => thing.state === "open");
   view.unseen = pages.filter((page) => !page.seen);
   return view;

@@ -22,6 +22,9 @@ const about = (thing, current) => ({
   "data-current": thing.id && thing.id === current?.id,
 });
 
+const looks = (things, current) =>
+  things.map((one) => [one.type, one.id, one.state, one.label, one.start, one.end, one.x0, one.y0, one.x1, one.y1, one.id === current?.id]).join();
+
 class Page {
   constructor(page, content) {
     this.page = page;
@@ -79,9 +82,16 @@ export class PicturePage extends Page {
   }
 
   paint(things, current) {
+    const shows = looks(things, current);
+    if (this.shows === shows) return;
+    this.shows = shows;
     const drawn = things.flatMap((thing) => {
       const boxes = thing.x0 === undefined ? this.#lines(thing) : [[thing.x0, thing.y0, thing.x1, thing.y1]];
-      return boxes.map((box, line) => placed(el("span", { ...about(thing, current), "data-label": !line && thing.label }), this.page, box));
+      return boxes.map((box, line) => {
+        const made = el("span", { ...about(thing, current), "data-label": !line && thing.label });
+        made.style.setProperty("--letters", thing.label?.length || 1);
+        return placed(made, this.page, box);
+      });
     });
     this.layer.replaceChildren(...drawn);
   }
@@ -151,7 +161,7 @@ export class TextPage extends Page {
   paint(things, current) {
     for (const [element, start, end] of this.#runs) {
       const here = things.filter((thing) => thing.start < end && thing.end > start);
-      const shows = JSON.stringify(here.map((thing) => [thing.start, thing.end, thing.label, about(thing, current)]));
+      const shows = looks(here, current);
       if (element.shows === shows) continue;
       element.shows = shows;
       const edges = here.flatMap((thing) => [thing.start, thing.end]).filter((edge) => start < edge && edge < end);

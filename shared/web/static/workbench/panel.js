@@ -2,7 +2,7 @@
 
 import { described, STATES } from "./actions.js";
 import { counted, el, part, refill, shortened } from "./dom.js";
-import { marksOf } from "./model.js";
+import { inOrder } from "./model.js";
 
 const MOST_VALUES = 60; // of one group; the keys reach the rest
 
@@ -24,6 +24,7 @@ function show(holder, looks, children) {
 }
 
 function resting({ view, guide }) {
+  if (view.loading) return { title: "Loading the marks", facts: ["This is a long document. You can start to read."], actions: [] };
   if (!view.may_decide) return { title: "Nothing can be changed now", facts: ["This document is no longer open for decisions."], actions: [] };
   if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen."], actions: [] };
   return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click a mark to change it."], actions: [] };
@@ -46,69 +47,79 @@ export function showCard(bench) {
   part("next").classList.toggle("govuk-button--secondary", Boolean(current && usual) || !bench.guide.left);
 }
 
-function standing(marks) {
-  const count = (state) => marks.filter((mark) => mark.state === state).length;
-  if (count("open")) return ["open", `${count("open")} to decide`];
-  if (count("rejected") && count("accepted")) return ["rejected", `${count("accepted")} out, ${count("rejected")} kept`];
-  return [marks[0].state, `${marks.length} ${STATES[marks[0].state].toLowerCase()}`];
+function standing(view, values, wanted) {
+  const count = { open: 0, accepted: 0, rejected: 0 };
+  for (const value of values) for (const id of value.marks) count[view.things.get(id)?.state] += 1;
+  if (wanted && !count[wanted]) return null;
+  if (count.open && !wanted) return ["open", `${count.open} to decide`];
+  if (count.rejected && count.accepted && !wanted) return ["rejected", `${count.accepted} out, ${count.rejected} kept`];
+  const state = wanted || (count.accepted ? "accepted" : "rejected");
+  return [state, `${count[state]} ${STATES[state].toLowerCase()}`];
 }
 
+// The list, flat: {key, heading} or {key, name, hint, standing, values or id, ...}.
 function rows(bench) {
   const { view, current } = bench;
   const wanted = part("filter").value;
-  const row = (key, name, values, more) => {
-    const marks = marksOf(view, values).filter((mark) => !wanted || mark.state === wanted);
-    return marks.length ? [{ key, name, standing: standing(marks), ids: marks.map((mark) => mark.id), ...more }] : [];
+  const ofGroup = (group) => {
+    const open = group === current?.group;
+    const hint = !open && shortened(group.values.slice(0, 4).map((value) => value.text).join(", "), 36);
+    const values = open ? group.values.filter((value, at) => at < MOST_VALUES || value === current.value) : [];
+    return [
+      { key: group.id, name: group.label, hint, open, values: group.values },
+      ...values.map((value) => ({ key: `${group.id}/${value.id}`, name: shortened(value.text), open, inner: true, current: value === current.value, values: [value] })),
+    ]
+      .map((row) => Object.assign(row, { standing: standing(view, row.values, wanted) }))
+      .filter((row) => row.standing);
   };
-  const groups = (doubt) =>
-    view.groups
-      .filter((group) => Boolean(group.doubt) === doubt)
-      .flatMap((group) => {
-        const chosen = group === current?.group;
-        const values = chosen ? group.values.filter((value, at) => at < MOST_VALUES || value === current.value) : [];
-        return row(group.id, group.label, group.values, {
-          hint: !chosen && shortened(group.values.slice(0, 4).map((value) => value.text).join(", "), 44),
-          expanded: chosen,
-          inner: values.flatMap((value) => row(`${group.id}/${value.id}`, shortened(value.text), [value], { current: value === current.value })),
-        });
-      });
   const others = view.ordered
-    .filter((thing) => thing.type !== "mark" && (!wanted || (thing.state === "open" && wanted === "open")))
+    .filter((thing) => thing.type !== "mark" && (!wanted || thing.state === wanted))
     .map((thing) => {
       const { title, state } = described(bench, thing);
-      return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? thing.type, state], ids: [thing.id], current: thing === current };
+      const values = [{ marks: [thing.id] }];
+      return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? thing.type, state], current: thing === current, values };
     });
-  return [["Not sure", groups(true)], ["People and details", groups(false)], ["Pictures, boxes and passages", others]].filter(([, some]) => some.length);
+  const sections = [
+    ["Not sure", view.groups.filter((group) => group.doubt).flatMap(ofGroup)],
+    ["People and details", view.groups.filter((group) => !group.doubt).flatMap(ofGroup)],
+    ["Pictures, boxes and passages", others],
+  ];
+  const all = sections.flatMap(([heading, some]) => (some.length ? [{ key: heading, heading }, ...some] : []));
+  return all.length || view.loading ? all : [{ key: "none", heading: "Nothing to show" }];
 }
 
 // Each press goes to the next of its places, those that wait first.
-function visit(bench, ids) {
-  const things = ids.map((id) => bench.view.things.get(id)).filter(Boolean);
+function visit(bench, values) {
+  const wanted = part("filter").value;
+  const marks = values.flatMap((value) => value.marks.map((id) => bench.view.things.get(id)));
+  const things = marks.filter((thing) => thing && (!wanted || thing.state === wanted)).sort(inOrder);
   if (things.includes(bench.current)) bench.guide.step(1, things);
   else bench.choose(things.find((thing) => thing.state === "open") ?? things[0] ?? null);
 }
 
-function item(bench, { key, name, hint, standing: [state, words], ids, expanded, current, inner }) {
-  const attributes = { type: "button", "data-key": key, "aria-current": current && "true", onclick: () => visit(bench, ids) };
+function lineOf(bench, { key, heading, name, hint, standing: [state, words] = [], open, inner, current }) {
+  if (heading) return el("h3", { "data-key": key }, heading);
+  const onclick = (event) => visit(bench, event.currentTarget.values);
   return el(
-    "li",
-    { "data-expanded": expanded },
-    el("button", attributes, el("span", {}, el("b", {}, name), hint && el("small", {}, hint)), el("span", { class: "workbench-state", "data-state": state }, words)),
-    inner?.length && el("ul", {}, inner.map((one) => item(bench, one))),
+    "button",
+    { type: "button", "data-key": key, "data-open": open, "data-inner": inner, "aria-current": current && "true", onclick },
+    el("span", {}, el("b", {}, name), hint && el("small", {}, hint)),
+    el("span", { class: "workbench-state", "data-state": state }, words),
   );
 }
 
+// Only the lines that changed are made anew: there may be thousands.
 export function showList(bench) {
   const list = part("list");
-  const sections = rows(bench);
-  show(list, sections, () =>
-    sections.length
-      ? sections.flatMap(([heading, some]) => [el("h3", {}, heading), el("ul", {}, some.map((one) => item(bench, one)))])
-      : [el("p", {}, "Nothing here.")],
-  );
+  const known = new Map([...list.children].map((line) => [line.shows, line]));
+  const lines = rows(bench).map((row) => {
+    const shows = [row.key, row.name, row.hint, row.standing, row.open, row.current].join("\n");
+    return Object.assign(known.get(shows) ?? lineOf(bench, row), { shows, values: row.values });
+  });
+  refill(list, lines);
   const sure = bench.view.open.filter((thing) => thing.type === "mark" && !thing.doubt).length;
   part("rest").hidden = !sure || !bench.view.may_decide;
-  part("rest").textContent = `Take out ${counted(sure, "sure proposal")}`;
+  part("rest").textContent = `Take out ${counted(sure, "clear match", "clear matches")}`;
 }
 
 /** Scrolls the list, and nothing else, to what is chosen. */

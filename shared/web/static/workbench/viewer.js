@@ -44,8 +44,11 @@ export class Viewer extends EventTarget {
     for (const [at, sheet] of this.sheets.entries()) {
       sheet.page = view.pages[at];
       sheet.element.toggleAttribute("data-seen", sheet.page.seen);
-      if (sheet.shown) this.#paint(sheet);
     }
+    const loaded = this.sheets.filter((sheet) => sheet.shown);
+    const [first, last] = [loaded[0]?.page.sheet - 1, loaded.at(-1)?.page.sheet];
+    const near = view.ordered.filter((thing) => thing.type === "passage" || (thing.sheet >= first && thing.sheet <= last));
+    for (const sheet of loaded) this.#paint(sheet, near);
   }
 
   #layOut(view) {
@@ -59,12 +62,12 @@ export class Viewer extends EventTarget {
     this.element.replaceChildren(...this.sheets.map((sheet) => sheet.element));
   }
 
-  #paint(sheet) {
+  #paint(sheet, near = this.#view.ordered) {
     const { page, shown } = sheet;
     const lies = (thing) =>
       thing.x0 === undefined ? thing.item === page.item && thing.start < page.end && thing.end > page.start : thing.sheet === page.sheet;
     const unsaved = this.#current && !this.#current.id ? [this.#current] : [];
-    const things = [...this.#view.ordered, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && lies(thing));
+    const things = [...near, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && lies(thing));
     shown.paint(things.sort((a, b) => LAYERS.indexOf(a.type) - LAYERS.indexOf(b.type)), this.#current);
     const check = this.#view.things.get(`${page.item}/${page.number}`);
     sheet.element.querySelector("[data-check]")?.remove();
@@ -77,7 +80,10 @@ export class Viewer extends EventTarget {
   /** The loaded page; null if it cannot be had now, which its place then says. */
   async load(sheet) {
     if (sheet.shown) return sheet.shown;
-    sheet.loading ??= this.#fetch(sheet).finally(() => (sheet.loading = null));
+    sheet.loading ??= this.#fetch(sheet).finally(() => {
+      sheet.loading = null;
+      this.#moved();
+    });
     return sheet.loading;
   }
 
@@ -87,11 +93,13 @@ export class Viewer extends EventTarget {
     try {
       const { data } = await call(`/items/${page.item}/pages/${page.number}`);
       sheet.shown = data.picture ? new PicturePage(page, data, await this.#picture(data.picture)) : new TextPage(page, data);
+      const { top } = this;
+      const before = top.element.offsetTop;
       element.replaceChildren(el("p", { class: "workbench-number", "aria-hidden": "true" }, sheet.name), sheet.shown.element);
       element.style.height = "";
       element.dataset.shown = data.picture ? "picture" : "text";
       this.#paint(sheet);
-      queueMicrotask(() => this.#moved());
+      this.element.scrollTop += top.element.offsetTop - before; // its true height moves nothing on the screen
     } catch (error) {
       if (![Unreachable, SignedOut, Refused].some((kind) => error instanceof kind)) throw error;
       if (error instanceof SignedOut) this.dispatchEvent(new Event("signed-out"));
@@ -104,7 +112,7 @@ export class Viewer extends EventTarget {
   }
 
   async #picture(address) {
-    const picture = el("img", { alt: "", draggable: "false", src: this.#sharpened(address) });
+    const picture = el("img", { alt: true, draggable: "false", src: this.#sharpened(address) });
     await picture.decode().catch((error) => Promise.reject(new Unreachable(error.message)));
     return picture;
   }
@@ -233,7 +241,7 @@ export class Viewer extends EventTarget {
   }
 
   #look() {
-    const watched = this.sheets.length && this.element.offsetParent && !document.hidden && !document.querySelector("dialog[open]");
+    const watched = this.sheets.length && !this.#view.loading && this.element.offsetParent && !document.hidden && !document.querySelector("dialog[open]");
     const now = new Map(watched ? this.#onScreen().filter(([sheet]) => sheet.shown) : []);
     for (const [sheet, [from, to]] of now) {
       const before = this.#last.get(sheet);

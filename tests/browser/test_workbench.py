@@ -1,0 +1,229 @@
+"""The workbench in a browser, on the real redaction application with real readers."""
+
+from __future__ import annotations
+
+import threading
+
+import pytest
+from werkzeug.serving import make_server
+
+from services.commands.demo import files
+from services.commands.demo.cast import REGISTER
+from services.redaction.domain.passages import Passage
+from services.redaction.domain.records import ProposalState, Region, Review, ReviewState
+from services.redaction.handlers.proposals import decide
+from shared.web import assets
+from tests.browser.visitor import Visitor
+from tests.browser.workbench_steps import (
+    decide_all,
+    offered,
+    report,
+    saved,
+    send_on,
+    settle,
+)
+from tests.builders.files import pdf_text, zip_of
+from tests.unit.redaction.service.room import CASE
+from tests.unit.redaction.service.site import OFFICER, make_site
+
+pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+
+PATH, COLLEAGUE = "/documents/doc-1", "per-colleague"
+NOTE = (
+    "Seen 😀 <b>today</b> by Priya Raman on 4 March 2026. Priya Raman rang 07700 900123.\n\n"
+    "The lodger keeps pigeons. Kofi said that he was afraid at night. Nothing else was said."
+).encode()
+READ = NOTE.decode().replace("\n\n", "\n")
+
+
+@pytest.fixture
+def site(make_database, clock):
+    """The service with one case, answering on a port of its own."""
+    made = make_site(make_database, clock)
+    made.open_case(REGISTER | {"case": CASE})
+    made.app.register_blueprint(assets.blueprint())
+    server = make_server("localhost", 0, made.app, threaded=True)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    made.base = f"http://localhost:{server.server_port}"
+    yield made
+    server.shutdown()
+
+
+def sign_in(officer, site, person=OFFICER):
+    """Give the browser somebody's access."""
+    cookie = {"name": "lockgate-access", "value": site.token(person), "url": site.base}
+    officer.page.context.add_cookies([cookie])
+
+
+@pytest.fixture
+def opened(site, browser):
+    """Gives the officer at the workbench of a new document; any fault of a page fails the test."""
+    faults = []
+
+    def open_document(data, **how):
+        site.accept("doc-1", data)
+        size = {"width": 1280, "height": 800}
+        page = browser.new_context(base_url=site.base, viewport=size, **how).new_page()
+        officer = Visitor(page, "officer", "", "", faults)
+        page.set_default_timeout(20_000)
+        sign_in(officer, site)
+        page.goto(PATH)
+        if not how:
+            settle(page)
+        return officer
+
+    yield open_document
+    wrong = [one for one in faults if "ERR_INTERNET_DISCONNECTED" not in one]
+    assert not wrong, "\n".join(dict.fromkeys(wrong))
+
+
+def rows(site, kind):
+    """What is stored."""
+    with site.units() as uow:
+        return uow.find(kind)
+
+
+def states(site, words):
+    """How the proposals for these words of the note stand."""
+    return [one.state for one in site.proposals("doc-1") if READ[one.start : one.end] == words]
+
+
+def keys(page, *names):
+    """Press them one after the other."""
+    for name in names:
+        page.keyboard.press(name)
+
+
+def find(page, words):
+    """Select the first place of some words by searching for them."""
+    keys(page, "/")
+    page.keyboard.type(f"{words}\n")
+    page.locator("#workbench-card h2", has_text=words).wait_for()
+    keys(page, "Escape")
+
+
+def test_text_is_decided_selected_and_withheld_by_keyboard(site, opened):
+    """Undo and redo too; offsets hold behind an emoji, and markup stays text."""
+    officer = opened(NOTE)
+    page, mark = officer.page, officer.page.locator("[data-mark]", has_text="Priya Raman")
+    assert "<b>today</b>" in page.inner_text("#workbench-pages")
+    for key, state in (("Shift+K", "rejected"), ("u", "open"), ("r", "rejected")):
+        keys(page, key)
+        assert [one.get_attribute("data-state") for one in mark.all()] == [state] * 2
+        saved(page)
+        assert states(site, "Priya Raman") == [state] * 2
+    find(page, "Priya Raman")
+    keys(page, "l")
+    page.keyboard.type("9\n")
+    officer.reads("Enter a label of up to 40")
+    keys(page, "Backspace")
+    page.keyboard.type("Nurse 7\n")
+    find(page, "lodger")
+    keys(page, "Shift+ArrowRight", "Shift+ArrowRight", "t", "Tab", "Enter")
+    find(page, "Kofi")
+    keys(page, "s", "Shift+ArrowDown", "w")
+    page.get_by_label("Family: Father B").press("Space")
+    page.get_by_label("Why?").press("ArrowDown")
+    officer.look("withholding")
+    page.get_by_role("button", name="Withhold", exact=True).press("Enter")
+    saved(page)
+    [passage] = rows(site, Passage)
+    assert READ[passage.start : passage.end] == "Kofi said that he was afraid at night"
+    assert list(passage.audiences) == ["FAMILY:Father B"]
+    assert states(site, "lodger keeps pigeons") == ["accepted"]
+    assert [one.label for one in site.proposals("doc-1")].count("Nurse 7") == 2
+    keys(page, "?")
+    officer.look("keys")
+    keys(page, "Escape")
+    decide_all(page, keyboard=True)
+    send_on(page, keyboard=True)
+    assert rows(site, Review)[0].state is ReviewState.SUBMITTED
+
+
+def test_no_decision_is_lost_and_none_overwrites_a_colleague(site, opened):
+    """Without a connection, then without a sign-in, while a colleague decides the same."""
+    officer = opened(NOTE)
+    page = officer.page
+    page.context.set_offline(True)
+    keys(page, "a", "k", "u", "t", "k")  # the name; the date, kept by mistake; the telephone
+    officer.reads("Lockgate cannot be reached")
+    stored = page.evaluate("JSON.stringify(localStorage)")
+    assert "decide" in stored
+    assert not [one for one in ("Priya", "March", "07700") if one in stored]
+    phone = site.proposals("doc-1")[3]
+    site.do(decide, "doc-1", [phone.id], ProposalState.ACCEPTED, person=COLLEAGUE, clock=site.clock)
+    page.context.clear_cookies()
+    page.context.set_offline(False)
+    officer.reads("You were signed out")
+    assert not page.locator("#workbench-pages").is_visible()
+    assert states(site, "Priya Raman") == ["open"] * 2
+    sign_in(officer, site)
+    officer.follow("Sign in again", "conflict")
+    officer.reads("A colleague decided differently, and their decision stands. “07700 900123”")
+    saved(page)
+    assert set(site.states("doc-1")) == {ProposalState.ACCEPTED}
+    assert "lockgate-changes" not in page.evaluate("JSON.stringify(localStorage)")
+
+
+def test_a_printed_page_is_selected_and_covered_with_the_mouse(site, opened):
+    """A drag from a word selects, one from beside the words covers; unseen pages hold it back."""
+    officer = opened(pdf_text([files.POLICE, *[["Nothing happened."]] * 31]))
+    page = officer.page
+    assert page.locator("[data-shown]").count() < 5
+    officer.look("printed page")
+    box = page.locator(".workbench-picture").first.bounding_box()
+
+    def drag(*points):
+        for at, (x, y) in enumerate(points):
+            page.mouse.move(*(box[n] + v * box["width"] / 595.3 for n, v in (("x", x), ("y", y))))
+            (page.mouse.up if at else page.mouse.down)()
+
+    drag((70, 58), (120, 58))
+    assert page.inner_text("#workbench-card h2") == "WEST RIDING"
+    drag((300, 340), (400, 400))
+    keys(page, "b", "ArrowDown", "Shift+ArrowRight", "Enter", "u")
+    page.locator("[data-mark][data-state=accepted]").first.click()
+    offered(page, "k").click()
+    saved(page)
+    [region] = rows(site, Region)
+    assert (region.x0, region.y0, region.x1, region.y1) == pytest.approx(
+        (300, 340, 400, 400), abs=2
+    )
+    assert site.states("doc-1").count(ProposalState.REJECTED) == 1
+    page.get_by_role("button", name="Show labels").click()
+    officer.look("labels")
+    page.get_by_role("button", name="clear match").click()
+    page.get_by_label("Page", exact=True).fill("32")
+    keys(page, "Enter", "+")
+    page.locator("[data-sheet='31'][data-shown]").wait_for()
+    assert not page.locator("[data-sheet='0'][data-shown]").count()
+    page.get_by_role("button", name="Cover page").click()
+    page.locator("#workbench-send").click()
+    officer.reads("Not sent. You still have")
+    saved(page)
+    assert sorted(one.page for one in rows(site, Region)) == [1, 32]
+    assert rows(site, Review)[0].state is ReviewState.PROPOSED
+
+
+@pytest.mark.long
+def test_sheets_scans_and_word_files_are_one_document(site, opened):
+    """The officer is led through every file, and to the page that no machine could read."""
+    inside = {"a.xlsx": files.school_chronology(), "b.pdf": files.custody_scan()}
+    officer = opened(zip_of({**inside, "c.docx": report()}))
+    officer.look("sheet")
+    decide_all(officer.page)
+    officer.look("ready")
+    send_on(officer.page)
+    officer.look("sent")
+    assert rows(site, Review)[0].state is ReviewState.SUBMITTED
+    assert rows(site, Region)
+
+
+@pytest.mark.long
+def test_without_javascript_the_forms_do_the_work(site, opened):
+    """And nothing of the workbench shows."""
+    officer = opened(NOTE, java_script_enabled=False)
+    assert not officer.page.locator(".workbench-only:visible").count()
+    officer.press("Take out all")
+    officer.press("Send to the approver")
+    assert rows(site, Review)[0].state is ReviewState.SUBMITTED
