@@ -81,6 +81,7 @@ def test_a_relative_reads_writes_is_answered_and_leaves(lockgate, browser):
     come_in(phone, emailed_link(RELATIVE, data), manager)
     phone.look("documents")
     assert "Your contact is" in phone.page.inner_text("main")
+    phone.follow(f"Case {story.reference}", "contents")
     phone.follow("Letter to the family", "letter")
     assert "Helen Whitaker" in phone.page.inner_text("main")
     letter = phone.page.url

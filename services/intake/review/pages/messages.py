@@ -50,7 +50,7 @@ def add(pages: Blueprint, front: Front) -> None:
                 uow.commit()
         except WrongFields as error:
             return _page(front, case, Form({}, {"message": typed}, error.errors)), 422
-        flash("Thank you. Your message was sent. The answer will be on this page.", "success")
+        flash("Your message was sent. The answer will be on this page.", "success")
         return redirect(request.path, 303)
 
 
