@@ -11,7 +11,7 @@ from shared.ports.unit_of_work import UnitOfWork
 
 
 def on_pack_readable(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
-    """Release the Panel's editions of these documents and no others; the newest word on a pack counts."""
+    """Release these documents to the Panel and no others; the newest word on a pack counts."""
     heard = PackFact(event.body["pack"], event.case, tuple(event.body["documents"]), event.sequence)
     known = uow.find(PackFact, id=heard.id)
     if not known:
