@@ -15,8 +15,10 @@ def read_bundle(reader: Visitor, reference: str, count: int) -> bytes:
     reader.look("bundles")
     reader.follow(f"Case {reference}", "a bundle")
     reader.follow(" return", "a document in the browser")
-    assert reader.download("Download this document")
     reader.back()
+    if reader.key.startswith("family-"):
+        reader.page.get_by_text("If you need a copy to keep").click()
+    assert reader.download("(PDF)" if reader.key.startswith("family-") else "PDF")
     return reader.download("Download all documents")
 
 
