@@ -177,6 +177,7 @@ def make_way(labeller: Labeller, register: Register) -> None:
 def owned(spans: Iterable[Span], matches: Sequence[Span]) -> list[Span]:
     """The spans, each name that a rule found given to the registered person who is matched in it.
 
+    One that is longer than the match gets the label alone: its other words are kept for nobody.
     ``matches`` are in order and do not overlap.
     """
     people = [one for one in matches if one.entry and one.category in PEOPLE]
@@ -186,7 +187,8 @@ def owned(spans: Iterable[Span], matches: Sequence[Span]) -> list[Span]:
         inside = people[bisect_left(starts, span.start) : bisect_left(starts, span.end)]
         by_rule = span.category in PEOPLE and not span.entry and span.detector != BY_HAND
         if by_rule and len({one.entry for one in inside}) == 1:
-            made.append(inside[0]._replace(start=span.start, end=span.end))
+            entry = inside[0].entry if inside[0][:2] == span[:2] else ""
+            made.append(inside[0]._replace(start=span.start, end=span.end, entry=entry))
         else:
             made.append(span)
     return made

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from services.redaction.domain.decisions import accepted_spans
 from services.redaction.domain.labels import Labeller
@@ -64,7 +65,7 @@ class SharedFile:
                 yield edition
 
 
-def shared_files(uow: UnitOfWork, **where: str | tuple[str, ...]) -> list[SharedFile]:
+def shared_files(uow: UnitOfWork, **where: Any) -> list[SharedFile]:
     """The files of a ``case`` or of a ``document`` that have editions."""
     by_item: dict[str, list[Edition]] = {}
     for edition in uow.find(Edition, state=LIVE, order_by="approved_at", **where):

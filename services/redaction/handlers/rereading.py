@@ -213,7 +213,9 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
         ]
         spans = owned(map(span_of, left), [span_of(p) for p in matches])
         for one, span in zip(left, spans, strict=True):
-            merged[one.id] = replace(one, label=span.label, entry=span.entry)
+            merged[one.id] = replace(
+                one, label=span.label, entry=span.entry, detector=span.detector
+            )
     return merged
 
 

@@ -66,6 +66,7 @@ def say_first(
         copies=sum(map(len, readers.values())),
         sent=[*fields, *(sent or {}).items()],
         estimate=estimate,
+        as_file=bool(sent),  # a file's text would grow past the limit when URL-encoded
         cancel=url_for("redaction.people_page" if people else "redaction.register_page", case=case),
     )
     abort(make_response(page))

@@ -266,6 +266,27 @@ def test_an_edition_that_may_show_a_new_value_stays_until_it_may_not(shared: Sit
     assert {key[0] for key in proved(shared)} == {"doc-2"}
 
 
+def test_a_longer_name_that_was_out_is_not_shown_with_a_shorter_one_that_may_be(room):
+    """Carol is registered and kept for the reviewer; "Carol Whitmore" stays out, under her label."""
+    text = "Carol Whitmore came."
+    room.consumers["document.accepted"] = partial(
+        room.consumers["document.accepted"], detect=DETECT
+    )
+    room.accept("doc-1", text.encode())
+    room.decide_all("doc-1")
+    room.register(
+        {
+            "entries": [
+                {"label": "Aunt", "kind": "person", "names": ["Carol"], "keep_for": ["REVIEWER"]}
+            ]
+        }
+    )
+    room.work()
+    assert room.states("doc-1") == [ProposalState.ACCEPTED] * 2
+    room.through("doc-1")
+    assert "[Aunt] came." in read(room, "doc-1")
+
+
 def test_a_label_that_the_register_gives_to_another_is_given_up(shared: Site):
     """Two people never share one: the imported file is asked about, and Joan gets the next."""
     entry = {"label": "Person 2", "kind": "person", "names": ["Zed Quill"]}
