@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from services.redaction.domain.decisions import Covered
@@ -30,11 +30,15 @@ class Piece:
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """Words that recipients read differently: where they stand, and who reads what."""
+    """Words that recipients read differently: where they stand, and who reads what.
+
+    A line ``of_dates`` gives the words of its first.
+    """
 
     words: str
     places: tuple[Range, ...]
     readings: tuple[tuple[str, tuple[str, ...]], ...]
+    of_dates: bool = False
 
 
 def merged(ranges: Iterable[Range]) -> list[Range]:
@@ -63,20 +67,27 @@ def _read(text: str, made: Sequence[Replacement], start: int, end: int) -> str:
     return "".join([*parts, text[at:end]])
 
 
-def differences(text: str, written: Mapping[str, Sequence[Replacement]]) -> list[Difference]:
-    """Where recipients read different things; equal places are one line, the longest first."""
+def differences(
+    text: str, written: Mapping[str, Sequence[Replacement]], dates: Collection[Range] = ()
+) -> list[Difference]:
+    """Where recipients read different things, long passages first.
+
+    Equal places are one line, and so are the ``dates`` that part the recipients in the same way.
+    """
     sets = [set(made) for made in written.values()]
     uncommon = set.union(*sets) - set.intersection(*sets) if sets else set()
-    found: dict[tuple[str, tuple[tuple[str, tuple[str, ...]], ...]], list[Range]] = {}
-    for start, end in merged((one.start, one.end) for one in uncommon):
+    found: dict[object, Difference] = {}
+    for place in merged((one.start, one.end) for one in uncommon):
         readers: dict[str, tuple[str, ...]] = {}
         for audience, made in written.items():
-            read = _read(text, made, start, end)
+            read = _read(text, made, *place)
             readers[read] = (*readers.get(read, ()), audience)
         if len(readers) > 1:
-            found.setdefault((text[start:end], tuple(readers.items())), []).append((start, end))
-    lines = [Difference(words, tuple(places), read) for (words, read), places in found.items()]
-    return sorted(lines, key=lambda one: (-len(one.words.split()) // 5, -len(one.places)))
+            line = Difference(text[slice(*place)], (), tuple(readers.items()), place in dates)
+            key = tuple(readers.values()) if line.of_dates else line
+            line = found.get(key, line)
+            found[key] = replace(line, places=(*line.places, place))
+    return sorted(found.values(), key=lambda one: (one.of_dates, -len(one.words.split())))
 
 
 def under_boxes(

@@ -13,6 +13,7 @@ from services.redaction.domain.decisions import Covered
 from services.redaction.domain.pagination import Pagination, ShownPage
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Item
+from services.redaction.domain.spans import Category
 from services.redaction.handlers.second_reading import Change
 from services.redaction.pages.preview import is_paged
 from shared.domain.audience import Audience
@@ -46,11 +47,13 @@ def side_by_side(
         one: desk.preview(item, reading, Audience.parse(one))
         for one in dict.fromkeys([*compared, shown])
     }
-    differing = differences(reading.text, written)
+    marks = [one for one in sight.proposals if one.item == item.id]
+    dates = {(one.start, one.end) for one in marks if one.category == Category.DATE}
+    differing = differences(reading.text, written, dates)
     sides = Sides(
         reading.text,
         under_boxes(reading, written[shown], [one for one in sight.regions if one.item == item.id]),
-        merged((one.start, one.end) for one in sight.proposals if one.item == item.id),
+        merged((one.start, one.end) for one in marks),
         Covered(place for one in differing for place in one.places),
     )
     pagination = Pagination(reading)

@@ -60,7 +60,7 @@ function unanswered() {
 
 function goToDecision() {
   const question = unanswered();
-  question?.closest("section, fieldset").scrollIntoView({ block: "nearest" });
+  for (const around of ["section", "fieldset"]) question?.closest(around).scrollIntoView({ block: "nearest" });
   const ticked = form.querySelector('[name="audience"]:checked');
   (question ?? document.getElementById(ticked ? "approve" : "audience")).focus();
 }

@@ -38,7 +38,7 @@ def test_the_queue_says_what_each_document_waits_for(site: Site):
     site.withdraw("doc-4")
     site.withdraw("doc-unheard")
     page = site.browser(OFFICER).get("/")
-    for words in ("Waits for decisions", "Held back", "Waits for approval", "Withdrawn",
+    for words in ("Waits for decisions", "Held back", "Released to 1 of 1", "Withdrawn",
                   "withdrawn before it was read"):  # fmt: skip
         assert words in page
     assert 'href="/documents/doc-1"' in page

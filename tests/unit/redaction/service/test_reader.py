@@ -244,9 +244,11 @@ def ticked(page: str) -> list[str]:
 def test_the_rapid_review_comes_ticked_for_the_panel_and_the_partners(site: Site):
     """A return comes with nobody ticked, and boxes that were cleared stay so."""
     approver, path = site.browser(APPROVER), own(site, "rapid-review")
-    assert ticked(approver.get(path)) == ["PANEL", "PARTNER"]
+    assert ticked(approver.get(f"{path}/approval")) == ["PANEL", "PARTNER"]
     assert ticked(approver.post(path, f"{path}/approve", 422)) == []
-    assert ticked(approver.get(submitted(site, "doc-2", b"Nothing happened."))) == []
+    site.approve("doc-1", "PANEL")
+    path = submitted(site, "doc-2", b"Nothing happened.")
+    assert ticked(approver.get(f"{path}/approval")) == []
 
 
 def test_a_letter_is_approved_for_its_relative_and_no_other(site: Site):
@@ -254,7 +256,7 @@ def test_a_letter_is_approved_for_its_relative_and_no_other(site: Site):
     father = {"label": "Father", "kind": "person", "role": "parent", "names": ["Carl"]}
     site.register({**REGISTER, "entries": [*REGISTER["entries"], father]})
     approver, path = site.browser(APPROVER), own(site, "family-letter", "FAMILY:Mother")
-    page = approver.get(path)
+    page = approver.get(f"{path}/approval")
     assert ticked(page) == ["FAMILY:Mother"]
     assert "FAMILY:Father" not in page
     site.answer("doc-1", "FAMILY:Father", "FAMILY:Mother")

@@ -7,8 +7,10 @@ from dataclasses import replace
 
 import pytest
 
+from services.redaction.domain.comparison import differences
 from services.redaction.domain.records import EditionState, ProposalState, Region
 from services.redaction.domain.second_reading import SendBack
+from services.redaction.domain.spans import Replacement
 from services.redaction.handlers import proposals, withdrawals
 from shared.ports.source import BytesSource
 from shared.reader.released import released_picture
@@ -125,7 +127,7 @@ def test_source_and_result_stand_side_by_side_for_any_recipient(site: Site):
     assert "1 difference between recipients" in page
     assert "The same words Mother" in said(page)
     assert "<b>twice" not in page
-    assert "No officer is on record as having been shown 1 page" in page
+    assert "1 page has no record of being shown" in page
     assert jargon_in(page) == []
     asked = {"to-recipient": "FAMILY:Mother", "audience": "PANEL", "note": "Half a thought"}
     page = send(approver, PATH, "approval", 200, **asked)
@@ -134,6 +136,16 @@ def test_source_and_result_stand_side_by_side_for_any_recipient(site: Site):
     assert "Half a thought" in page
     assert not site.editions("doc-1")
     assert 'id="approve"' not in site.browser(OFFICER).get(PAGE)
+
+
+def test_dates_that_differ_alike_are_one_line_and_a_withheld_passage_comes_first():
+    """Else forty dates would bury the one sentence that a father does not get."""
+    text = "On 1 May and 2 June he said that it was the man next door."
+    months = [Replacement(3, 8, "[May]"), Replacement(13, 19, "[June]")]
+    written = {"REVIEWER": [], "FAMILY:Father": [*months, Replacement(20, 58, "[Withheld]")]}
+    passage, dates = differences(text, written, dates={(3, 8), (13, 19)})
+    assert passage.readings[1] == ("[Withheld]", ("FAMILY:Father",))
+    assert (dates.words, dates.places, dates.of_dates) == ("1 May", ((3, 8), (13, 19)), True)
 
 
 def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site: Site):

@@ -1,0 +1,194 @@
+"""What redacting and approving cost in clicks and keystrokes, as the browser itself counts them.
+
+The redaction service runs alone, with its real readers and detectors and no worker, so that 200
+copies are ordered and none is built. Signing in and scrolling are not counted; a second reader has
+all nine pages before them without turning any.
+"""
+
+from __future__ import annotations
+
+import io
+import random
+import threading
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+import pytest
+from docx import Document
+from werkzeug.exceptions import NotFound
+from werkzeug.middleware.dispatcher import DispatcherMiddleware
+from werkzeug.middleware.shared_data import SharedDataMiddleware
+from werkzeug.serving import make_server
+
+from services.commands.demo.cast import REGISTER
+from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.handlers.page_views import unseen
+from shared.web import assets
+from tests.browser import approval_steps
+from tests.browser.visitor import DESKTOP, Visitor
+from tests.browser.workbench_steps import report, work_through
+from tests.unit.redaction.service.room import CASE
+from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site, submitted
+
+DOCUMENTS = 40
+RECIPIENTS = ("REVIEWER", "PANEL", "PARTNER", "FAMILY:Father A", "FAMILY:Father B")
+TELLING = (
+    "Kofi told a teaching assistant that his mum had been crying.",
+    "The local newspaper wrote about the family.",
+)
+"""Each raises one question before a relative may have the report."""
+_COUNT = """for (const type of ['pointerdown', 'keydown'])
+    addEventListener(type, () => {
+        sessionStorage[type] = Number(sessionStorage[type] ?? 0) + 1;
+    }, true);"""
+by_hand = pytest.mark.parametrize("keyboard", [False, True], ids=["mouse", "keyboard"])
+
+
+@dataclass
+class Served:
+    """The service at an address, and a browser."""
+
+    site: Site
+    base: str
+    browser: object
+    faults: list[str] = field(default_factory=list)
+
+    def visit(self, person: str, path: str) -> Visitor:
+        """Somebody who is signed in, at a page of the service; what they press is counted."""
+        context = self.browser.new_context(
+            base_url=self.base, viewport={"width": DESKTOP, "height": 800}
+        )
+        token = self.site.token(person)
+        context.add_cookies([{"name": "lockgate-access", "value": token, "url": self.base}])
+        context.add_init_script(_COUNT)
+        visitor = Visitor(context.new_page(), person, "", "", self.faults)
+        visitor.page.goto(f"/redaction{path}")
+        return visitor
+
+
+@pytest.fixture
+def served(make_database, clock, without_ocr, browser) -> Iterator[Served]:
+    """One case with the story's register."""
+    site = make_site(make_database, clock)
+    site.open_case(REGISTER | {"case": CASE})
+    whole = SharedDataMiddleware(
+        DispatcherMiddleware(NotFound(), {"/redaction": site.app}),
+        {assets.asset(""): str(assets.FOLDER)},
+    )
+    server = make_server("127.0.0.1", 0, whole, threaded=True)
+    thread = threading.Thread(target=server.serve_forever)
+    thread.start()
+    yield Served(site, f"http://127.0.0.1:{server.server_port}", browser)
+    server.shutdown()
+    thread.join()
+    server.server_close()
+
+
+def counted(person: Visitor) -> tuple[int, int]:
+    """Clicks and keystrokes so far, over all pages."""
+    said = person.page.evaluate("[sessionStorage.pointerdown ?? 0, sessionStorage.keydown ?? 0]")
+    return int(said[0]), int(said[1])
+
+
+def another_report(number: int) -> bytes:
+    """The report with its analysis in another order of words, so that no two are copies."""
+    word, out = Document(io.BytesIO(report())), io.BytesIO()
+    order = random.Random(number)
+    for paragraph in word.paragraphs:
+        if paragraph.text.startswith(("The ", "Staff ")):
+            words = paragraph.text.lower().replace(".", "").split()
+            paragraph.text = " ".join(order.sample(words, len(words))) + "."
+    for at, sentence in enumerate(TELLING, start=1):
+        word.paragraphs[at * 40].add_run(f" {sentence}")
+    word.save(out)
+    return out.getvalue()
+
+
+@pytest.mark.long
+@by_hand
+def test_a_report_of_nine_pages_is_redacted_in_thirty_actions(served, keyboard, record_property):
+    """Every page is shown, and no page is loaded."""
+    served.site.accept("doc-1", report())
+    officer = served.visit(OFFICER, "/documents/doc-1")
+    effort = work_through(officer, keyboard=keyboard)
+    record_property("effort", effort)
+    assert served.site.review("doc-1").state is ReviewState.SUBMITTED
+    with served.site.units() as uow:
+        assert unseen(served.site.review("doc-1"), uow) == []
+    assert (effort.pages, effort.page_loads) == (9, 0)
+    assert 135 <= effort.proposals <= 165
+    assert 0 < effort.actions == sum(counted(officer)) <= 30
+    assert not (keyboard and counted(officer)[0])
+    assert served.faults == []
+
+
+@pytest.mark.long
+@by_hand
+def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, record_property):
+    """From the queue to the queue, with at least two questions about each."""
+    documents = [f"doc-{number}" for number in range(DOCUMENTS)]
+    for number, document in enumerate(documents):
+        submitted(served.site, document, another_report(number))
+    approver = served.visit(APPROVER, "/")
+    page, questions = approver.page, []
+    first = page.locator("main td a").first
+    with page.expect_navigation():
+        if keyboard:
+            approval_steps.tab_to(page, first)
+            page.keyboard.press("Enter")
+        else:
+            first.click()
+    for _ in documents:
+        approval_steps.settle(page)
+        assert page.locator(".approval-page").count() == 9
+        approval_steps.tick(page, RECIPIENTS, keyboard=keyboard)
+        questions.append(approval_steps.answer_and_approve(page, keyboard=keyboard))
+    approver.reads(f"Released to 0 of {len(RECIPIENTS)}")
+    clicks, keys = counted(approver)
+    record_property("effort", f"{clicks} clicks, {keys} keystrokes, {sum(questions)} questions")
+    for document in documents:
+        ordered = served.site.editions(document, EditionState.APPROVED)
+        assert sorted(one.audience for one in ordered) == sorted(RECIPIENTS)
+    assert min(questions) >= len(TELLING)
+    assert sum(questions) + DOCUMENTS <= clicks + keys <= 200
+    assert not (keyboard and clicks)
+    assert served.faults == []
+
+
+@pytest.mark.slow
+def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Served):
+    """No page is loaded and no answer lost on the way; each page passes the look."""
+    site = served.site
+    told = "\n\n".join(["Liam Doyle came on 4 March 2026.", *TELLING])
+    submitted(site, "doc-0", told.encode())
+    submitted(site, "doc-1", b"Nothing happened.")
+    approver = served.visit(APPROVER, "/")
+    page = approver.page
+    approver.follow("Document 1", "nobody ticked")
+    loads = []
+    page.on("framenavigated", lambda frame: loads.append(frame.url))
+    approval_steps.tick(page, ["FAMILY:Father B"])
+    page.locator(approval_steps.REASONS).first.check()
+    approval_steps.tick(page, ["REVIEWER"])
+    page.get_by_role("button", name="Father B").click()
+    approver.reads("As read by Father B")
+    assert "[Father B]" not in page.inner_text("#sides")
+    page.keyboard.press("r")
+    page.locator("#sides", has_text="[Father B]").wait_for()
+    assert page.locator(approval_steps.REASONS).first.is_checked()
+    assert loads == []
+    page.get_by_text("differences between recipients").first.click()
+    approver.look("differences")
+    page.get_by_text("Send it back").click()
+    approver.press("Send back with this note")
+    approver.refuses("note", says="Say what the officer should change")
+    page.locator("#note").press_sequentially("Rd 1: take out the teaching assistant.")
+    approver.press("Send back with this note")
+    approver.reads("Document 1 was sent back")
+    site.add_words("doc-0", "teaching assistant")
+    site.submit("doc-0")
+    page.goto("/redaction/documents/doc-0/approval")
+    approver.reads("Rd 1: take out the teaching assistant.")
+    approver.reads("Now taken out")
+    approver.look("second look")
+    assert served.faults == []

@@ -1,0 +1,44 @@
+"""What the front desk tells the redaction queue: deadlines by event, names when asked."""
+
+import pytest
+
+from services.intake.people.handlers import directory
+from services.intake.review.domain.standing import Standing
+from tests.unit.intake.room import MANAGER
+from tests.unit.intake.site import Site
+
+
+@pytest.fixture
+def site(tmp_path):
+    """Intake."""
+    made = Site(tmp_path / "data")
+    yield made
+    made.close()
+
+
+def test_redaction_is_told_when_the_rapid_review_is_due(site):
+    """Of that clock alone, and not before it runs."""
+    case = site.open_case()
+    assert site.events("deadline.changed") == []
+    site.notify(case)
+    due = site.get(Standing, f"{case}.C5").due_on.isoformat()
+    told = [one.body for one in site.events("deadline.changed")]
+    assert told == [{"clock": f"{case}.C5", "code": "C5", "due_on": due}]
+
+
+def test_the_queue_may_ask_who_redacts_and_who_sent_and_learns_of_nobody_else(site):
+    """Not of the reviewer, nor of an agency that sent nothing; the reviewer may not ask."""
+    case = site.open_case()
+    site.document(site.ask(case, *site.agencies)[0])
+    for person, role in (("per-redacts", "redaction-officer"), ("per-reviews", "reviewer")):
+        site.add_person(person)
+        with site.unit() as uow:
+            directory.grant(
+                case, person, role, uow=uow, vault=site.vault, clock=site.clock, by=MANAGER
+            )
+    path = f"/cases/{case}/queue-names"
+    names = site.browser("per-redacts").api("GET", path).json["names"]
+    assert names.pop("per-redacts") == "Name of per-redacts"
+    assert len(names) == 1
+    assert set(names) < set(site.agencies)
+    assert site.browser("per-reviews").api("GET", path).status_code == 404
