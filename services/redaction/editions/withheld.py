@@ -58,22 +58,20 @@ def _covers(page: Page, passage: Replacement) -> Iterator[Region]:
     if not staying and (inside or passage.start < page.start <= page.end < passage.end):
         yield Region(page.number, 0, 0, page.width, page.height, passage.text)
         return
-    runs: list[Region] = []
+    runs: list[list[Word]] = []
     for _, group in groupby(words, attrgetter("line")):
         line = list(group)
         if not inside.issuperset(line):
             continue
-        box = _around(page, line, passage.text)
-        both = _around(page, [runs[-1], box], passage.text) if runs else None
-        if both is not None and _free(both, staying):
-            runs[-1] = both
+        if runs and _free(_around(page, runs[-1] + line, ""), staying):
+            runs[-1] += line
         else:
-            runs.append(box)
+            runs.append(line)
     for run in runs:
         yield from _fitted(run, page, passage, staying)
 
 
-def _around(page: Page, parts: Sequence[Word | Region], label: str) -> Region:
+def _around(page: Page, parts: Sequence[Word], label: str) -> Region:
     x0, y0 = min(one.x0 for one in parts), min(one.y0 for one in parts)
     x1, y1 = max(one.x1 for one in parts), max(one.y1 for one in parts)
     return Region(page.number, max(0, x0), max(0, y0), x1, y1, label)
@@ -88,20 +86,23 @@ def _free(box: Region, staying: Sequence[Word]) -> bool:
 
 
 def _fitted(
-    run: Region, page: Page, passage: Replacement, staying: Sequence[Word]
+    run: Sequence[Word], page: Page, passage: Replacement, staying: Sequence[Word]
 ) -> Iterator[Region]:
     """From edge to edge where no word stays beside it, and clear of the lines above and below.
 
-    A passage that goes on from the page before, or to the next, takes all up to the nearest word.
+    A passage that began before these lines, or goes on after them, takes all up to the nearest word:
+    an answer may be written by hand there.
     """
-    wide = replace(run, x0=0, x1=page.width)
-    box = wide if _free(wide, staying) else run
+    close = _around(page, run, passage.text)
+    wide = replace(close, x0=0, x1=page.width)
+    box = wide if _free(wide, staying) else close
     near = [word for word in staying if box.x0 < word.x1 and word.x0 < box.x1]
     middle = (box.y0 + box.y1) / 2
     above = max((w.y1 + _CLEAR for w in near if w.y0 + w.y1 < 2 * middle), default=0)
     below = min((w.y0 - _CLEAR for w in near if w.y0 + w.y1 >= 2 * middle), default=page.height)
-    top = above if passage.start < page.start else max(above, box.y0 - _CLEAR)
-    bottom = below if page.end < passage.end else min(below, box.y1 + _CLEAR)
+    first, last = min(word.start for word in run), max(word.end for word in run)
+    top = above if passage.start < first - 1 else max(above, box.y0 - _CLEAR)
+    bottom = below if last + 1 < passage.end else min(below, box.y1 + _CLEAR)
     if top < bottom and box.x0 < box.x1:
         yield replace(box, y0=top, y1=bottom)
 
