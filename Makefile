@@ -74,9 +74,10 @@ test-fast: dev assets ## Run the unit tests that are quick and need no server
 test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, faults, installing, upgrading
 	@$(PYTEST) --dist loadfile -m long
 
-bench: $(VENV)/.bench ## Measure speed and quality beside peers (QUICK=1: shorter)
+bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
 
 load: dev assets ## Load and growth on PostgreSQL and RabbitMQ (QUICK=1: shorter; an hour)
 	@$(BIN)/python -m benchmarks.load $(if $(QUICK),--quick)
