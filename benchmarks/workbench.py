@@ -1,0 +1,223 @@
+"""The workbench in a browser, on a long PDF beside a short one: docs/benchmarks-workbench.md.
+
+python -m benchmarks.workbench [--quick] [--out FILE]
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import os
+import re
+import secrets
+import shutil
+import statistics
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+from playwright.sync_api import Page, sync_playwright
+
+from benchmarks.speed import files, material
+from benchmarks.speed.report import Row, machine, table
+from services.commands.demo import cast
+from services.commands.demo.client import Player, wait_for
+from services.commands.demo.command import wait_until_up
+from services.commands.demo.story import Story
+from services.redaction.domain.register import dump_register
+from tests.installations import Lockgate, fresh_settings
+
+PAGE = Path(__file__).resolve().parents[1] / "docs" / "benchmarks-workbench.md"
+SHORT = 9
+_DECISIONS = 20
+_PAGES_DRAWN = 30
+_FIRST_PAGE = """() => {
+    const picture = document.querySelector('.workbench-page[data-shown] img');
+    return picture?.complete && picture.naturalWidth > 0 && performance.now();
+}"""
+_MARKED = "() => document.querySelector('[data-mark]') && performance.now()"
+_TIME_KEYS = """() => {
+    window.painted = [];
+    addEventListener('keydown', event => event.key === 't' && requestAnimationFrame(
+        () => setTimeout(() => painted.push(performance.now() - event.timeStamp))), true);
+}"""
+_TEXT = """\
+# Workbench benchmarks
+
+Written by `{command}`; do not edit. One `lockgate run` on SQLite and folders, and Chromium on the
+same machine, work on two PDFs from `benchmarks/speed/material.py`. Times are by the wall clock.
+
+Machine: {machine}; load average {load:.1f} at the end.
+
+{table}
+
+Lockgate is restarted after it has read the PDFs, and the short one is opened once before anything
+is timed, so the long one is in no cache. *First page* runs from the start of navigation until its
+picture has loaded. Decisions are medians of {decisions}: *shown* runs from the key to the next
+frame, *answered* is the request that stores it. Memory is the peak of the whole process over its
+size after sign-in, with {drawn} more pages drawn and the document searched.
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class Times:
+    """Seconds on one document, and how many marks it has."""
+
+    marks: int
+    first_page: float
+    marked: float
+    shown: float
+    answered: float
+    everything: float
+    search: float
+
+
+def prepare(lockgate: Lockgate, sizes: tuple[int, ...]) -> list[str]:
+    """A case with a register and PDFs of so many pages, read; returns the documents."""
+    story = Story(lockgate.players(), lambda _: None)
+    for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
+        step()
+    officer = story.players["redaction-officer"]
+    entries = json.loads(dump_register(material.register(60)))["entries"]
+    register = {**cast.REGISTER, "entries": [*cast.REGISTER["entries"], *entries]}
+    body = {"base_version": 1, "register": {**register, "case": story.case}}
+    officer.api("PUT", f"/redaction/api/v1/cases/{story.case}/register", json=body)
+    send = story._send  # noqa: SLF001 - the story's own way to upload
+    documents = [send("police", f"{size}.pdf", files.pdf(size)) for size in sizes]
+
+    def read() -> bool:
+        found = officer.api("GET", f"/redaction/api/v1/cases/{story.case}/documents")
+        return [one["state"] for one in found] == ["proposed"] * len(sizes)
+
+    wait_for("the documents to be read", read)
+    return documents
+
+
+def work(page: Page, officer: Player, document: str) -> Times:
+    """Open a document, decide by key and by request, page through it and search it."""
+    first_page = _opened(page, document)
+    marked = page.wait_for_function(_MARKED, polling=20).json_value() / 1000
+    page.evaluate(_TIME_KEYS)
+    for _ in range(_DECISIONS):
+        page.keyboard.press("n")
+        page.wait_for_timeout(500)
+        page.keyboard.press("t")
+        page.wait_for_selector('#workbench[data-unsaved="0"]', state="attached")
+    page.wait_for_function(f"() => painted.length === {_DECISIONS}")
+    shown = statistics.median(page.evaluate("painted")) / 1000
+    page.goto("about:blank")
+    place = f"/redaction/api/v1/documents/{document}"
+    view = officer.api("GET", f"{place}/workbench")
+    if sum(mark["mine"] for mark in view["marks"]) < _DECISIONS:
+        raise RuntimeError("the keys decided too little")
+    marks = iter(view["marks"])
+
+    def decide() -> None:
+        mark = next(marks)
+        change = {"op": "decide", "marks": {mark["id"]: mark["state"]}, "state": "rejected"}
+        body = {"changes": [{"key": secrets.token_hex(16), **change}], "workbench": False}
+        if officer.api("POST", f"{place}/changes", json=body)["results"][0]["changed"] != 1:
+            raise RuntimeError("a decision changed nothing")
+
+    [item] = view["items"]
+    for one in item["pages"][-_PAGES_DRAWN:]:
+        drawn = officer.api("GET", f"{place}/items/{item['id']}/pages/{one['number']}")
+        officer.call("GET", drawn["picture"])
+    return Times(
+        marks=len(view["marks"]),
+        first_page=first_page,
+        marked=marked,
+        shown=shown,
+        answered=_median(decide, _DECISIONS),
+        everything=_median(lambda: officer.call("GET", f"{place}/workbench"), 5),
+        search=_median(lambda: officer.call("GET", f"{place}/search?words=the+family"), 5),
+    )
+
+
+def _opened(page: Page, document: str) -> float:
+    page.goto(f"/redaction/documents/{document}", wait_until="commit")
+    return float(page.wait_for_function(_FIRST_PAGE, polling=20).json_value()) / 1000
+
+
+def _median(do: Callable[[], object], runs: int) -> float:
+    taken = []
+    for _ in range(runs):
+        began = time.perf_counter()
+        do()
+        taken.append(time.perf_counter() - began)
+    return statistics.median(taken)
+
+
+def _megabytes(pid: int, name: str) -> float:
+    found = re.search(rf"{name}:\s+(\d+) kB", Path(f"/proc/{pid}/status").read_text())
+    assert found is not None
+    return int(found[1]) * 1024 / 1e6
+
+
+def measure(lockgate: Lockgate, pages: int) -> list[Row]:
+    """The table for a PDF of so many pages."""
+    short, long = prepare(lockgate, (SHORT, pages))
+    lockgate.stop()
+    lockgate.restart()
+    wait_until_up(lockgate.settings, lockgate.process)
+    officer, base = lockgate.players()["redaction-officer"], lockgate.settings.base_url
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(
+            executable_path=shutil.which("chromium"), args=["--no-sandbox", "--disable-gpu"]
+        )
+        page = browser.new_page(base_url=base, viewport={"width": 1280, "height": 800})
+        for cookie in officer.browser().cookies:
+            page.context.add_cookies([{"name": cookie.name, "value": cookie.value, "url": base}])
+        idle = _megabytes(lockgate.process.pid, "VmRSS")
+        _opened(page, short)
+        little, much = work(page, officer, short), work(page, officer, long)
+        browser.close()
+    above = _megabytes(lockgate.process.pid, "VmHWM") - idle
+    return [
+        Row(f"marks on {pages} pages", f"{much.marks:,}", f"{SHORT} pages: {little.marks:,}"),
+        *(
+            _row(what, getattr(much, name), getattr(little, name), aim)
+            for name, what, aim in (
+                ("first_page", "first page visible", "below 2,000 ms"),
+                ("marked", "its marks visible", ""),
+                ("shown", "a decision shown", "below 100 ms"),
+                ("answered", "a decision answered", "below 100 ms"),
+                ("everything", "all marks and groups fetched again", ""),
+                ("search", "search", ""),
+            )
+        ),
+        Row("memory above idle", f"{above:.0f} MB", f"idle: {idle:.0f}", "", "200 MB at most"),
+    ]
+
+
+def _row(what: str, long: float, short: float, aim: str) -> Row:
+    other = f"{SHORT} pages: {short * 1000:,.0f}"
+    return Row(what, f"{long * 1000:,.0f} ms", other, f"{long / short:.2f}", aim)
+
+
+def main() -> int:
+    """Measures, prints the table and writes the page."""
+    parser = argparse.ArgumentParser(description="The workbench's speed and memory.")
+    parser.add_argument("--quick", action="store_true", help="30 pages in place of 300")
+    parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        lockgate = Lockgate(fresh_settings(Path(folder) / "data"))
+        try:
+            lines = table(measure(lockgate, 30 if options.quick else 300))
+        finally:
+            lockgate.stop()
+    print(lines)
+    text = _TEXT.format(
+        command="make bench" + (" QUICK=1" if options.quick else ""), machine=machine(),
+        load=os.getloadavg()[0], table=lines, decisions=_DECISIONS, drawn=_PAGES_DRAWN,
+    )  # fmt: skip
+    options.out.write_text(text, encoding="utf-8")
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
