@@ -16,6 +16,9 @@ export class Bench {
   current = null;
   #sent = false;
   #stale = false;
+  #from = [];
+  #listDue = false;
+  #follow = false;
   #asked = new Set();
 
   constructor(root) {
@@ -49,7 +52,10 @@ export class Bench {
       write(line, decisions ? `${counted(decisions, "decision is", "decisions are")} ${kept}, and will be saved.` : "Nothing is lost.");
     }
     write(part("saved"), !unsaved ? "Saved" : trouble ? "Not saved yet" : "Saving…");
-    if (!saved) return;
+    // A confirmation of what is shown already changes nothing.
+    const from = [saved, this.#sent, ...overlay];
+    if (!saved || (from.length === this.#from.length && from.every((one, at) => one === this.#from[at]))) return;
+    this.#from = from;
     this.view = viewOf(saved, overlay, this.root.dataset.early);
     if (this.#sent) this.view.may_decide = false;
     if (this.current?.id) this.current = this.view.things.get(this.current.id) ?? null;
@@ -78,7 +84,7 @@ export class Bench {
     this.#stale = false;
     this.viewer.show(view, this.current, this.search.hits);
     showCard(this);
-    showList(this);
+    this.#drawList();
     const decided = view.loading ? "Loading" : open.length ? `${open.length} to decide` : "All decided";
     write(part("progress"), `${decided} · ${pages.length - unseen.length} of ${counted(pages.length, "page")} seen`);
     Object.assign(part("bar"), { max: view.things.size + pages.length, value: view.things.size + pages.length - open.length - unseen.length });
@@ -88,11 +94,23 @@ export class Bench {
     part("redo").setAttribute("aria-disabled", !changes.undone.length);
   }
 
+  // After the page and the card have been painted: the list may be long.
+  #drawList() {
+    if (this.#listDue) return;
+    this.#listDue = true;
+    const draw = () => {
+      showList(this);
+      if (this.#follow) followList();
+      this.#listDue = this.#follow = false;
+    };
+    requestAnimationFrame(() => requestAnimationFrame(draw));
+  }
+
   /** Makes a thing the current one, or nothing, and brings it onto the screen. */
   async choose(thing, { reveal = true } = {}) {
     this.current = thing;
+    this.#follow = true;
     this.draw();
-    followList();
     if (!thing) return;
     if (reveal && !thing.whole) {
       await this.viewer.reveal(thing);

@@ -38,7 +38,7 @@ export function showCard(bench) {
     el(
       "div",
       { class: "workbench-card__head" },
-      el("h2", {}, shortened(title)),
+      el("h2", {}, shortened(title, 48)),
       state && el("span", { class: "workbench-state", "data-state": current.state ?? current.type }, state),
     ),
     el("p", {}, facts.join(" ")),

@@ -24,7 +24,7 @@ export class Search {
     let hits = [];
     let said = words && "Not found";
     try {
-      if (words) ({ hits, more: this.#more } = (await call(`/search?${new URLSearchParams({ words })}`)).data);
+      if (words) ({ hits, more: this.#more } = (await call("/search", { body: { words } })).data);
       this.#words = words;
     } catch (error) {
       if (![Unreachable, SignedOut, Refused].some((kind) => error instanceof kind)) throw error;
