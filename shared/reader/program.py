@@ -84,7 +84,7 @@ def _words(page: Any) -> Iterator[tuple[str, float, float, float, float]]:
     for word in re.finditer(r"[^\s\x02\ufffe]+[\x02\ufffe]?", letters):
         left, low, _, high = text.get_charbox(word.start(), loose=True)
         right = text.get_charbox(word.end() - 1, loose=True)[2]
-        said = _whole(word[0].translate(str.maketrans(_HYPHEN_AT_THE_END)))
+        said = _whole(word[0][:-1] + _HYPHEN_AT_THE_END.get(word[0][-1], word[0][-1]))
         if right > left and high > low:
             yield said, left, height - high, right, height - low
 

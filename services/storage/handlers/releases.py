@@ -159,11 +159,16 @@ def _set_items(
     """Give a release these editions and no others; whether any joined."""
     items = uow.find(ReleaseItem, release=release.id)
     kept = {edition.id for edition in wanted}
+    packed = release.audience == AudienceKind.PANEL  # what left with one pack may be in the next
     for item in items:
         if item.state is ItemState.ACTIVE and item.edition not in kept:
             uow.save(replace(item, state=ItemState.WITHDRAWN))
             _log_item(release, item, "release.item-removed", uow, log)
             search_index.forget(item.edition, uow)
+        elif item.state is not ItemState.ACTIVE and item.edition in kept and packed:
+            uow.save(replace(item, state=ItemState.ACTIVE))
+            _log_item(release, item, "release.item-added", uow, log)
+            search_index.queue(item.edition, item.case, uow)
     known = {item.edition for item in items}
     joining = [edition for edition in wanted if edition.id not in known]
     last = max((item.number for item in items), default=0)

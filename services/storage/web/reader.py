@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import accumulate
 
 from services.storage.domain.reader_records import IndexState, ReadingPlace, SearchIndex
@@ -113,7 +113,7 @@ class Reader:
         for _, index in self._indexes(view, item):
             if index.pages:
                 return index.pages
-            self._indexer.work([index], 0)
+            self._indexer.work([replace(index, state=IndexState.WAITING)], 0)  # also if it failed
         return sum(index.pages for _, index in self._indexes(view, item))
 
     def _opened(self, view: ReleaseView, item: ReleaseItem, number: int) -> Source:

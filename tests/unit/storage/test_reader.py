@@ -310,5 +310,7 @@ def test_partners_read_their_edition_and_the_panel_only_what_a_pack_holds(site: 
     room.repeat(replace(ready, sequence=2, body={"pack": "pack-1", "documents": []}))
     room.repeat(ready)
     assert who.api("/status").json == {"items": []}
+    room.hear("pack.readable", pack="pack-2", documents=["doc-1"])
+    assert who.api("/status").json == {"items": [who.item]}
     told = {body["person"] for kind, body in room.sent() if kind == "release.opened"}
     assert told == {"per-reviewer", "per-father"}
