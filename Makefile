@@ -77,6 +77,7 @@ test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, f
 bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
 
 load: dev assets ## Load and growth on PostgreSQL and RabbitMQ (QUICK=1: shorter; an hour)
