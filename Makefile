@@ -13,7 +13,7 @@ PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --durat
 
 .DEFAULT_GOAL := help
 .PHONY: help venv dev assets run demo test test-fast test-long bench load faults runbooks fuzz check lint lint-js types imports format lock clean up down logs mail administrator sbom \
-  journey-compose
+  journey-compose pictures
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -79,6 +79,9 @@ bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (QUICK=1:
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
+
+pictures: dev assets $(AXE) ## Make the pictures of the README and the guides from the real pages
+	@$(BIN)/python -m tests.browser.pictures
 
 load: dev assets ## Load and growth on PostgreSQL and RabbitMQ (QUICK=1: shorter; an hour)
 	@$(BIN)/python -m benchmarks.load $(if $(QUICK),--quick)
