@@ -90,7 +90,7 @@ def _fitted(
 ) -> Iterator[Region]:
     """From edge to edge where no word stays beside it, and clear of the lines above and below.
 
-    A passage that began before these lines, or goes on after them, takes all up to the nearest word:
+    A passage that began before these lines, or goes on after, takes all up to the nearest word:
     an answer may be written by hand there.
     """
     close = _around(page, run, passage.text)
