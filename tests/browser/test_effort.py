@@ -34,9 +34,9 @@ DOCUMENTS = 40
 RECIPIENTS = ("REVIEWER", "PANEL", "PARTNER", "FAMILY:Father A", "FAMILY:Father B")
 TELLING = (
     "Kofi told a teaching assistant that his mum had been crying.",
-    "The local newspaper wrote about the family.",
+    "Tilly is the youngest of three children.",
 )
-"""Each raises one question before a relative may have the report."""
+"""Each raises a question before a relative may have the report."""
 _COUNT = """for (const type of ['pointerdown', 'keydown'])
     addEventListener(type, () => {
         sessionStorage[type] = Number(sessionStorage[type] ?? 0) + 1;
@@ -98,8 +98,7 @@ def another_report(number: int) -> bytes:
         if paragraph.text.startswith(("The ", "Staff ")):
             words = paragraph.text.lower().replace(".", "").split()
             paragraph.text = " ".join(order.sample(words, len(words))) + "."
-    for at, sentence in enumerate(TELLING, start=1):
-        word.paragraphs[at * 40].add_run(f" {sentence}")
+    word.paragraphs[-1].add_run(" " + " ".join(TELLING))
     word.save(out)
     return out.getvalue()
 

@@ -75,7 +75,7 @@ def differences(
     Equal places are one line, and so are the ``dates`` that part the recipients in the same way.
     """
     sets = [set(made) for made in written.values()]
-    uncommon = set.union(*sets) - set.intersection(*sets) if sets else set()
+    uncommon = {one for made in sets for one in made if not all(one in other for other in sets)}
     found: dict[object, Difference] = {}
     for place in merged((one.start, one.end) for one in uncommon):
         readers: dict[str, tuple[str, ...]] = {}

@@ -153,7 +153,8 @@ def _page(
         copies, never_shown = second_reading.copies_of(review, uow), len(unseen(review, uow))
         note = approvals.sent_back_note(review, uow, desk.vault, answered=waits)
     offered = dict(recipients_of(desk, review))
-    ticked = [one for one in _ticked(desk, review, copies) if one in offered]
+    wanted = _ticked(desk, review, copies)
+    ticked = [one for one in offered if one in wanted]
     looked = desk.look(document, [Audience.parse(one) for one in ticked])
     seen, changes = _look(desk, review, copies, approving=approving)
     form = Form(typed=_typed(), errors=errors)
@@ -228,7 +229,7 @@ def _document(desk: Desk, sight: Sight, offered: list[str], ticked: list[str]) -
     shown = asked.get("to-recipient") or asked.get("recipient", "")
     if shown not in offered:
         shown = min(ticked or offered[:1], key=lambda one: not Audience.parse(one).label)
-    compared = [one for one in offered if one in ticked] if len(ticked) > 1 else offered
+    compared = ticked if len(ticked) > 1 else offered
     return {
         "item": item,
         "shown": shown,

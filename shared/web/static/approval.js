@@ -65,17 +65,28 @@ function goToDecision() {
   (question ?? document.getElementById(ticked ? "approve" : "audience")).focus();
 }
 
-// A key answers only a question that can be seen; any other it first brings into view.
+// A key gives only an answer that can be seen; else it first brings the question into view.
 function answer(number) {
   const active = document.activeElement;
   const first = active.matches(REASONS) ? active : unanswered();
   if (!first) return;
-  const box = first.closest("fieldset").querySelector("legend").getBoundingClientRect();
-  const seen = first === active || first.closest("fieldset").contains(document.elementFromPoint(box.left + 2, box.top + 2));
   const choice = form.elements[first.name][number - 1];
   if (!choice) return;
-  if (seen) choice.checked = true;
+  const box = choice.labels[0].getBoundingClientRect();
+  const there = document.elementFromPoint(box.left + 10, box.top + box.height / 2);
+  if (first === active || choice.parentElement.contains(there)) choice.checked = true;
   goToDecision();
+}
+
+// Whoever was led on from the last document starts at the first question, with the words it is about.
+function showFirstQuestion() {
+  const question = unanswered()?.closest("fieldset");
+  const words = question?.closest("section").querySelector("mark")?.parentElement;
+  if (!words || !document.querySelector(".govuk-notification-banner--success")) return;
+  const choices = form.querySelector(".approval-choices");
+  const hidden = question.getBoundingClientRect().bottom - form.querySelector(".approval-actions").getBoundingClientRect().top;
+  const room = words.getBoundingClientRect().top - choices.getBoundingClientRect().top;
+  choices.scrollTop += Math.max(0, Math.min(hidden, room));
 }
 
 function nextRecipient() {
@@ -88,6 +99,7 @@ form.addEventListener("change", (event) => event.target.name === "audience" && r
 
 if (keys) {
   keys.closest("[hidden]").hidden = false;
+  showFirstQuestion();
   keys.checked = !localStorage.getItem(KEYS_OFF);
   keys.addEventListener("change", () => (keys.checked ? localStorage.removeItem(KEYS_OFF) : localStorage.setItem(KEYS_OFF, "1")));
   document.addEventListener("keydown", (event) => {
