@@ -143,7 +143,7 @@ def test_each_description_is_true_of_where_its_service_stands(lockgate):
         [server] = shown["servers"]
         assert server["url"] == (mount or "/")
         for method, path, _ in operations(shown):
-            place = base + server["url"].rstrip("/") + re.sub(r"{\w+}", "anything", path)
+            place = base + server["url"].rstrip("/") + re.sub(r"{\w+}", "1", path)
             refused = requests.request(method, place, timeout=30)
             assert refused.status_code == 401, (method, place, refused.status_code)
             assert refused.headers["Content-Type"] == PROBLEM
