@@ -490,3 +490,15 @@ def test_documents_that_are_no_decision_are_corrupt(room: Room):
         rapid_review_pdf({"rapid_review": 3}, "SIN-1")
     with pytest.raises(Corrupt):
         decision_pdf({}, {}, "SIN-1")
+
+
+def test_annexes_may_be_read_only_while_their_pack_is_ready(room: Room):
+    """Not while it is put together, and no longer once it is held back."""
+    room.gateway.trouble = Unavailable("panel-unreachable", "down")
+    room.complete("doc-1")
+    room.turn(1)
+    assert room.sent("pack.readable") == []
+    room.prove("doc-1", "ed-1")
+    room.turn(1)
+    room.lose_annex("doc-1", "withdrawn")
+    assert [one["documents"] for one in room.sent("pack.readable")] == [["doc-1"], []]

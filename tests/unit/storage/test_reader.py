@@ -12,16 +12,18 @@ from functools import cache
 import pytest
 from PIL import Image, ImageChops
 
+from services.redaction.editions.pdf_writer import PagePdf, Placed
 from services.redaction.editions.text_edition import build_text_edition
 from services.storage.domain.reader_records import IndexSegment, SearchIndex
 from services.storage.domain.records import LogLeaf
 from services.storage.domain.search import Query, citation_in, folded
 from services.storage.handlers.search_index import Indexer
 from services.storage.handlers.seen import Sought, who_saw
+from services.storage.web.reader import highlights
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.errors import Refused
 from shared.ports.source import BytesSource
-from shared.reader.released import released_picture
+from shared.reader.released import released_page, released_picture
 from tests.plain_words import jargon_in, said
 from tests.unit.redaction.service.room import paragraphs
 from tests.unit.storage.builders import Room
@@ -169,6 +171,19 @@ def test_the_picture_of_a_page_carries_the_readers_name(site: Site):
     changed = ImageChops.difference(*(Image.open(io.BytesIO(one)).convert("L") for one in both))
     _, top, _, bottom = changed.getbbox()
     assert bottom - top > changed.height / 2
+
+
+def test_words_lie_where_a_scanned_page_has_them():
+    """So that what is found is marked, and what is selected is what one sees."""
+    out = io.BytesIO()
+    pdf = PagePdf(out, title="Redacted document")
+    words = [Placed("No ", 50, 100, 70, 112), Placed("bruise", 72, 100, 110, 112)]
+    pdf.page(595, 842, Image.new("L", (60, 85), 255), [words])
+    pdf.finish()
+    page = released_page(SANDBOX, BytesSource(out.getvalue()), "pdf", 1, words=True)
+    [found] = highlights(page, Query.of("bruise"))
+    assert found[1:] == pytest.approx((72, 100, 110, 112), abs=3)
+    assert [line.text for line in page.lines] == [page.text] == ["No bruise"]
 
 
 def test_each_searches_their_own_edition_through_a_sealed_index(site: Site):
