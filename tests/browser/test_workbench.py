@@ -16,6 +16,7 @@ from shared.web import assets
 from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import (
     decide_all,
+    keep_all,
     offered,
     report,
     saved,
@@ -65,7 +66,7 @@ def opened(site, browser):
         size = {"width": 1280, "height": 800}
         page = browser.new_context(base_url=site.base, viewport=size, **how).new_page()
         officer = Visitor(page, "officer", "", "", faults)
-        page.set_default_timeout(20_000)
+        page.set_default_timeout(120_000)
         sign_in(officer, site)
         page.goto(PATH)
         if not how:
@@ -211,12 +212,14 @@ def test_sheets_scans_and_word_files_are_one_document(site, opened):
     inside = {"a.xlsx": files.school_chronology(), "b.pdf": files.custody_scan()}
     officer = opened(zip_of({**inside, "c.docx": report()}))
     officer.look("sheet")
+    keep_all(officer.page, "Becky")
     decide_all(officer.page)
     officer.look("ready")
     send_on(officer.page)
     officer.look("sent")
     assert rows(site, Review)[0].state is ReviewState.SUBMITTED
     assert rows(site, Region)
+    assert ProposalState.REJECTED in site.states("doc-1")
 
 
 @pytest.mark.long

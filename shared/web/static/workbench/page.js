@@ -1,7 +1,7 @@
 // One loaded page: a picture with boxes for its words, or blocks of text; and what is drawn on either.
 // Offsets count code points, as the API's do, so the text is kept as a list of them.
 
-import { el } from "./dom.js";
+import { el, refill } from "./dom.js";
 
 function placed(element, page, [x0, y0, x1, y1]) {
   const share = (length, whole) => `${(100 * length) / whole}%`;
@@ -38,6 +38,8 @@ class Page {
 }
 
 export class PicturePage extends Page {
+  #drawn = new Map(); // the elements of each thing, by how it looks
+
   constructor(page, content, picture) {
     super(page, content);
     this.picture = picture;
@@ -82,18 +84,18 @@ export class PicturePage extends Page {
   }
 
   paint(things, current) {
-    const shows = looks(things, current);
-    if (this.shows === shows) return;
-    this.shows = shows;
-    const drawn = things.flatMap((thing) => {
-      const boxes = thing.x0 === undefined ? this.#lines(thing) : [[thing.x0, thing.y0, thing.x1, thing.y1]];
-      return boxes.map((box, line) => {
-        const made = el("span", { ...about(thing, current), "data-label": !line && thing.label });
-        made.style.setProperty("--letters", thing.label?.length || 1);
-        return placed(made, this.page, box);
-      });
+    const before = this.#drawn;
+    this.#drawn = new Map(things.map((thing) => looks([thing], current)).map((shows, at) => [shows, before.get(shows) ?? this.#draw(things[at], current)]));
+    refill(this.layer, [...this.#drawn.values()].flat());
+  }
+
+  #draw(thing, current) {
+    const boxes = thing.x0 === undefined ? this.#lines(thing) : [[thing.x0, thing.y0, thing.x1, thing.y1]];
+    return boxes.map((box, line) => {
+      const made = el("span", { ...about(thing, current), "data-label": !line && thing.label });
+      made.style.setProperty("--letters", thing.label?.length || 1);
+      return placed(made, this.page, box);
     });
-    this.layer.replaceChildren(...drawn);
   }
 }
 

@@ -6,6 +6,9 @@ import { inOrder } from "./model.js";
 
 const MOST_VALUES = 60; // of one group; the keys reach the rest
 
+const MORE = 100; // groups of a section that are listed at first, and that each press adds
+let listed = MORE;
+
 const keyName = (key) => (key === key.toLowerCase() ? key.toUpperCase() : `Shift+${key}`);
 
 const button = ([key, words, run], usual) =>
@@ -72,6 +75,12 @@ function rows(bench) {
       .map((row) => Object.assign(row, { standing: standing(view, row.values, wanted) }))
       .filter((row) => row.standing);
   };
+  const ofGroups = (doubt) => {
+    const groups = view.groups.filter((group) => group.doubt === doubt && (!wanted || standing(view, group.values, wanted)));
+    const some = groups.filter((group, at) => at < listed || group === current?.group);
+    const more = some.length < groups.length ? [{ key: `more/${doubt}`, name: "Show more", standing: ["", `${groups.length - some.length} not listed`] }] : [];
+    return [...some.flatMap(ofGroup), ...more];
+  };
   const others = view.ordered
     .filter((thing) => thing.type !== "mark" && (!wanted || thing.state === wanted))
     .map((thing) => {
@@ -80,8 +89,8 @@ function rows(bench) {
       return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? thing.type, state], current: thing === current, values };
     });
   const sections = [
-    ["Not sure", view.groups.filter((group) => group.doubt).flatMap(ofGroup)],
-    ["People and details", view.groups.filter((group) => !group.doubt).flatMap(ofGroup)],
+    ["Not sure", ofGroups(true)],
+    ["People and details", ofGroups(false)],
     ["Pictures, boxes and passages", others],
   ];
   const all = sections.flatMap(([heading, some]) => (some.length ? [{ key: heading, heading }, ...some] : []));
@@ -90,6 +99,10 @@ function rows(bench) {
 
 // Each press goes to the next of its places, those that wait first.
 function visit(bench, values) {
+  if (!values) {
+    listed += MORE;
+    return showList(bench);
+  }
   const wanted = part("filter").value;
   const marks = values.flatMap((value) => value.marks.map((id) => bench.view.things.get(id)));
   const things = marks.filter((thing) => thing && (!wanted || thing.state === wanted)).sort(inOrder);
@@ -108,7 +121,7 @@ function lineOf(bench, { key, heading, name, hint, standing: [state, words] = []
   );
 }
 
-// Only the lines that changed are made anew: there may be thousands.
+// Only the lines that changed are made anew.
 export function showList(bench) {
   const list = part("list");
   const known = new Map([...list.children].map((line) => [line.shows, line]));
