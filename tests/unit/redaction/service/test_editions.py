@@ -595,7 +595,7 @@ def test_pages_are_drawn_as_finely_as_the_workshop_is_set(
     """The resolution of rebuilt pages is the one the service was started with."""
     asked: list[int] = []
 
-    def drawn(_sandbox, _source, dpi: int):
+    def drawn(_sandbox, _source, dpi: int, _pages=None):
         asked.append(dpi)
         return iter(())
 
