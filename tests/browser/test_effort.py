@@ -34,7 +34,7 @@ DOCUMENTS = 40
 RECIPIENTS = ("REVIEWER", "PANEL", "PARTNER", "FAMILY:Father A", "FAMILY:Father B")
 TELLING = (
     "Kofi told a teaching assistant that his mum had been crying.",
-    "Tilly is the youngest of three children.",
+    "A journalist rang the team.",
 )
 """Each raises a question before a relative may have the report."""
 _COUNT = """for (const type of ['pointerdown', 'keydown'])
