@@ -1,7 +1,8 @@
 """What a case's manager and partners may read of a document, checked anew at every request.
 
-With names only where the case allows it; else, or when they ask for it, a redacted copy that was
-approved and checked. A document that is withdrawn, replaced or held back does not open at all.
+With names only where the case allows it and nothing in the document is withheld from the partners;
+else, or when they ask for it, a redacted copy that was approved and checked. A document that is
+withdrawn, replaced or held back does not open at all.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ from services.redaction.domain.records import (
 from services.redaction.handlers.case_reading import allows_names
 from services.redaction.handlers.editions import edition_context
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
+from services.redaction.handlers.withholding import withheld_hash
 from services.redaction.readers.client import render_pages
 from shared.domain.audience import AudienceKind
 from shared.domain.errors import Invalid
@@ -56,7 +58,8 @@ class Offer:
     """A document as it can be read now. ``review`` is None until its reading has begun.
 
     ``item`` is the file asked for, if the document opens; ``edition`` is its copy for the view,
-    checked or still being made; ``newer`` the document that replaced this one.
+    checked or still being made; ``newer`` the document that replaced this one; ``withheld``
+    says that something in it is withheld from the partners.
     """
 
     title: DocumentTitle
@@ -67,6 +70,7 @@ class Offer:
     item: Item | None = None
     edition: Edition | None = None
     newer: str = ""
+    withheld: bool = False
 
     @property
     def opens(self) -> bool:
@@ -86,10 +90,11 @@ def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
 
     Raises Invalid ``item-missing`` for a file that is not a readable one of this document.
     """
-    names = allows_names(case_of(document, uow), uow)
+    review = next(iter(uow.find(Review, id=document)), None)
+    withheld = review is not None and bool(withheld_hash(review, _AUDIENCES[View.PARTNERS], uow))
+    names = allows_names(case_of(document, uow), uow) and not withheld
     view = View.PARTNERS if view is View.NAMES and not names else view
     title = titles_of([document], uow)[document]
-    review = next(iter(uow.find(Review, id=document)), None)
     if review is None or review.state not in UNDER_REVIEW:
         replaced = review is not None and review.state is ReviewState.SUPERSEDED
         newer = uow.find(Review, replaces=document, order_by="received_at") if replaced else []
@@ -99,7 +104,7 @@ def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
     if chosen is None and item:
         raise Invalid("item-missing", "There is no such file in this document.")
     edition = _copy(chosen, view, uow) if chosen and view in _AUDIENCES else None
-    return Offer(title, review, names, view, tuple(items), chosen, edition)
+    return Offer(title, review, names, view, tuple(items), chosen, edition, withheld=withheld)
 
 
 def _copy(item: Item, view: View, uow: UnitOfWork) -> Edition | None:

@@ -12,6 +12,7 @@ from PIL import Image
 
 import services
 from services.commands.demo.files import school_chronology
+from services.redaction.handlers.withholding import withhold
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from tests.builders.files import docx, eml, paragraph, pdf_text
@@ -105,6 +106,20 @@ def test_names_are_shown_only_by_the_newest_choice_heard(site: Site, heard, *, n
     for address in (READ, f"{READ}?as=names"):
         assert ("Amelia" in site.browser(PARTNER).get(address)) == names
     assert bool(opened_by(site, PARTNER)) == names
+
+
+@pytest.mark.parametrize(("audience", "names"), [("PARTNER", False), ("REVIEWER", True)])
+def test_what_is_withheld_from_the_partners_is_not_read_with_names(site: Site, audience, names):
+    """Else the source would show what their copy leaves out."""
+    site.hear("reading.chosen", names=True, number=1)
+    site.accept("doc-1", TEXT)
+    site.do(
+        withhold, "passage-1", "doc-1", whole=True, audiences=[audience], reason="privilege",
+        person=OFFICER, clock=site.clock,
+    )  # fmt: skip
+    page = site.browser(PARTNER).get(f"{READ}?as=names")
+    assert ("seen at home" in page) == names
+    assert ("withheld from the partners" in page) != names
 
 
 def test_a_restricted_case_opens_the_partners_copy_once_it_is_approved(site: Site):
