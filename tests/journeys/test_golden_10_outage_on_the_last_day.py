@@ -51,6 +51,8 @@ class Outage:
             self.post.turn(1, pause)
             with self.post.room.units.outbox.claim(100) as messages:
                 for event in [from_bytes(one.payload, lambda *_: True) for one in messages]:
+                    if event.type == "pack.readable":  # for storage
+                        continue
                     with self.desk.unit() as uow:
                         self.desk.service.consumers[event.type](event, uow)
 
