@@ -190,6 +190,9 @@ class Reading:
     kebab-case codes a person should see (for example ``text-disagrees-with-pixels``).
     ``attachments`` counts the files found inside, which the sandbox hands over separately.
     ``spots`` are regions of pages for a person's eye: writing by hand, pictures, faces.
+    ``bold`` are lines inside cells that stand as headings, in order. ``page_starts`` are the places
+    in the text where the second page and each later one began, for a file without ``pages`` that
+    says so.
     """
 
     file_type: str
@@ -200,3 +203,5 @@ class Reading:
     warnings: tuple[str, ...] = ()
     attachments: int = 0
     spots: tuple[Spot, ...] = ()
+    bold: tuple[tuple[int, int], ...] = ()
+    page_starts: tuple[int, ...] = ()

@@ -27,6 +27,9 @@ def to_bytes(reading: Reading) -> bytes:
         its_raw["words"] = list(page.words)
         if not page.tilt:  # the version before reads such a page; a levelled one it must not
             del its_raw["tilt"]
+    for name in ("bold", "page_starts"):
+        if not raw[name]:
+            del raw[name]
     return json.dumps(raw, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
 
 
@@ -44,6 +47,8 @@ def from_bytes(data: bytes) -> Reading:
         spots=tuple(
             Spot(**{**spot, "kind": SpotKind(spot["kind"])}) for spot in raw.get("spots", ())
         ),
+        bold=tuple((start, end) for start, end in raw.get("bold", ())),
+        page_starts=tuple(raw.get("page_starts", ())),
     )
 
 
