@@ -169,9 +169,10 @@ class Native:
         return spans
 
 
-def detecting(factories: Sequence[str]) -> Detect:
-    """Detection with Lockgate's own detectors, then those the factories make."""
-    return partial(detect, detectors=(*DEFAULT, *plug_in(factories))) if factories else detect
+def detecting(factories: Sequence[str], more: Sequence[Detector] = ()) -> Detect:
+    """Detection with Lockgate's own detectors, then ``more``, then those the factories make."""
+    brought = (*more, *plug_in(factories))
+    return partial(detect, detectors=(*DEFAULT, *brought)) if brought else detect
 
 
 def plug_in(factories: Sequence[str]) -> tuple[Detector, ...]:

@@ -9,6 +9,8 @@ WARNINGS = MappingProxyType(
         "body-not-read": "The message's text is in a form that cannot be read here. Ask for it as "
         "a PDF.",
         "comments": "The file holds comments; they follow under their own heading.",
+        "converted": "LibreOffice converted the file before it was read. Dates and sums that bring "
+        "themselves up to date may differ from those that the sender saw.",
         "covered-text": "Some text lies under a box or picture, or in the colour of the paper. It "
         "is listed as hidden text and is not part of the page.",
         "crossed-out-text": "Some words are crossed out. They stand in brackets that say so.",
@@ -25,10 +27,13 @@ WARNINGS = MappingProxyType(
         "they matter, ask for a better scan.",
         "form-fields": "The document is a form; its answers are read together with its pages.",
         "formulas-without-values": "Some formulas have no stored result and show as empty cells.",
+        "further-frames": "The file holds several pictures, or a moving one. Only the first is "
+        "used; the others are left behind.",
         "hidden-columns": "A sheet has hidden columns; they follow under their own heading.",
         "hidden-layers": "The PDF has layers that are switched off.",
         "hidden-rows": "A sheet has hidden rows; they follow under their own heading.",
         "hidden-sheet": "The workbook has a hidden sheet; it follows under its own heading.",
+        "hidden-slide": "The presentation has a hidden slide; it stands under its own heading.",
         "hidden-text": "The document holds hidden text; it follows under its own heading.",
         "hidden-text-layer": "A scanned page carries somebody's text behind the picture. The "
         "picture was read again where possible.",
@@ -42,9 +47,13 @@ WARNINGS = MappingProxyType(
         "be wrong. Compare it with the picture of the page.",
         "lines-through-text": "A line is drawn through some words. They stand in brackets that say "
         "so; compare them with the picture of the page.",
+        "macros": "The file holds macros. They are never run and are left behind.",
         "mail-incomplete": "The message ends before it should; a part may be missing.",
         "mail-malformed": "The message breaks the rules for email in places. Check that it reads "
         "as expected.",
+        "not-english": "Some text is not in English. Register values, numbers and clear names are "
+        "proposed there, but other names and details may be missed. Somebody who reads the "
+        "language must check it.",
         "pages-are-images": "Some pages are pictures; their words come from text recognition.",
         "pages-not-read": "Some pages are pictures that no machine has read. A person must look at "
         "each. If one is a photograph of paper, ask for a scan, or for one taken straight from "

@@ -13,6 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import services.redaction.readers as readers_room
+from services.redaction.detectors.scoring.language import NOT_ENGLISH
 from services.redaction.domain.reading import BlockKind, PageSource
 from services.redaction.readers.assemble import Assembly, clean
 from services.redaction.readers.cell_values import CellFormats, plain_number
@@ -415,7 +416,7 @@ def test_every_warning_is_given_by_some_reader():
     """The table of warnings holds nothing that no reader says."""
     folder = Path(readers_room.__file__).parent
     sources = "".join(p.read_text() for p in folder.glob("*.py") if p.name != "warnings.py")
-    assert [code for code in WARNINGS if f'"{code}"' not in sources] == []
+    assert [code for code in WARNINGS if f'"{code}"' not in sources] == [NOT_ENGLISH]  # detection's
 
 
 @pytest.mark.parametrize(

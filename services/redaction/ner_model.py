@@ -1,0 +1,144 @@
+"""The optional model for text without capitals: the extra ``ner``, ``LOCKGATE_NER_MODEL``.
+
+The rules lean on capitals, and in messages and hurried notes they miss surnames and towns. A
+token-classification model that was trained on uncased text finds them, at a hundred times the
+CPU, so it is shown only the stretches without capitals and is asked only for people and places.
+
+A model that cannot be loaded stops the start, and one that fails on a text holds the file back.
+It stands outside ``detectors``, which reads no file and reaches no network.
+"""
+
+from __future__ import annotations
+
+import re
+import threading
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from importlib import import_module
+from typing import Any
+
+from services.redaction.detectors.plugged import KINDS, Kind
+from services.redaction.detectors.scoring.uncased import uncased_stretches
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Reason, Span
+from shared.domain.errors import Invalid
+
+SETTING = "LOCKGATE_NER_MODEL"
+NAME = "ner-model"
+_REASONS = {Category.PERSON: Reason.THIRD_PARTY, Category.PLACE: Reason.QUASI_ID}
+_LEAST = 0.5  # of the model's score
+_MOST = 0.85  # a finding is never surer than the register's own, which keeps its label
+_PIECE = 500  # characters, each at most one of the 512 tokens that such a model reads
+_SHARED = 80  # so that a name on a seam is whole in one piece
+_POSITION = re.compile(r"^[BIESLU]-")
+_TRIAL = "i spoke to john smith this morning and he is now living in london with his mum"
+
+
+@dataclass(frozen=True, slots=True)
+class NerModel:
+    """A Transformers ``token-classification`` pipeline as a detector."""
+
+    pipeline: Any
+    name: str = NAME
+    _one_at_a_time: threading.Lock = field(default_factory=threading.Lock, repr=False)
+
+    def find(self, text: str, register: Register) -> Iterable[Span]:
+        """People and places in stretches without capitals; Invalid ``plug-in-failed``."""
+        return self.follow(text, register, ())
+
+    def follow(self, text: str, register: Register, found: Iterable[Span]) -> list[Span]:
+        """The same, but for words that the register has claimed."""
+        del register
+        held = bytearray(len(text))
+        for span in found:
+            if span.entry:
+                held[span.start : span.end] = b"\x01" * (span.end - span.start)
+        return [
+            span
+            for start, end in _pieces(text)
+            for span in self._spans(text[start:end], start)
+            if held.find(0, span.start, span.end) >= 0
+        ]
+
+    def _spans(self, piece: str, at: int) -> Iterator[Span]:
+        try:
+            with self._one_at_a_time:  # its tokeniser cannot be shared between threads
+                answers = [
+                    (int(one["start"]), int(one["end"]), one["entity_group"], float(one["score"]))
+                    for one in self.pipeline(piece, aggregation_strategy="max")
+                ]
+        except Exception as error:  # noqa: BLE001 - its message may quote the text
+            said = f"The model of {SETTING} failed on a text."
+            raise Invalid("plug-in-failed", said, error=type(error).__name__) from None
+        for start, end, entity, score in answers:
+            if (kind := _kind(entity)) and not score < _LEAST:
+                reason = _REASONS[kind.category]
+                yield Span(at + start, at + end, *kind, reason, NAME, min(_MOST, score))
+
+
+def ner_detectors(source: str) -> tuple[NerModel, ...]:
+    """What the setting adds to detection: the model, or nothing where it is empty."""
+    return (load_ner_model(source),) if source else ()
+
+
+def load_ner_model(source: str) -> NerModel:
+    """The model with this name on huggingface.co, or in this folder, tried on a harmless text.
+
+    Raises Invalid ``ner-extra-missing``, ``ner-model-unavailable`` or ``ner-model-unsuitable``.
+    """
+    try:
+        import_module("torch")
+        transformers = import_module("transformers")
+    except ImportError:
+        said = f"{SETTING} is set, but the extra is missing. Run: pip install 'lockgate[ner]'"
+        raise Invalid("ner-extra-missing", said) from None
+    transformers.logging.set_verbosity_error()
+    transformers.logging.disable_progress_bar()
+    try:
+        # Weights as data alone: neither a pickle nor the publisher's code is run.
+        pipeline = transformers.pipeline(
+            "token-classification",
+            model=source,
+            trust_remote_code=False,
+            model_kwargs={"use_safetensors": True},
+        )
+    except Exception as error:  # noqa: BLE001 - whatever it is, there is no model
+        said = (
+            f"The model of {SETTING} cannot be loaded. Give a name on huggingface.co that this "
+            "machine can reach, or a folder with a token-classification model in safetensors."
+        )
+        raise Invalid("ner-model-unavailable", said, error=type(error).__name__) from None
+    return tried(NerModel(pipeline))
+
+
+def tried(model: NerModel) -> NerModel:
+    """The model, if it finds a plain name in small letters; Invalid ``ner-model-unsuitable``."""
+    if not any(span.category is Category.PERSON for span in model.find(_TRIAL, Register())):
+        said = (
+            f"The model of {SETTING} finds no names in text without capitals. Choose one for "
+            "uncased text, such as dslim/bert-base-NER-uncased."
+        )
+        raise Invalid("ner-model-unsuitable", said)
+    return model
+
+
+def _kind(entity: str) -> Kind | None:
+    """A person or a place; bodies and the rest are mostly charities and illnesses."""
+    kind = KINDS.get(_POSITION.sub("", entity).upper())
+    return kind if kind and kind.category in _REASONS else None
+
+
+def _pieces(text: str) -> Iterator[tuple[int, int]]:
+    """The stretches without capitals, in pieces that the model reads whole; cut between words."""
+    for first, end in uncased_stretches(text):
+        start = first
+        while end - start > _PIECE:
+            stop = _gap_before(text, start + _PIECE)
+            yield start, stop
+            start = _gap_before(text, stop - _SHARED)
+        yield start, end
+
+
+def _gap_before(text: str, at: int) -> int:
+    gap = text.rfind(" ", at - _SHARED, at)
+    return gap if gap > 0 else at
