@@ -103,6 +103,8 @@ class Settings:
     """Reverse proxies in front whose forwarded headers are believed."""
     detectors: tuple[str, ...]
     """Factories of further detectors, ``module:callable``, in order."""
+    ner_model: str
+    """A model for text without capitals: a name on huggingface.co, or a folder; empty: none."""
     page_dpi: int
     """Dots an inch of rebuilt pages: 150, or 300 where small print matters more than size."""
     pdf_certificate_file: Path | None
@@ -356,6 +358,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "inner_ca_file": _file,
     "proxies": _count,
     "detectors": _factories,
+    "ner_model": _text(""),
     "page_dpi": _page_dpi,
     "pdf_certificate_file": _file,
     "pdf_certificate_password_file": _file,

@@ -31,9 +31,13 @@ class Requirements(MetadataHookInterface):
     """The package needs what the running system needs, no older than what is tested."""
 
     def update(self, metadata: dict[str, Any]) -> None:
-        """Fill in the dependencies, and those of the extra ``demo``."""
+        """Fill in the dependencies, and those of the extras."""
+        ner = (REQUIREMENTS / "ner.in").read_text(encoding="utf-8").splitlines()
         metadata["dependencies"] = required("base", ">=")
-        metadata["optional-dependencies"] = {"demo": required("demo", ">=")}
+        metadata["optional-dependencies"] = {
+            "demo": required("demo", ">="),
+            "ner": [line for line in ner if _NAME.match(line)],
+        }
 
 
 class Assets(BuildHookInterface):

@@ -57,7 +57,12 @@ def test_the_wheel_holds_every_file_the_command_and_the_version(tmp_path: Path) 
     asked = (PROJECT / "requirements" / "base.in").read_text().splitlines()
     optional = {Requirement(one).name for one in needs if "extra == 'demo'" in one}
     assert optional == set(extra.LIBRARIES)
-    assert len(needs) - len(optional) == sum(not line.startswith("#") for line in asked)
+    always = [one for one in needs if "extra ==" not in one]
+    assert len(always) == sum(not line.startswith("#") for line in asked)
+    assert {Requirement(one).name for one in needs if "extra == 'ner'" in one} == {
+        "torch",
+        "transformers",
+    }
     assert all(">=" in str(Requirement(one).specifier) for one in needs)
 
 
