@@ -10,6 +10,7 @@ Rules:
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -20,10 +21,14 @@ from shared.domain.errors import Invalid
 
 @dataclass(frozen=True, slots=True)
 class Piece:
-    """A stretch of an edition's text; ``label`` when it stands in place of something."""
+    """A stretch of an edition's text; ``label`` when it stands in place of something.
+
+    ``look`` is "bold", "page" for the mark of where a page of the original began, or empty.
+    """
 
     text: str
     label: bool = False
+    look: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +73,7 @@ def apply_replacements(
         Invalid: ``replacements-invalid`` when ranges overlap, are unsorted or leave the text.
     """
     check_replacements(len(reading.text), replacements)
-    cutter = _Cutter(reading.text, replacements)
+    cutter = _Cutter(reading, replacements)
     return tuple(_edited(block, cutter) for block in reading.blocks)
 
 
@@ -81,8 +86,9 @@ def _edited(block: Block, cutter: _Cutter) -> EditedBlock:
 class _Cutter:
     """Cuts ranges in ascending order; remembers which labels have been shown."""
 
-    def __init__(self, text: str, replacements: Sequence[Replacement]) -> None:
-        self._text = text
+    def __init__(self, reading: Reading, replacements: Sequence[Replacement]) -> None:
+        self._text = reading.text
+        self._edges = [edge for bold in reading.bold for edge in bold]
         self._items = replacements
         self._next = 0
         self._shown: set[int] = set()
@@ -92,14 +98,22 @@ class _Cutter:
         at = start
         for index in self._touching(start, end):
             item = self._items[index]
-            _add(pieces, self._text[at : max(at, item.start)])
+            self._add(pieces, at, item.start)
             inside = self._text[max(start, item.start) : min(end, item.end)]
             if item.text and index not in self._shown and inside.strip():
                 pieces.append(Piece(item.text, label=True))
                 self._shown.add(index)
             at = min(end, item.end)
-        _add(pieces, self._text[at:end])
+        self._add(pieces, at, end)
         return tuple(pieces)
+
+    def _add(self, pieces: list[Piece], start: int, end: int) -> None:
+        """Append text that stays, cut where bold begins or ends."""
+        while start < end:
+            passed = bisect_right(self._edges, start)
+            stop = min(end, self._edges[passed]) if passed < len(self._edges) else end
+            pieces.append(Piece(self._text[start:stop], look="bold" if passed % 2 else ""))
+            start = stop
 
     def _touching(self, start: int, end: int) -> range:
         first = self._next
@@ -110,8 +124,3 @@ class _Cutter:
             last += 1
         self._next = first
         return range(first, last)
-
-
-def _add(pieces: list[Piece], text: str) -> None:
-    if text:
-        pieces.append(Piece(text))

@@ -126,7 +126,7 @@ class Content:
         return {"c": self._cell((first, *rest)), "numbered": numbered, "items": []}
 
     def _cell(self, pieces: Sequence[Piece], longest: int = _TEXT_BREAK) -> Cell:
-        """Text where there is nothing else, or strings, ``[label]`` and 0 for a line break."""
+        """Text alone, or strings, ``[label]``, ``[text, look]`` and 0 for a line break."""
         made: list[Any] = []
         for piece in pieces:
             if piece.label:
@@ -136,7 +136,7 @@ class Content:
             self.scripts |= missing
             for number, line in enumerate(text.split("\n")):
                 made += [0] if number else []
-                made += [line] if line else []
+                made += [[line, piece.look] if piece.look else line] if line else []
         return made[0] if len(made) == 1 and isinstance(made[0], str) else made
 
     def _label(self, label: str, longest: int) -> list[str]:
@@ -160,11 +160,15 @@ def _node(kind: str, content: Cell, **more: int) -> Node:
 def _length(content: Cell) -> int:
     if isinstance(content, str):
         return len(content)
-    return sum(len(one) if isinstance(one, str) else 20 for one in content)
+    texts = (one[0] if isinstance(one, list) and len(one) > 1 else one for one in content)
+    return sum(len(one) if isinstance(one, str) else 20 for one in texts)
 
 
 def _stands_across(row: list[Cell]) -> bool:
-    return len(row) == 1 and _length(row[0]) > _SENTENCE
+    if len(row) != 1:
+        return False
+    marks_a_page = any(isinstance(one, list) and one[1:] == ["page"] for one in row[0])
+    return marks_a_page or _length(row[0]) > _SENTENCE
 
 
 def _grouping(block: EditedBlock) -> tuple[BlockKind, int]:
