@@ -11,8 +11,12 @@ from collections.abc import Sequence
 from services.redaction.detectors.plugged import detecting
 from services.redaction.disputed import with_disputed
 from services.redaction.domain.spans import Detect
+from services.redaction.ner_model import ner_detectors
 
 
-def detection(factories: Sequence[str] = ()) -> Detect:
-    """Detection with the recognisers that ``factories`` make; Invalid if one cannot be made."""
-    return with_disputed(detecting(factories))
+def detection(factories: Sequence[str] = (), ner_model: str = "") -> Detect:
+    """Detection with the recognisers that ``factories`` make and the model that is named.
+
+    Raises Invalid if one cannot be made.
+    """
+    return with_disputed(detecting(factories, ner_detectors(ner_model)))
