@@ -6,6 +6,8 @@ from types import MappingProxyType
 
 WARNINGS = MappingProxyType(
     {
+        "answers-not-shown": "A form holds an answer that its page does not show in full. It is "
+        "listed under the form's fields. Ask for the form printed to PDF.",
         "body-not-read": "The message's text is in a form that cannot be read here. Ask for it as "
         "a PDF.",
         "comments": "The file holds comments; they follow under their own heading.",
@@ -54,6 +56,9 @@ WARNINGS = MappingProxyType(
         "not-english": "Some text is not in English. Register values, numbers and clear names are "
         "proposed there, but other names and details may be missed. Somebody who reads the "
         "language must check it.",
+        "notes-left-out": "Comments or typed notes lie on the pages. They are listed with the "
+        "text, but copies are made of the pages without them. If they matter, ask for a copy that "
+        "has them printed on the page.",
         "pages-are-images": "Some pages are pictures; their words come from text recognition.",
         "pages-not-read": "Some pages are pictures that no machine has read. A person must look at "
         "each. If one is a photograph of paper, ask for a scan, or for one taken straight from "
@@ -63,9 +68,13 @@ WARNINGS = MappingProxyType(
         "even where only a part is shown.",
         "pivot-cache": "The workbook stores the data behind a pivot table. It is left behind.",
         "reading-order-unsure": "The order of the text on a page is uncertain.",
+        "signature-left-out": "The message is digitally signed. The signature is not checked, and "
+        "is in no copy.",
         "system-files-skipped": "Files an operating system adds to archives were skipped.",
         "text-disagrees-with-pixels": "The text stored in the document is not what its pages show. "
         "The pictures of the pages were read instead.",
+        "text-left-out": "Some words of the original could not be read and are in no copy. Compare "
+        "the text with the original, or ask for it as a PDF.",
         "text-off-page": "Some text lies outside the page. It is listed as hidden text.",
         "tiny-text": "Some text is too small to read.",
         "tracked-changes": "The document holds tracked changes: insertions are taken as written, "
