@@ -312,7 +312,7 @@ def build_redaction(ground: Ground, units: SqlUnits, vault: Vault, sandbox: Sand
         sign_pdf=partial(signed_pdf, signer=document_key(ground.settings, ground.identity)),
         web=ground.web(redaction.MOUNT),
         verify=ground.identity.verify,
-        detect=detection(ground.settings.detectors),
+        detect=detection(ground.settings.detectors, ground.settings.ner_model),
         page_dpi=ground.settings.page_dpi,
     )
 
