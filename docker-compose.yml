@@ -24,6 +24,7 @@ x-lockgate: &lockgate
   user: "10001:10001"
   mem_limit: 768m
   tmpfs: ["/tmp:size=512m,mode=1777", "/data:size=512m,uid=10001,gid=10001,mode=0700"]
+  shm_size: 512m  # LibreOffice's scratch folder
   stop_grace_period: 45s
   healthcheck: &ready
     test: ["CMD", "python3", "-IS", "/usr/local/lib/lockgate/ready.py"]

@@ -29,8 +29,9 @@ IMAGES = {
     "proxy": "PROXY_IMAGE",
     "mail": "MAIL_IMAGE",
 }
-OCR = "tesseract-ocr"
-"""In the image unless EXTRAS says otherwise: without it, scans wait for a person."""
+OCR = "tesseract-ocr libreoffice-writer libreoffice-calc libreoffice-impress libheif1"
+"""In the image unless EXTRAS says otherwise: without them, scans wait for a person, and older
+office files and HEIC pictures are held back."""
 _STANDS_IN = (
     "The Panel's packs go to a receiver that stands in for it: the Panel hears of nothing.\n"
 )
