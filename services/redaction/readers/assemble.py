@@ -16,6 +16,7 @@ from operator import mul
 from typing import Any
 
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.readers.completeness import LEFT_OUT, Completeness
 from services.redaction.readers.lines import around
 from services.redaction.readers.warnings import WARNINGS
 from shared.ports.program import Emit, ProgramRefusal
@@ -27,6 +28,7 @@ SPOTS_APART, MAX_SPOTS = 5_000, 10_000
 """Beyond the first number the regions of a page are offered as one: none is ever left out."""
 WHOLE = "i"
 """How the columns of a page's words are packed, for ``array``."""
+_MOST_BOLD = 20_000
 _FLUSH_CHARS = 200_000
 _FLUSH_BLOCKS = 5_000
 
@@ -39,7 +41,8 @@ _PARTS = frozenset(
         "Diagram", "Document properties", "Email", "Endnote", "Footer", "Footnote", "Form field",
         "Header", "Hidden columns", "Hidden layer", "Hidden rows", "Hidden sheet", "Hidden text",
         "HTML version", "Link", "Main text", "Other text", "Sheet", "Sheet header or footer",
-        "Sheet names", "Stored values", "Text box", "Title",
+        "Sheet names", "Stored values", "Text box", "Title", "Slide", "Hidden slide",
+        "Speaker notes",
     )
 )  # fmt: skip
 
@@ -71,6 +74,9 @@ class Assembly:
         self._text_chars = 0
         self._rows: list[list[Any]] = []
         self._part = ""
+        self.completeness = Completeness()
+        self._bold: list[int] = []
+        self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
 
     @property
     def length(self) -> int:
@@ -129,6 +135,11 @@ class Assembly:
         return self._append(
             BlockKind.ROW, "\t".join(cleaned), cells=ranges, table=table, header=header
         )
+
+    def bold(self, start: int, end: int) -> None:
+        """Say that a line just appended is bold; very many are set as plain text."""
+        if len(self._bold) < 2 * _MOST_BOLD:
+            self._bold += (start, end)
 
     def page(
         self,
@@ -216,6 +227,8 @@ class Assembly:
     def finish(self) -> None:
         """Send what is left and the closing facts."""
         self.flush()
+        if self.completeness.falls_short():
+            self.warn(LEFT_OUT)
         self.emit(
             {
                 "end": {
@@ -224,6 +237,8 @@ class Assembly:
                     "warnings": list(self._warnings),
                     "attachments": self._attachments,
                     "length": self._length,
+                    "bold": self._bold,
+                    "page_starts": self.page_starts,
                 }
             }
         )
@@ -231,7 +246,9 @@ class Assembly:
     def flush(self) -> None:
         """Send collected text and blocks."""
         if self._text:
-            self.emit({"text": "".join(self._text)})
+            text = "".join(self._text)
+            self.completeness.see(text)
+            self.emit({"text": text})
         if self._rows:
             self.emit({"blocks": self._rows})
         self._text, self._rows, self._text_chars = [], [], 0

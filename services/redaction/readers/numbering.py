@@ -77,7 +77,7 @@ class Numbers:
         def shown(place: re.Match[str]) -> str:
             at = int(place[1]) - 1
             level = levels.get(at)
-            return "" if level is None else _written(counts.get(at, level.start), level.kind)
+            return "" if level is None else written(counts.get(at, level.start), level.kind)
 
         bullet = levels[depth].kind in {"bullet", "none"}
         return "" if bullet else _PLACE.sub(shown, levels[depth].text).strip()
@@ -108,7 +108,7 @@ def _number(text: str, otherwise: int) -> int:
     return min(int(text), _HIGHEST) if text.isdecimal() else otherwise
 
 
-def _written(number: int, kind: str) -> str:
+def written(number: int, kind: str) -> str:
     """A number as letters or Roman figures where its kind says so."""
     low = kind.casefold()
     if low.endswith("letter") and 0 < number <= _MOST_LETTERS * 26:

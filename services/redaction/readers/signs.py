@@ -42,6 +42,7 @@ _SIGN_FONTS = (
     ("wingdings3", _from({0x21: "←→↑↓", 0x66: "←→↑↓↖↗↙↘↔↕▲▼△▽◀▶◁▷", 0x7D: "▶"})),
     ("wingdings", _WINGDINGS),
     ("webdings", _from({0x33: "◀▶▲▼", 0x61: "✓ ☐   ■", 0x6E: "●   ✗"})),
+    ("marlett", _from({0x61: "✓✓", 0x72: "✗"})),
     ("(?:itc)?zapfdingbats|monotypesorts",
      _from({0x33: "✓✔✕✖✗✘", 0x48: "★", 0x6C: "●❍■❏❐❑❒▲▼◆❖", 0xD4: "➔→↔↕"})),
 )  # fmt: skip
@@ -80,6 +81,7 @@ def signs_of(font: str) -> dict[int, str]:
         return own | {_PRIVATE + code: sign for code, sign in {0x20: " ", **_SYMBOL}.items()}
     signs = next((signs for start, signs in _SIGN_FONTS if re.match(start, name)), {})
     typed = {ord(bytes([code]).decode("cp1252", "ignore") or chr(code)): code for code in signs}
+    typed = {stored: code for stored, code in typed.items() if chr(stored).isalpha()}
     codes = typed | {base + code: code for code in signs for base in (0, _PRIVATE)}
     return {stored: signs[code] for stored, code in codes.items()}
 

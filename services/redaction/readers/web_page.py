@@ -4,14 +4,20 @@ from __future__ import annotations
 
 import base64
 import re
+from dataclasses import dataclass
 from html.parser import HTMLParser
+from typing import NamedTuple
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import MAX_TEXT, Assembly, pieces_of
+from services.redaction.readers.completeness import shown_in_html
 from services.redaction.readers.crossed_out import has_struck, said, struck
+from services.redaction.readers.flowing import BULLETS, Line, add_line, add_row, text_of
+from services.redaction.readers.numbering import written
 from services.redaction.readers.pictures_inside import hand_out
 from services.redaction.readers.plain import decode_bytes, decode_declared
-from services.redaction.readers.signs import TICKED, UNTICKED
+from services.redaction.readers.raised import levelled, raised
+from services.redaction.readers.signs import TICKED, UNTICKED, in_font, settled
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _CHARSET = re.compile(rb"charset\s*=\s*[\"']?\s*([A-Za-z0-9_.:-]{2,40})", re.IGNORECASE)
@@ -23,6 +29,19 @@ _HIDDEN_STYLE = re.compile(
     re.IGNORECASE,
 )
 _STRUCK_STYLE = re.compile(r"text-decoration(?:-line)?\s*:[^;:]*line-through", re.IGNORECASE)
+_FONT = re.compile(r"(?<![\w-])font-family\s*:\s*([^;,]+)", re.IGNORECASE)
+_WEIGHT = re.compile(r"(?<![\w-])font-weight\s*:\s*(bold|[6-9]00)?", re.IGNORECASE)
+_RAISED_STYLE = re.compile(r"vertical-align\s*:\s*super", re.IGNORECASE)
+_LIST_STYLE = re.compile(r"list-style(?:-type)?\s*:\s*([a-z-]+)", re.IGNORECASE)
+_WHOLE_NUMBER = re.compile(r"\s*-?[0-9]{1,4}\s*")
+_COUNTED = {
+    "1": "decimal", "a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman", "I": "upperRoman",
+    "decimal": "decimal", "decimal-leading-zero": "decimalZero", "lower-alpha": "lowerLetter",
+    "lower-latin": "lowerLetter", "upper-alpha": "upperLetter", "upper-latin": "upperLetter",
+    "lower-roman": "lowerRoman", "upper-roman": "upperRoman",
+    "none": "", "disc": "", "circle": "", "square": "",
+}  # fmt: skip
+"""How a list is counted, by its type or style, in Word's words; empty for bullets."""
 _PLAIN_SELECTOR = re.compile(r"[\w-]*(?:[.#][\w-]+)?")
 _STRUCK = ("s", "strike", "del")
 _SKIPPED = frozenset(("script", "style", "template", "object", "svg", "math", "iframe"))
@@ -70,6 +89,7 @@ def decode_html(data: bytes) -> str:
 
 def add_html(assembly: Assembly, text: str) -> None:
     """Append the page's blocks, then its hidden text."""
+    assembly.completeness.expect(shown_in_html(text))
     page = _Page(assembly)
     page.feed(text)
     page.close()
@@ -94,6 +114,50 @@ def _inline_data(address: str) -> bytes:
         return b""
 
 
+class _Look(NamedTuple):
+    """How the text of an element is set."""
+
+    font: str = ""
+    bold: bool = False
+    raised: bool = False
+
+    def inside(self, tag: str, values: dict[str, str]) -> _Look:
+        """The look of an element within this one."""
+        style = values.get("style", "")
+        family, weight = _FONT.search(style), _WEIGHT.search(style)
+        face = values.get("face", "").partition(",")[0] if tag == "font" else ""
+        return _Look(
+            family[1] if family else face or self.font,
+            bool(weight[1]) if weight else self.bold or tag in {"b", "strong", "th", *_HEADINGS},
+            self.raised or tag == "sup" or bool(_RAISED_STYLE.search(style)),
+        )
+
+
+@dataclass(slots=True)
+class _List:
+    """How an open list is counted, and the number of its next entry."""
+
+    kind: str
+    following: int
+    step: int = 1
+
+    def mark(self, values: dict[str, str]) -> str:
+        """The number of the entry with these attributes; empty for a bullet."""
+        number = _whole(values.get("value", ""), self.following)
+        self.following = number + self.step
+        kind = _counted(values, self.kind)
+        return f"{written(number, kind)}." if kind else ""
+
+
+def _counted(values: dict[str, str], otherwise: str) -> str:
+    styled = _LIST_STYLE.search(values.get("style", ""))
+    return _COUNTED.get(styled[1].lower() if styled else values.get("type", ""), otherwise)
+
+
+def _whole(text: str, otherwise: int) -> int:
+    return int(text.strip()) if _WHOLE_NUMBER.fullmatch(text) else otherwise
+
+
 class _Page(HTMLParser):
     """Follows open elements and cuts the text into blocks."""
 
@@ -102,19 +166,23 @@ class _Page(HTMLParser):
         self._assembly = assembly
         self._open: list[tuple[str, bool, bool]] = []
         self._text: list[str] = []
+        self._plain = False  # whether any of it is not bold
+        self._lines: list[Line] = []
         self._hidden: list[str] = []
         self._skipping = 0
         self._hiding = 0
         self._striking = 0
         self._struck_by = set(_STRUCK)
         self._tables: list[int] = []
-        self._cells: list[list[str]] = []
+        self._cells: list[list[list[Line]]] = []
         self._taken_below: list[dict[int, int]] = []
         self._kind = (BlockKind.PARAGRAPH, 0)
-        self._lists = 0
+        self._lists: list[_List] = []
+        self._mark = ""
+        self._wider = 0
         self._quotes = 0
         self._pre = 0
-        self._raised = False
+        self._looks = [_Look()]
         self.seen: list[str] = []
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
@@ -132,14 +200,44 @@ class _Page(HTMLParser):
         if tag == "option":
             self._text.append(f"{TICKED if 'selected' in values else UNTICKED} ")
         elif tag in _CELLS and self._cells:
-            self._reach_free_column(values.get("rowspan", ""))
+            self._begin_cell(values)
+        elif tag in {"ul", "ol"}:
+            self._begin_list(tag, values)
+        elif tag == "li" and not hides and not self._hiding:
+            self._begin_entry(values)
         strikes = self._strikes(tag, values)
         self._open.append((tag, hides, strikes))
         self._striking += strikes
         self._hiding += hides
         self._skipping += tag in _SKIPPED
         self._pre += tag == "pre"
-        self._raised |= tag == "sup"
+        self._looks.append(self._looks[-1].inside(tag, values))
+
+    def _begin_list(self, tag: str, values: dict[str, str]) -> None:
+        kind = _counted(values, "decimal" if tag == "ol" else "")
+        step = -1 if "reversed" in values else 1
+        if step < 0 and "start" not in values:
+            kind = ""  # its length is not known yet, and a wrong number is worse than none
+        self._lists.append(_List(kind, _whole(values.get("start", ""), 1), step))
+
+    def _begin_entry(self, values: dict[str, str]) -> None:
+        """Keep the entry's number, or in a cell its bullet, for its first word."""
+        self._mark = self._lists[-1].mark(values) if self._lists else ""
+        if self._cells and not self._mark:
+            self._mark = BULLETS[len(self._lists) > 1]
+
+    def _put_mark(self) -> None:
+        if self._mark:
+            self._text.append(f"{self._mark} ")
+            self._mark = ""
+
+    def _begin_cell(self, values: dict[str, str]) -> None:
+        """A cell across several columns leaves them free, if another cell follows it."""
+        self._cells[-1] += [[] for _ in range(self._wider)]
+        self._reach_free_column(values.get("rowspan", ""))
+        self._wider = min(_whole(values.get("colspan", ""), 1), _MOST_COLUMNS) - 1
+        if len(self._cells[-1]) >= _MOST_COLUMNS:
+            self._wider = 0
 
     def _strikes(self, tag: str, values: dict[str, str]) -> bool:
         names = [
@@ -181,6 +279,7 @@ class _Page(HTMLParser):
             data = _inline_data(values.get("src", ""))
             hand_out(self._assembly, len(data), pieces_of(data))
         elif tag == "input":
+            self._put_mark()
             self._answer(values.get("type", "").casefold(), values)
 
     def _answer(self, kind: str, values: dict[str, str]) -> None:
@@ -191,6 +290,7 @@ class _Page(HTMLParser):
             self._text.append(f" {TICKED if 'checked' in values else UNTICKED} ")
         else:
             self._text.append(f" {values.get('value', '')} ")
+            self._plain = True
 
     def _before(self, tag: str) -> None:
         if tag in _BREAKS:
@@ -198,9 +298,7 @@ class _Page(HTMLParser):
         if tag in _HEADINGS or tag == "title":
             self._kind = (BlockKind.HEADING, _HEADINGS.get(tag, 1))
         elif tag == "li":
-            self._kind = (BlockKind.LIST_ITEM, max(self._lists, 1))
-        elif tag in {"ul", "ol"}:
-            self._lists += 1
+            self._kind = (BlockKind.LIST_ITEM, max(len(self._lists), 1))
         elif tag == "blockquote":
             self._quotes += 1
         elif tag == "table":
@@ -209,13 +307,14 @@ class _Page(HTMLParser):
             self._taken_below.append({})
         elif tag == "tr" and self._tables:
             self._cells.append([])
+            self._wider = 0
 
     def _reach_free_column(self, rows: str = "") -> None:
         """Pass by what cells of rows above fill, and note how many ``rows`` the next one fills."""
         row, taken = self._cells[-1], self._taken_below[-1]
         while taken.get(len(row), 0):
             taken[len(row)] -= 1
-            row.append("")
+            row.append([])
         if rows.isdecimal() and len(row) < _MOST_COLUMNS:
             taken[len(row)] = min(int(rows[:9]), _MOST_ROWS) - 1
 
@@ -225,6 +324,7 @@ class _Page(HTMLParser):
         while self._open:
             name, hides, strikes = self._open.pop()
             self._after(name)
+            self._looks.pop()
             self._hiding -= hides
             self._striking -= strikes
             self._skipping -= name in _SKIPPED
@@ -243,7 +343,10 @@ class _Page(HTMLParser):
             self._taken_below.pop()
         elif tag in {"ul", "ol"}:
             self._flush_unless_cell()
-            self._lists = max(self._lists - 1, 0)
+            self._lists.pop()
+        elif tag == "li":
+            self._flush_unless_cell()
+            self._mark, self._kind = "", (BlockKind.PARAGRAPH, 0)
         elif tag == "blockquote":
             self._flush_unless_cell()
             self._quotes = max(self._quotes - 1, 0)
@@ -255,50 +358,59 @@ class _Page(HTMLParser):
             if self._open[-1][0] == "style":
                 self._note_rules(data)
             return
-        if self._raised and data[:1].isdigit():
-            data = f" {data}"  # the mark of a note is no figure of the year before it
-        self._raised = False
         if self._hiding:
             self._hidden.append(data)
-        else:
-            text = data if self._pre else _SPACES.sub(" ", data)
-            self._text.append(struck(text) if self._striking else text)
+            return
+        look = self._looks[-1]
+        text = in_font(data if self._pre else _SPACES.sub(" ", data), look.font)
+        if text.strip():
+            self._put_mark()
+            self._plain |= not look.bold
+        text = raised(text) if look.raised else text
+        self._text.append(struck(text) if self._striking else text)
 
-    def _taken(self) -> str:
-        text, self._text = "".join(self._text), []
+    def _end_line(self) -> None:
+        """Keep the text so far as a paragraph of the block or cell."""
+        text, self._text = levelled(settled("".join(self._text))), []
         if self._assembly is not None and has_struck(text):
             self._assembly.warn("crossed-out-text")
-        lines = (line.strip() for line in said(text).split("\n"))
-        taken = "\n".join(line for line in lines if line)
-        if taken:
+        if taken := text_of(Line(line.strip()) for line in said(text).split("\n")):
+            self._lines.append(Line(taken, bold=not self._plain))
             self.seen.append(taken)
-        return taken
+        self._plain = False
+
+    def _taken(self) -> list[Line]:
+        self._end_line()
+        lines, self._lines = self._lines, []
+        return lines
 
     def _flush_unless_cell(self) -> None:
         if self._cells:
-            self._text.append("\n")
+            self._end_line()
         else:
             self._flush()
 
     def _flush(self) -> None:
-        text = self._taken()
+        lines = self._taken()
         kind, level = self._kind
-        self._kind = (BlockKind.PARAGRAPH, 0)
+        if lines or kind is not BlockKind.LIST_ITEM:  # an entry's words may stand in a paragraph
+            self._kind = (BlockKind.PARAGRAPH, 0)
         if kind is BlockKind.PARAGRAPH:
             level = self._quotes
-        if self._assembly is not None and text:
-            self._assembly.add(kind, text, level)
+        if self._assembly is not None and lines:
+            whole = Line(text_of(lines), all(line.bold for line in lines))
+            add_line(self._assembly, kind, whole, level)
 
-    def _row(self, cells: list[str]) -> None:
+    def _row(self, cells: list[list[Line]]) -> None:
         left = self._taken()
         self._kind = (BlockKind.PARAGRAPH, 0)
         if self._assembly is not None:
-            self._assembly.row([*cells, left] if left else cells, self._tables[-1])
+            add_row(self._assembly, [*cells, left] if left else cells, self._tables[-1])
 
     def _leave_row(self) -> None:
         """Write the row so far as text: one that holds a table is there for the layout."""
         for cells in self._cells:
-            self._text = ["\n".join(cells), "\n", *self._text]
+            self._lines[:0] = [line for cell in cells for line in cell]
         self._cells = []
         self._flush()
 

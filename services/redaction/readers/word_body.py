@@ -2,21 +2,32 @@
 
 Tracked insertions count as written, deletions as gone (and are flagged). A text box is read once,
 though it is stored twice, and old WordArt as one. Hidden text is kept apart, under its own part
-name. What is crossed out says so.
+name. What is crossed out says so. Where pages began is taken from what Word noted when it last laid
+the document out, and only if that adds up to the number of pages it counted.
 """
 
 from __future__ import annotations
 
 import re
-from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from xml.etree.ElementTree import Element, SubElement
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly, clean
 from services.redaction.readers.crossed_out import has_struck, said, struck
+from services.redaction.readers.flowing import (
+    BULLETS,
+    Line,
+    Row,
+    Table,
+    add_line,
+    add_table,
+    lines_of,
+    text_of,
+)
 from services.redaction.readers.numbering import Numbers
-from services.redaction.readers.signs import TICKED, UNTICKED, signs_of
+from services.redaction.readers.raised import levelled, raised
+from services.redaction.readers.signs import TICKED, UNTICKED, in_font, settled, signs_of
 from services.redaction.readers.xml_tree import WORD, value_of
 
 DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
@@ -28,6 +39,8 @@ _HEADING = re.compile(r"(?:heading|überschrift|titre)\s*(\d)\Z", re.IGNORECASE)
 _LIST = re.compile(r"list\s?(?:bullet|number|paragraph|continue|\d?\Z)", re.IGNORECASE)
 _OFF = frozenset(("0", "false", "off"))
 _PRIVATE_USE = range(0xE000, 0xF900)
+_PRIVATE = 0xF000
+_LIFTED = 6  # half points above the line
 _SURROGATES = 0xD800
 _MOST_COLUMNS = 63  # of a table in Word
 
@@ -62,11 +75,12 @@ class Styles:
     def __init__(self, styles: Element | None) -> None:
         self._levels: dict[str, int] = {}
         self._hidden: set[str] = set()
-        self._raised: set[str] = set()
+        self._runs: dict[str, Element] = {}
         self._lists: dict[str, int] = {}
         self._numbered: dict[str, Element] = {}
         self._struck: dict[str, bool] = {}
         self._bases: dict[str, str] = {}
+        self._settings: dict[tuple[str, str], Element | None] = {}
         for style in () if styles is None else styles.iter(f"{WORD}style"):
             key = style.get(f"{WORD}styleId", "")
             name = value_of(style, "name")
@@ -76,8 +90,8 @@ class Styles:
                 self._levels[key] = 1
             if _is_on(style.find(f"{WORD}rPr/{WORD}vanish")):
                 self._hidden.add(key)
-            if value_of(style.find(f"{WORD}rPr"), "vertAlign") == "superscript":
-                self._raised.add(key)
+            if (run := style.find(f"{WORD}rPr")) is not None:
+                self._runs[key] = run
             self._bases[key] = value_of(style, "basedOn")
             if (strikes := _strikes(style.find(f"{WORD}rPr"))) is not None:
                 self._struck[key] = strikes
@@ -106,7 +120,19 @@ class Styles:
 
     def raises(self, style: str) -> bool:
         """Whether text in this style is superscript."""
-        return style in self._raised
+        setting = self.setting(style, "vertAlign")
+        return setting is not None and setting.get(f"{WORD}val") == "superscript"
+
+    def setting(self, style: str, name: str) -> Element | None:
+        """A property of text in this style, or in the one it is based on."""
+        if (style, name) not in self._settings:
+            found, base = None, style
+            for _ in range(_DEEPEST_STYLE):
+                if found is None and base in self._runs:
+                    found = self._runs[base].find(f"{WORD}{name}")
+                base = self._bases.get(base, "")
+            self._settings[style, name] = found
+        return self._settings[style, name]
 
     def strikes(self, style: str) -> bool:
         """Whether text in this style, or in the one it is based on, is crossed out."""
@@ -115,6 +141,19 @@ class Styles:
                 return self._struck[style]
             style = self._bases.get(style, "")
         return False
+
+
+class _Turns:
+    """Page breaks since the last word. Word notes where it broke a page, also where it had to."""
+
+    def __init__(self) -> None:
+        self.forced = 0
+        self.noted = 0
+
+    def taken(self) -> int:
+        """How many pages began; counting starts again."""
+        count, self.forced, self.noted = max(self.forced, self.noted), 0, 0
+        return count
 
 
 class BodyReader:
@@ -129,7 +168,9 @@ class BodyReader:
         self._hidden: list[str] = []
         self._notes: dict[tuple[str, str], int] = {}
         self._all_struck = False
-        self._after_gap = False
+        self._style = ""
+        self._turns = _Turns()
+        self._seen: list[tuple[bool, int]] = []  # of each run with words: bold, pages begun
 
     def blocks(self, root: Element, part: str) -> None:
         """Write all block-level content below ``root`` under a part name."""
@@ -145,16 +186,22 @@ class BodyReader:
             self._assembly.part(part)
         number = self._notes.get((f"{note.tag}Reference", note.get(f"{WORD}id", "")))
         mark = f"[{number}] " if number else ""
-        self._assembly.add(BlockKind.NOTE, mark + self._cell(note))
+        self._assembly.add(BlockKind.NOTE, mark + text_of(lines_of(self._cell(note))))
+
+    def end_pages(self, count: int) -> None:
+        """After the main text: keep where pages began if the document has so many."""
+        starts = self._assembly.page_starts
+        if count - 1 not in {len(starts), len(starts) + self._turns.taken()}:
+            starts.clear()
 
     def end_part(self) -> None:
         """Write text boxes that were met on the way."""
+        self._part = ""
         while self._boxes:
             boxes, self._boxes = self._boxes, []
             for box in boxes:
                 self._assembly.part("Text box")
                 self._walk(box)
-        self._part = ""
 
     def finish(self) -> None:
         """Write the hidden text of all parts."""
@@ -169,77 +216,98 @@ class BodyReader:
             if child.tag == f"{WORD}p":
                 self._paragraph(child)
             elif child.tag == f"{WORD}tbl":
-                self._table(child)
+                add_table(self._assembly, self._table(child))
             elif child.tag in _GONE:
                 self._assembly.warn("tracked-changes")
             elif child.tag not in _SILENT:
                 self._walk(child)
 
     def _paragraph(self, paragraph: Element) -> None:
-        text = self._after_number(paragraph)
+        line, _ = self._line(paragraph)
         properties = paragraph.find(f"{WORD}pPr")
         style = value_of(properties, "pStyle")
         level = self._styles.level(style)
         if self._styles.hides(style):
-            self._hidden.append(text)
+            self._hidden.append(line.text)
         elif level:
-            self._assembly.add(BlockKind.HEADING, text, level)
-        elif depth := _numbered(properties) or self._styles.list_depth(style):
-            self._assembly.add(BlockKind.LIST_ITEM, text, depth)
+            add_line(self._assembly, BlockKind.HEADING, line, level)
+        elif depth := self._list_depth(properties):
+            add_line(self._assembly, BlockKind.LIST_ITEM, line, depth)
         else:
-            self._assembly.add(BlockKind.PARAGRAPH, text)
+            add_line(self._assembly, BlockKind.PARAGRAPH, line)
 
-    def _table(self, table: Element) -> None:
-        number = self._assembly.new_table()
-        rows: list[tuple[list[tuple[int, str]], bool]] = []
+    def _list_depth(self, properties: Element | None) -> int:
+        return _numbered(properties) or self._styles.list_depth(value_of(properties, "pStyle"))
+
+    def _table(self, table: Element) -> Table:
+        rows = []
         for row in _below(table, f"{WORD}tr"):
             properties = row.find(f"{WORD}trPr")
             if properties is not None and properties.find(f"{WORD}del") is not None:
                 self._assembly.warn("tracked-changes")
                 continue
             header = properties is not None and _is_on(properties.find(f"{WORD}tblHeader"))
-            rows.append((list(self._cells(row, _span(properties, "gridBefore", 0))), header))
-        widest = max((cells for cells, _ in rows), key=len, default=[])
-        for cells, header in rows:
-            self._assembly.row(_in_columns(cells, widest), number, header=header)
+            rows.append(Row(list(self._cells(row, _span(properties, "gridBefore", 0))), header))
+        return Table(rows)
 
-    def _cells(self, row: Element, place: int) -> Iterator[tuple[int, str]]:
+    def _cells(self, row: Element, place: int) -> Iterator[tuple[int, list[Line | Table]]]:
         """Each cell with its place in the table's grid, of which merged cells take several."""
         for cell in _below(row, f"{WORD}tc"):
             yield place, self._cell(cell)
             place += _span(cell.find(f"{WORD}tcPr"), "gridSpan", 1)
 
-    def _cell(self, cell: Element) -> str:
-        """All paragraphs of a cell or note as one text; tables inside become its lines."""
-        lines = []
+    def _cell(self, cell: Element) -> list[Line | Table]:
+        """All paragraphs and tables of a cell or note."""
+        parts: list[Line | Table] = []
         for child in _children(cell):
             if child.tag == f"{WORD}p":
-                lines.append(self._after_number(child))
+                parts.append(self._in_cell(child))
+            elif child.tag == f"{WORD}tbl":
+                parts.append(self._table(child))
             elif child.tag in _GONE:
                 self._assembly.warn("tracked-changes")
             elif child.tag not in _SILENT:
-                lines.append(self._cell(child))
-        return "\n".join(line for line in lines if line.strip())
+                parts += self._cell(child)
+        return parts
 
-    def _after_number(self, paragraph: Element) -> str:
-        """A paragraph's text, after the number that Word gives it."""
-        text = self._text(paragraph)
+    def _in_cell(self, paragraph: Element) -> Line:
+        """A paragraph that is no block of its own: a heading is bold, a bullet is written."""
+        line, listed = self._line(paragraph)
         properties = paragraph.find(f"{WORD}pPr")
+        if self._styles.level(value_of(properties, "pStyle")):
+            return line._replace(bold=True)
+        if listed and line.text.strip():
+            return line._replace(text=f"{BULLETS[self._list_depth(properties) > 1]} {line.text}")
+        return line
+
+    def _line(self, paragraph: Element) -> tuple[Line, bool]:
+        """A paragraph after the number that Word gives it, and whether it has a bullet instead."""
+        properties = paragraph.find(f"{WORD}pPr")
+        self._seen = []
+        if properties is not None and _is_on(properties.find(f"{WORD}pageBreakBefore")):
+            self._turns.noted = max(self._turns.noted, 1)
+        text = self._text(paragraph)
         style = value_of(properties, "pStyle")
         own = None if properties is None else properties.find(f"{WORD}numPr")
         usual = self._styles.numbering(style)
         name = value_of(own, "numId") or value_of(usual, "numId")
         depth = value_of(own, "ilvl") or value_of(usual, "ilvl")
         number = self._numbers.following(name, int(depth) if depth.isdecimal() else None, style)
-        return f"{number} {text}" if number and text.strip() else text
+        bullet = not number and (name not in {"", "0"} or "bullet" in style.casefold())
+        if not text.strip():
+            self._turns.forced += sum(count for _, count in self._seen)
+            return Line(""), False
+        bold = bool(self._seen) and all(bold for bold, _ in self._seen)
+        turns = [count if self._part == "Main text" else 0 for _, count in self._seen] or [0]
+        return Line(f"{number} {text}" if number else text, bold, turns[0], sum(turns[1:])), bullet
 
     def _text(self, paragraph: Element) -> str:
         hidden: list[str] = []
-        self._after_gap = True  # nothing stands before a mark that opens the paragraph
         style = value_of(paragraph.find(f"{WORD}pPr"), "pStyle")
-        outer, self._all_struck = self._all_struck, self._styles.strikes(style)
+        outer = self._all_struck, self._style
+        self._all_struck, self._style = self._styles.strikes(style), style
         text = _shown("".join(self._pieces(paragraph, hidden)))
-        self._all_struck = outer
+        self._all_struck, self._style = outer
         if unseen := _shown("".join(hidden)).strip():
             self._hidden.append(unseen)
         if has_struck(text):
@@ -270,35 +338,35 @@ class BodyReader:
     def _run(self, run: Element, hidden: list[str]) -> Iterator[str]:
         text = "".join(self._pieces(run, hidden))
         properties = run.find(f"{WORD}rPr")
-        if properties is not None:
-            fonts = properties.find(f"{WORD}rFonts")
-            if fonts is not None and (signs := signs_of(fonts.get(f"{WORD}ascii", ""))):
-                shown = text.translate(signs)
-                # Where letters are left these are words, whatever font hides them.
-                text = text if any(map(str.isalpha, shown)) else shown
-            if self._is_hidden(properties):
-                hidden.append(text)
-                return
-        text = self._apart(text, raised=self._is_raised(properties))
+        if (fonts := self._setting(properties, "rFonts")) is not None:
+            text = in_font(text, fonts.get(f"{WORD}ascii") or fonts.get(f"{WORD}hAnsi", ""))
+        if properties is not None and self._is_hidden(properties):
+            hidden.append(text)
+            return
+        if text.strip("\x13\x14\x15").strip():
+            self._seen.append((_is_on(self._setting(properties, "b")), self._turns.taken()))
         # The signs of a field stay outside: what lies between them may be left out.
-        yield (
-            _SHOWN.sub(lambda shown: struck(shown[0]), text)
-            if self._is_struck(properties)
-            else text
-        )
+        if self._is_raised(properties):
+            text = _SHOWN.sub(lambda shown: raised(shown[0]), text)
+        if self._is_struck(properties):
+            text = _SHOWN.sub(lambda shown: struck(shown[0]), text)
+        yield text
 
-    def _apart(self, text: str, *, raised: bool) -> str:
-        """A run's text; a typed note number is no figure of the value before it."""
-        if not text:
-            return text
-        joins = raised and text[0].isdigit() and not self._after_gap
-        self._after_gap = raised or text[-1].isspace()
-        return f" {text}" if joins else text
+    def _setting(self, properties: Element | None, name: str) -> Element | None:
+        """A property of a run: its own, that of its style, or that of its paragraph's."""
+        found = None if properties is None else properties.find(f"{WORD}{name}")
+        if found is None and (style := value_of(properties, "rStyle")):
+            found = self._styles.setting(style, name)
+        return self._styles.setting(self._style, name) if found is None else found
 
     def _is_raised(self, properties: Element | None) -> bool:
+        if properties is None:
+            return False
         if own := value_of(properties, "vertAlign"):
             return own == "superscript"
-        return self._styles.raises(value_of(properties, "rStyle"))
+        height = value_of(properties, "position")[:4]
+        lifted = height.isdecimal() and int(height) >= _LIFTED
+        return lifted or self._styles.raises(value_of(properties, "rStyle"))
 
     def _is_struck(self, properties: Element | None) -> bool:
         if properties is None:
@@ -318,7 +386,10 @@ class BodyReader:
         if tag in {f"{WORD}t", f"{_MATH}t", f"{DRAWING}t"}:
             yield element.text or ""
         elif tag in _LETTERS:
+            self._turns.forced += element.get(f"{WORD}type") == "page"
             yield _LETTERS[tag]
+        elif tag == f"{WORD}lastRenderedPageBreak":
+            self._turns.noted += 1
         elif tag == f"{WORD}sym":
             yield _symbol(element.get(f"{WORD}char", ""), element.get(f"{WORD}font", ""))
         elif tag == f"{WORD}checkBox":
@@ -337,7 +408,7 @@ def _shown(text: str) -> str:
     """
     for _ in range(min(text.count("\x15"), _DEEPEST_FIELD)):
         text = _FIELD.sub(r"\1", text)
-    return clean(text)
+    return levelled(settled(clean(text)))
 
 
 def _as_box(text: str) -> Element:
@@ -376,19 +447,6 @@ def _span(properties: Element | None, name: str, otherwise: int) -> int:
     return min(int(said[:9]), _MOST_COLUMNS) if said.isdecimal() else otherwise
 
 
-def _in_columns(cells: Sequence[tuple[int, str]], widest: Sequence[tuple[int, str]]) -> list[str]:
-    """The texts of a row under those of the widest, where merged cells leave columns free.
-
-    A cell that is alone stands across the table.
-    """
-    texts: list[str] = []
-    for place, text in cells:
-        column = bisect_right(widest, place, key=lambda cell: cell[0]) - 1
-        free = column - len(texts) if 1 < len(cells) < len(widest) else 0
-        texts += [*[""] * free, text]
-    return texts
-
-
 def _is_on(flag: Element | None) -> bool:
     return flag is not None and flag.get(f"{WORD}val", "1").casefold() not in _OFF
 
@@ -418,11 +476,9 @@ def _symbol(code: str, font: str) -> str:
         number = int(code, 16)
     except ValueError:
         return ""
-    if sign := signs_of(font).get(number):
-        return sign
-    if number in _PRIVATE_USE:
-        return "\u25a1"
-    return chr(number) if 0 < number < _SURROGATES else ""
+    if _PRIVATE + number in signs_of(font):
+        number += _PRIVATE
+    return in_font(chr(number), font) if 0 < number < _SURROGATES or number in _PRIVATE_USE else ""
 
 
 def _is_ticked(box: Element) -> bool:

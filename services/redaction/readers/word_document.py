@@ -1,7 +1,7 @@
 """Word documents: the parts of the package and the order in which they are read.
 
 Main text first, then headers, footers, notes, comments, charts and diagrams, each under its part
-name. Macros refuse the file; files embedded in it are handed out.
+name. Macros are left behind; files embedded in it are handed out.
 """
 
 from __future__ import annotations
@@ -10,8 +10,9 @@ import posixpath
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
-from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly
+from services.redaction.readers.completeness import shown_in_package
+from services.redaction.readers.controls import with_controls
 from services.redaction.readers.numbering import Numbers
 from services.redaction.readers.package import Package, Relation
 from services.redaction.readers.pictures_inside import hand_out_parts
@@ -21,7 +22,7 @@ from shared.ports.program import ProgramRefusal, ProgramSource
 
 _MACROS = ("vbaproject", "wordvbadata", "attachedtoolbars")
 _CHART_VALUE = "{http://schemas.openxmlformats.org/drawingml/2006/chart}v"
-_EMBEDDED = frozenset(("package", "oleObject", "aFChunk", "control", "subDocument"))
+_EMBEDDED = frozenset(("package", "oleObject", "aFChunk", "subDocument"))
 _PARTS = (("header", "Header"), ("footer", "Footer"))
 _NOTES = (
     ("footnotes", "Footnote", "footnote"),
@@ -35,17 +36,19 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     """Read the whole document."""
     package = Package(source)
     if any(mark in name.casefold() for name in package.names for mark in _MACROS):
-        raise ProgramRefusal("active-content")
+        assembly.warn("macros")
     main = _main_part(package)
+    assembly.completeness.expect(shown_in_package(package))
     relations = package.relations(main)
     styles = Styles(_optional(package, relations, "styles"))
     numbers = Numbers(_optional(package, relations, "numbering"))
     reader = BodyReader(assembly, styles, numbers)
-    reader.blocks(package.xml(main), "Main text")
+    reader.blocks(with_controls(package, main, assembly), "Main text")
+    reader.end_pages(_page_count(package))
     reader.end_part()
     for kind, title in _PARTS:
         for part in _targets(package, relations, kind):
-            reader.blocks(package.xml(part), title)
+            reader.blocks(with_controls(package, part, assembly), title)
             reader.end_part()
     _notes(package, relations, reader)
     _pictures(package, relations, assembly)
@@ -60,6 +63,13 @@ def _main_part(package: Package) -> str:
             if name is not None:
                 return name
     raise ProgramRefusal("file-damaged")
+
+
+def _page_count(package: Package) -> int:
+    """How many pages the program counted that saved the document, or 0."""
+    about = _optional(package, package.relations(""), "extended-properties")
+    count = "" if about is None else about.findtext("{*}Pages", "")[:4]
+    return int(count) if count.isdecimal() else 0
 
 
 def _targets(package: Package, relations: list[Relation], kind: str) -> list[str]:
@@ -90,9 +100,11 @@ def _pictures(package: Package, relations: list[Relation], assembly: Assembly) -
     """Text of charts and diagrams, which are pictures in the document but text in the file."""
     for kind, title in (("chart", "Chart"), ("chartEx", "Chart"), ("diagramData", "Diagram")):
         for part in _targets(package, relations, kind):
+            # Number formats take long to load, and few documents have a chart.
+            from services.redaction.readers.charts import add_chart  # noqa: PLC0415
+
             assembly.part(title)
-            for text in chart_texts(package.xml(part)):
-                assembly.add(BlockKind.NOTE, text)
+            add_chart(assembly, package.xml(part))
     assembly.part("Other text")
 
 
