@@ -98,6 +98,9 @@ _NO_DAY = re.compile(
     rf"(?i)(?:(?:early|late|mid)[ -])?(?:(?:{_MONTH_OR_SEASON})(?: {_ANY_YEAR})?|{_ANY_YEAR})"
 )
 _GAP = re.compile(r"[\s,]{0,3}")
+_WORKED_OUT = re.compile(r"(\d{1,2}\.\d)\d+")
+"""An age in years with a long fraction, which beside any date gives the birthday away."""
+_IN_LINES = frozenset({_C.ADDRESS, _C.POSTCODE, _C.TRAIT, _C.RELATIONSHIP, _C.EVENT})
 
 
 def treatment(span: Span, audience: Audience, register: Register) -> Treatment:
@@ -195,6 +198,10 @@ def replacements(
     for span in labelled(text, resolve(spans, text, threshold=0.0), register, labeller):
         how = treatment(span, audience, register)
         value = text[span.start : span.end]
+        exact = span.category is Category.AGE and _WORKED_OUT.fullmatch(value)
+        if exact and how is Treatment.KEEP and audience.kind is not AudienceKind.OWN:
+            made.append(Replacement(span.start, span.end, f"[age {exact[1]}]"))
+            continue
         if how is Treatment.KEEP or _already_broad(value, span, audience, register):
             continue
         written = _written(value, span, how, audience, register)
@@ -242,14 +249,14 @@ def is_numbered(span: Span) -> bool:
 def _goes_on(between: str, span: Span, written: str) -> bool:
     """Whether a span goes on with the one before it, which gets the same label.
 
-    Another day of the month is another date, and who stands in a cell or line of their own is
-    named there, whoever the one before it names.
+    Another day of the month is another date. Every cell keeps its own label, and so does a name,
+    a number or a date that begins a line: that may be the next row of a table.
     """
-    if not _GAP.fullmatch(between):
+    if not _GAP.fullmatch(between) or "\t" in between:
         return False
-    if span.category is Category.DATE:
-        return ":" not in written
-    return span.category not in _NUMBERED or not ("\t" in between or "\n" in between)
+    if "\n" in between:
+        return span.category in _IN_LINES
+    return span.category is not Category.DATE or ":" not in written
 
 
 def _already_broad(value: str, span: Span, audience: Audience, register: Register) -> bool:
