@@ -11,7 +11,7 @@ Rules:
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from services.redaction.domain.reading import Block, BlockKind, Reading
@@ -72,9 +72,14 @@ def apply_replacements(
     Raises:
         Invalid: ``replacements-invalid`` when ranges overlap, are unsorted or leave the text.
     """
+    return tuple(edited_blocks(reading, replacements))
+
+
+def edited_blocks(reading: Reading, replacements: Sequence[Replacement]) -> Iterator[EditedBlock]:
+    """The same, each made when it is asked for."""
     check_replacements(len(reading.text), replacements)
     cutter = _Cutter(reading, replacements)
-    return tuple(_edited(block, cutter) for block in reading.blocks)
+    return (_edited(block, cutter) for block in reading.blocks)
 
 
 def _edited(block: Block, cutter: _Cutter) -> EditedBlock:
