@@ -120,6 +120,7 @@ def _consumers(
             units=units,
             vault=vault,
             read=read,
+            read_table=partial(read, hint="csv"),
             detect=detect,
             certain=CERTAIN,
         ),

@@ -222,7 +222,7 @@ def test_each_file_ends_as_expected(outcome: Outcome, file: str):
     """It is released with a certificate for each output, or held back with its reason and nothing written."""
     row, ends = outcome.rows[file], FILES[file].ends
     if ends == "released":
-        assert (row["status"], row["reason"]) == ("released", "")
+        assert (row["status"], row["reason"], row["held_back"]) == ("released", "", [])
         assert len(row["output"]) == len(row["certificate"]) > 0
     else:
         assert (row["status"], row["reason"]) == ("quarantined", ends)

@@ -33,7 +33,7 @@ def is_ornament(size: int, first: bytes) -> bool:
     if size >= _ORNAMENT:
         return False
     try:
-        sides = Image.open(BytesIO(first), formats=("PNG", "JPEG", "TIFF")).size
+        sides = Image.open(BytesIO(first), formats=("PNG", "JPEG", "TIFF", "GIF", "WEBP")).size
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
         return True
     return min(sides) < _PAGE
