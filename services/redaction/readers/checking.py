@@ -109,6 +109,8 @@ class ReadingCheck:
             warnings=_warnings(untrusted_end.get("warnings")),
             attachments=attachments,
             spots=tuple(self._spots),
+            bold=_ranges(untrusted_end.get("bold", []), len(text)),
+            page_starts=_places(untrusted_end.get("page_starts", []), len(text)),
         )
 
     def _take_text(self, untrusted_value: Any) -> None:
@@ -250,3 +252,19 @@ def _warnings(untrusted_value: Any) -> tuple[str, ...]:
         if not isinstance(untrusted_code, str) or untrusted_code not in WARNINGS:
             raise crash("warnings")
     return tuple(untrusted_codes)
+
+
+def _places(untrusted_value: Any, length: int) -> tuple[int, ...]:
+    """Places in the text, in order."""
+    places = [0]
+    for untrusted_place in _checked_list(untrusted_value):
+        places.append(checked_int(untrusted_place, places[-1], length))
+    return tuple(places[1:])
+
+
+def _ranges(untrusted_value: Any, length: int) -> tuple[tuple[int, int], ...]:
+    """Ranges of the text, in order, from their starts and ends in one list."""
+    places = _places(untrusted_value, length)
+    if len(places) % 2:
+        raise crash("ranges")
+    return tuple(zip(places[::2], places[1::2], strict=True))

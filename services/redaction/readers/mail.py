@@ -1,7 +1,8 @@
 """E-mail (EML): headers people read, the text, and every attached file handed out.
 
 The plain part is the text; what only the HTML version says follows under its own part name, so
-that neither version can hold something the other hides.
+that neither version can hold something the other hides. A signed message is read as what was
+signed. A part that cannot be read here is handed out, so that it holds back only itself.
 """
 
 from __future__ import annotations
@@ -14,8 +15,11 @@ from email import policy
 from email.errors import CloseBoundaryNotFoundDefect, StartBoundaryNotFoundDefect
 from email.message import Message
 from email.parser import BytesParser
+from io import BytesIO
 from itertools import groupby
 from typing import IO, Any, cast
+
+from PIL import Image
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly, clean, pieces_of
@@ -27,6 +31,7 @@ from services.redaction.readers.plain import (
     decode_declared,
     decode_western,
 )
+from services.redaction.readers.smime import is_encrypted, signed_content
 from services.redaction.readers.web_page import add_html, decode_html, html_text
 from shared.ports.program import ProgramRefusal, ProgramSource
 
@@ -38,6 +43,14 @@ _MAX_CONTENT_HEADER = 16_384
 _MAX_BOUNDARY = 1_000
 _ENCRYPTED = frozenset(("multipart/encrypted", "application/pgp-encrypted"))
 _SMIME = frozenset(("application/pkcs7-mime", "application/x-pkcs7-mime"))
+_SIGNATURES = frozenset(
+    ("application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature")
+)
+_ENTITY = re.compile(rb"\r?\n|(?:[!-9;-~]+:.*\n(?:[ \t].*\n)*){0,200}?(?i:content-[a-z-]+:)")
+_SEALED = b"MIME-Version: 1.0\r\nContent-Type: multipart/encrypted\r\n\r\n"
+"""Stands for an encrypted part, and is refused as one: none of its bytes can be read."""
+_ICON = 160  # dots on the longer side of a picture that says nothing, even if it is attached
+_NAMED_BY_PROGRAM = re.compile(r"(?:image|~WRD)\d{3,4}\.|Outlook-", re.IGNORECASE)
 _DRESSING = ("text/css", "text/javascript", "application/javascript", "font/", "application/font")
 _MAILBOX = re.compile(
     rb"^From \S.*\b\d\d:\d\d(?::\d\d)?\b.*\n(?=>?[!-9;-~]{1,80}[: ])", re.MULTILINE
@@ -49,6 +62,10 @@ _ENCODED_WORD = re.compile(r"=\?([^?*\s]{1,40})(?:\*[^?\s]{0,20})?\?([bBqQ])\?([
 _ENCODED = re.compile(rf"{_ENCODED_WORD.pattern}(?:\s*{_ENCODED_WORD.pattern})*")
 _CONTENT_ID = re.compile(r"""\bcid:([^\s"'<>)]+)""", re.IGNORECASE)
 _NOT_BASE64 = re.compile(r"[^A-Za-z0-9+/]")
+
+
+File = tuple[str, bytes]
+"""An attached file and the name it claims."""
 
 
 class _Bounded(Message):
@@ -72,17 +89,71 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
             for message in messages:
                 assembly.attachment("message.eml", len(message), pieces_of(message))
             return
-    parser = BytesParser(_Bounded, policy=policy.compat32)
-    message = parser.parse(cast("IO[bytes]", source.file()))
+    message = _parser().parse(cast("IO[bytes]", source.file()))
     _check_headers(message)
-    _refuse_encrypted(message)
+    if _is_sealed(message):
+        raise ProgramRefusal("file-encrypted")
     add_headers(assembly, list(_headers(message)))
-    parts = list(_leaves(message, 0))
-    if any(part.get_content_type() in _SMIME for part in parts):
-        assembly.warn("body-not-read")  # a signed envelope is handed out, not opened
-    html = _add_text(assembly, parts)
-    _add_attachments(assembly, [part for part in parts if not _is_text(part)], shown_in(html))
+    add_files(assembly, _add_content(assembly, message))
+
+
+def add_signed(assembly: Assembly, data: bytes) -> list[File]:
+    """Append the text of an S/MIME message as Outlook keeps it; answers its files."""
+    clear = _ENTITY.match(data)
+    return _add_content(assembly, _parser().parsebytes(data) if clear else _envelope(data))
+
+
+def add_files(assembly: Assembly, files: list[File]) -> None:
+    """List the names of attached files, and hand the files out in that order."""
+    assembly.part("Attachment names")
+    for name, _ in files:
+        assembly.add(BlockKind.NOTE, name)
+    assembly.part("Other text")
+    for name, data in files:
+        assembly.attachment(name, len(data), pieces_of(data))
+
+
+def is_logo(name: str, data: bytes, *, in_text: bool) -> bool:
+    """Whether a file is a small picture, such as a logo under a signature.
+
+    Forwarding makes attachments of them; they are then known by their name, or by being tiny.
+    """
+    if not is_ornament(len(data), data):
+        return False
+    try:
+        sides = Image.open(BytesIO(data), formats=("PNG", "JPEG", "GIF", "BMP")).size
+    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+        return False
+    return in_text or bool(_NAMED_BY_PROGRAM.match(name)) or max(sides) <= _ICON
+
+
+def _parser() -> BytesParser[Message]:
+    return BytesParser(_Bounded, policy=policy.compat32)
+
+
+def _envelope(data: bytes) -> Message:
+    part = _Bounded()
+    part["Content-Type"] = 'application/pkcs7-mime; name="smime.p7m"'
+    part.set_payload(data)
+    return part
+
+
+def _add_content(assembly: Assembly, message: Message) -> list[File]:
+    """Append what the message says; answers its files."""
+    parts = list(_leaves(assembly, message, 0))
+    texts: dict[str, list[str]] = {"text/plain": [], "text/html": []}
+    others = []
+    for part in parts:
+        if (text := _part_text(part) if _is_text(part) else None) is not None:
+            texts[part.get_content_type()].append(text)
+        else:
+            others.append(part)
+            if _is_text(part):
+                assembly.warn("body-not-read")
+    html = "\n".join(texts["text/html"])
+    add_body(assembly, "\n\n".join(texts["text/plain"]), html)
     _warn_of_defects(assembly, [message, *parts])
+    return list(_files(assembly, others, shown_in(html)))
 
 
 def add_headers(assembly: Assembly, headers: list[tuple[str, str]]) -> None:
@@ -164,26 +235,60 @@ def _bytes_of(word: re.Match[str]) -> bytes:
     return b64decode(whole + "=" * (-len(whole) % 4))
 
 
-def _refuse_encrypted(message: Message) -> None:
-    kind = message.get_content_type()
-    smime = kind in _SMIME and str(message.get_param("smime-type", "")) != "signed-data"
-    if kind in _ENCRYPTED or smime:
-        raise ProgramRefusal("file-encrypted")
+def _is_sealed(part: Message) -> bool:
+    """Whether it is encrypted; what an envelope holds counts for more than its header."""
+    if not _is_envelope(part):
+        return part.get_content_type() in _ENCRYPTED
+    data = _payload(part)
+    said = "enveloped" in str(part.get_param("smime-type", "")).casefold()
+    return is_encrypted(data) or (said and signed_content(data) is None)
 
 
-def _leaves(part: Message, depth: int) -> Iterator[Message]:
+def _is_envelope(part: Message) -> bool:
+    return part.get_content_type() in _SMIME or _file_name(part).casefold().endswith(".p7m")
+
+
+def _leaves(assembly: Assembly, part: Message, depth: int) -> Iterator[Message]:
     """Parts that hold something, in order; a message inside counts as one file."""
     if depth > _MAX_DEPTH:
         raise ProgramRefusal("file-too-deep")
     _check_headers(part)
-    if part.get_content_maintype() == "multipart" and part.is_multipart():
+    if _is_sealed(part):
+        yield _file("encrypted.eml", _SEALED)
+    elif part.get_content_maintype() == "multipart" and part.is_multipart():
         children = cast("list[Message]", part.get_payload())
         if len(children) > _MAX_PARTS:
             raise ProgramRefusal("file-bomb")
         for child in children:
-            yield from _leaves(child, depth + 1)
+            yield from _leaves(assembly, child, depth + 1)
+    elif part.get_content_type() in _SIGNATURES or _file_name(part).casefold() == "smime.p7s":
+        assembly.warn("signature-left-out")
+    elif _is_envelope(part):
+        yield from _opened(assembly, part, depth)
     else:
         yield part
+
+
+def _opened(assembly: Assembly, envelope: Message, depth: int) -> Iterator[Message]:
+    """What a signed envelope holds: parts of the message, or one file."""
+    content = signed_content(_payload(envelope))
+    if content is None:
+        assembly.warn("body-not-read")
+        yield envelope
+        return
+    assembly.warn("signature-left-out")
+    name = _file_name(envelope)
+    if _ENTITY.match(content):
+        yield from _leaves(assembly, _parser().parsebytes(content), depth + 1)
+    else:
+        yield _file(name.rpartition(".")[0], content)
+
+
+def _file(name: str, data: bytes) -> Message:
+    part = _Bounded()
+    part.add_header("Content-Disposition", "attachment", filename=name)
+    part.set_payload(data)
+    return part
 
 
 def _is_text(part: Message) -> bool:
@@ -194,27 +299,20 @@ def _is_text(part: Message) -> bool:
     )
 
 
-def _add_text(assembly: Assembly, parts: list[Message]) -> str:
-    """Append what the message says; answers its HTML."""
-    plain: list[str] = []
-    html: list[str] = []
-    for part in parts:
-        if _is_text(part):
-            (html if part.get_content_type() == "text/html" else plain).append(_part_text(part))
-    add_body(assembly, "\n\n".join(plain), "\n".join(html))
-    return "\n".join(html)
-
-
 def shown_in(html: str) -> frozenset[str]:
     """The content ids of the pictures that a message shows in its text."""
     return frozenset(_CONTENT_ID.findall(html))
 
 
-def _part_text(part: Message) -> str:
+def _part_text(part: Message) -> str | None:
+    """None for a part that says to be text and is none."""
     data = _payload(part)
-    if charset := str(part.get_content_charset() or ""):
-        return decode_declared(data, charset)
-    return decode_html(data) if part.get_content_type() == "text/html" else decode_bytes(data)
+    try:
+        if charset := str(part.get_content_charset() or ""):
+            return decode_declared(data, charset)
+        return decode_html(data) if part.get_content_type() == "text/html" else decode_bytes(data)
+    except ProgramRefusal:
+        return None
 
 
 def _payload(part: Message) -> bytes:
@@ -232,23 +330,16 @@ def _file_name(part: Message) -> str:
         return "attachment"
 
 
-def _add_attachments(assembly: Assembly, parts: list[Message], shown: frozenset[str]) -> None:
-    assembly.part("Attachment names")
-    files = []
+def _files(assembly: Assembly, parts: list[Message], shown: frozenset[str]) -> Iterator[File]:
     for part in parts:
-        data = _payload(part)
-        if not (data or _file_name(part)) or _is_dressing(part):
+        name, data = _file_name(part), _payload(part)
+        if not (data or name) or _is_dressing(part):
             continue
-        if _is_decoration(part, data, shown):
+        if _is_decoration(part, data, shown) or is_logo(name, data, in_text=False):
             assembly.warn("images-left-out")
             continue
         inner = part.get_content_maintype() == "message"
-        name = _file_name(part) or ("message.eml" if inner else "attachment")
-        assembly.add(BlockKind.NOTE, name)
-        files.append((name, data))
-    assembly.part("Other text")
-    for name, data in files:
-        assembly.attachment(name, len(data), pieces_of(data))
+        yield name or ("message.eml" if inner else "attachment"), data
 
 
 def _is_decoration(part: Message, data: bytes, shown: frozenset[str]) -> bool:

@@ -1,7 +1,7 @@
 """Outlook messages (MSG): the same as an e-mail, from Outlook's own container.
 
 A message attached to the message is read in place, because the container cannot hand it out as a
-file of its own.
+file of its own. So is a signed message, which Outlook keeps whole as its only attachment.
 """
 
 from __future__ import annotations
@@ -15,10 +15,19 @@ from oxmsg import Message
 from oxmsg.domain import constants
 from oxmsg.properties import Properties
 
-from services.redaction.domain.reading import BlockKind
-from services.redaction.readers.assemble import Assembly, pieces_of
-from services.redaction.readers.mail import SHOWN, add_body, add_headers, shown_in
-from services.redaction.readers.pictures_inside import is_ornament
+from services.redaction.readers.assemble import Assembly
+from services.redaction.readers.mail import (
+    SHOWN,
+    File,
+    add_body,
+    add_files,
+    add_headers,
+    add_signed,
+    is_logo,
+    shown_in,
+)
+from services.redaction.readers.rich_text import html_of
+from services.redaction.readers.smime import signed_content
 from services.redaction.readers.web_page import decode_html
 from shared.ports.program import ProgramRefusal, ProgramSource
 
@@ -31,8 +40,9 @@ _SECTOR_SIZES = (9, 12)
 _EMBEDDED_HEADER = 24
 _EMBEDDED_STORAGE = "__substg1.0_3701000D"
 _CONTENT_ID, _ATTACH_FLAGS, _SHOWN_IN_HTML = 0x3712, 0x3714, 4  # MS-OXCMSG 2.2.2
-_PICTURES = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8")
-_ENCRYPTED_CLASSES = ("ipm.note.smime", "ipm.note.secure")
+_ATTACH_METHOD, _OLE_OBJECT = 0x3705, 6
+_OBJECT_STREAMS = ("contents", "package")
+_SMIME_CLASSES = ("ipm.note.smime", "ipm.note.secure")
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # noqa: ARG001
@@ -41,18 +51,14 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
         raise ProgramRefusal("file-too-large")
     _check_sizes(source)
     message = Message.load(cast("IO[bytes]", source.file()))
+    storage = message._storage  # noqa: SLF001 - no public way to nested ones
     kind = message.message_class.casefold()
-    if kind.startswith(_ENCRYPTED_CLASSES) and "multipartsigned" not in kind:
-        raise ProgramRefusal("file-encrypted")
-    _add_message(assembly, message.properties, dict(_transport_headers(message)))
-    shown = shown_in(_html(message.properties))
-    files = _attachments(message._storage, shown, assembly, 0)  # noqa: SLF001 - no public way to nested ones
-    assembly.part("Attachment names")
-    for name, _ in files:
-        assembly.add(BlockKind.NOTE, name)
-    assembly.part("Other text")
-    for name, data in files:
-        assembly.attachment(name, len(data), pieces_of(data))
+    if kind.startswith(_SMIME_CLASSES) and "multipartsigned" not in kind:
+        held = (_data(_properties(one)) for one in storage.iter_attachment_storages())
+        if all(signed_content(data) is None for data in held):
+            raise ProgramRefusal("file-encrypted")
+    shown = add_message(assembly, message.properties, dict(_transport_headers(message)))
+    add_files(assembly, _attachments(storage, message.properties, shown, assembly, 0))
 
 
 def _check_sizes(source: ProgramSource) -> None:
@@ -76,7 +82,8 @@ def _transport_headers(message: Message) -> list[tuple[str, str]]:
     return [(name.title(), str(value)) for name, value in message.message_headers.items()]
 
 
-def _add_message(assembly: Assembly, properties: Any, transport: dict[str, str]) -> None:
+def add_message(assembly: Assembly, properties: Any, transport: dict[str, str]) -> frozenset[str]:
+    """Append headers and text from a message's properties; answers the pictures that it shows."""
     stored = {
         "From": _sender(properties),
         "To": _text(properties, constants.PID_DISPLAY_TO),
@@ -91,13 +98,14 @@ def _add_message(assembly: Assembly, properties: Any, transport: dict[str, str])
         headers += [(name, value) for value in values if value]
     add_headers(assembly, headers)
     plain, html = _text(properties, constants.PID_BODY), _html(properties)
+    if not html and (rich := properties.binary_prop_value(constants.PID_RTF_COMPRESSED)):
+        try:
+            html = html_of(rich)
+        except ValueError:
+            if not plain.strip():
+                assembly.warn("body-not-read")
     add_body(assembly, plain, html)
-    if (
-        not plain.strip()
-        and not html
-        and properties.binary_prop_value(constants.PID_RTF_COMPRESSED)
-    ):
-        assembly.warn("body-not-read")
+    return shown_in(html)
 
 
 def _text(properties: Any, identifier: int) -> str:
@@ -122,34 +130,59 @@ def _html(properties: Any) -> str:
     return decode_html(data) if data else _text(properties, constants.PID_BODY_HTML)
 
 
+def _properties(attached: Any) -> Any:
+    return Properties(attached, properties_header_offset=8)
+
+
+def _data(properties: Any) -> bytes:
+    return properties.binary_prop_value(constants.PID_ATTACH_DATA_BINARY) or b""
+
+
 def _attachments(
-    storage: Any, shown: frozenset[str], assembly: Assembly, depth: int
-) -> list[tuple[str, bytes]]:
+    storage: Any, message: Any, shown: frozenset[str], assembly: Assembly, depth: int
+) -> list[File]:
     """Files attached at any depth; messages attached are read in place."""
     if depth > _MAX_DEPTH:
         raise ProgramRefusal("file-too-deep")
+    smime = _text(message, constants.PID_MESSAGE_CLASS).casefold().startswith(_SMIME_CLASSES)
     files = []
     for attached in storage.iter_attachment_storages():
-        properties = Properties(attached, properties_header_offset=8)
-        inner = [one for one in attached.storages if one.name == _EMBEDDED_STORAGE]
-        data = properties.binary_prop_value(constants.PID_ATTACH_DATA_BINARY)
-        if inner:
+        properties = _properties(attached)
+        inner = next((one for one in attached.storages if one.name == _EMBEDDED_STORAGE), None)
+        if inner is None and smime and _name(properties).casefold() in {"", "smime.p7m"}:
+            files += add_signed(assembly, _data(properties))
+        elif inner is None:
+            files += attached_file(assembly, properties, shown)
+        elif properties.int_prop_value(_ATTACH_METHOD) == _OLE_OBJECT:
+            files += _pasted(assembly, _name(properties), inner)
+        else:
             assembly.part("Email", depth + 1)
-            message = Properties(inner[0], _EMBEDDED_HEADER)
-            _add_message(assembly, message, {})
-            files += _attachments(inner[0], shown_in(_html(message)), assembly, depth + 1)
-        elif data is not None and _is_decoration(properties, data, shown):
-            assembly.warn("images-left-out")
-        elif data is not None:
-            name = _text(properties, constants.PID_ATTACH_LONG_FILENAME)
-            files.append(
-                (name or _text(properties, constants.PID_ATTACH_FILENAME) or "attachment", data)
-            )
+            forwarded = Properties(inner, _EMBEDDED_HEADER)
+            pictures = add_message(assembly, forwarded, {})
+            files += _attachments(inner, forwarded, pictures, assembly, depth + 1)
     return files
 
 
-def _is_decoration(properties: Any, data: bytes, shown: frozenset[str]) -> bool:
-    """A small picture shown inside the message, such as a logo under a signature."""
+def _name(properties: Any) -> str:
+    long = _text(properties, constants.PID_ATTACH_LONG_FILENAME)
+    return long or _text(properties, constants.PID_ATTACH_FILENAME)
+
+
+def attached_file(assembly: Assembly, properties: Any, shown: frozenset[str]) -> list[File]:
+    """The file, unless it is a logo. One that is only linked to is empty, and is held back."""
+    name, data = _name(properties), _data(properties)
     flagged = (properties.int_prop_value(_ATTACH_FLAGS) or 0) & _SHOWN_IN_HTML
-    in_text = bool(flagged) or _text(properties, _CONTENT_ID) in shown
-    return in_text and data.startswith(_PICTURES) and is_ornament(len(data), data)
+    if is_logo(name, data, in_text=bool(flagged) or _text(properties, _CONTENT_ID) in shown):
+        assembly.warn("images-left-out")
+        return []
+    return [(name or "attachment", data)] if name or data else []
+
+
+def _pasted(assembly: Assembly, name: str, storage: Any) -> list[File]:
+    """A picture or document that was pasted into Rich Text."""
+    held = (one.bytes_ for one in storage.streams if one.name.casefold() in _OBJECT_STREAMS)
+    data = next(held, b"")
+    if not data or is_logo(name, data, in_text=True):
+        assembly.warn("images-left-out" if data else "text-left-out")
+        return []
+    return [(name or "attachment", data)]
