@@ -53,7 +53,7 @@ TOKEN_SCOPES = tuple(
 )
 """What an agency's system can be allowed: what its officer may do, except making tokens."""
 
-_EMAIL = re.compile(r"[^@\s\x00-\x1f]{1,64}@[A-Za-z0-9](?:[A-Za-z0-9.-]{0,250}[A-Za-z0-9])")
+_EMAIL = re.compile(r"[^@:\s\x00-\x1f]{1,64}@[A-Za-z0-9](?:[A-Za-z0-9.-]{0,250}[A-Za-z0-9])")
 _NEVER = ("lockgate", "password", "safeguarding", "qwertyuiop", "123456789", "letmein")
 
 
