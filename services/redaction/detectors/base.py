@@ -4,7 +4,7 @@
 with Lockgate's own detectors never raises for any text. Detectors see plain, folded text
 (see ``layout`` and ``folding``) and answer in its offsets; anything with a ``name`` and a
 ``find`` can take part. What an operator brings comes through ``plugged``, which raises Invalid
-rather than miss something.
+rather than miss something. Of a table they are also shown cells with headings (``cells``).
 
 Every span names its rule: the one that its detector gave it, else the detector or the step here
 that made it. A step that only moves or cuts a span keeps the name.
@@ -13,11 +13,13 @@ that made it. A step that only moves or cuts a span keeps the name.
 from __future__ import annotations
 
 import gc
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from typing import Any, Protocol, TypeGuard
 
+from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
@@ -42,6 +44,7 @@ from services.redaction.domain.spans import Category, Span, stamped
 
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _TIDIED = _DATES | {Category.PHONE}
+_ERROR = re.compile(r"#(?:(?:DIV/0|NULL|NUM|REF|VALUE|SPILL|CALC)!|NAME\?|N/A)")
 
 
 class Detector(Protocol):
@@ -91,6 +94,10 @@ def unresolved(text: str, register: Register) -> list[Span]:
 
 
 def _proposals(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
+    return tabled(text, register, partial(_in_lines, register=register, detectors=detectors))
+
+
+def _in_lines(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
     bare = without_note_marks(text)
     lines = fold(evened(bare))
     flowing = unwrapped(lines.text)
@@ -101,6 +108,8 @@ def _proposals(text: str, register: Register, detectors: Sequence[Detector]) -> 
     found = lines.mapped(found + stamped("register.line_breaks", cut))
     found += stamped("register.soft_hyphens", torn(bare, register))
     found += stamped("register.note_marks", across_note_marks(text, bare, register))
+    if "#" in text:
+        found = [s for s in found if s.entry or not _is_error(s, text)]
     return [_tidy(s, text) if s.category in _TIDIED else s for s in found]
 
 
@@ -134,6 +143,12 @@ def _one_text() -> Iterator[None]:
 
 def _follows(detector: Detector) -> TypeGuard[Follower]:
     return hasattr(detector, "follow")
+
+
+def _is_error(span: Span, text: str) -> bool:
+    """Whether a span is what a spreadsheet shows where it could not work a value out."""
+    error = _ERROR.search(text, max(0, span.start - 1), span.end + 1)
+    return error is not None and error.start() <= span.start and span.end <= error.end()
 
 
 def _tidy(span: Span, text: str) -> Span:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from services.redaction.detectors.scoring.allow_list import public_ranges
+from services.redaction.detectors.structured.decimals import is_computed
 from services.redaction.detectors.structured.illegible import covered
 from services.redaction.detectors.text.windows import from_first
 from services.redaction.domain.register import Register
@@ -62,7 +63,7 @@ class CodeDetector:
 def _codes(text: str) -> Iterator[tuple[int, int]]:
     for code in from_first(_FROM_FIGURE, text):
         led = _LED.search(text, max(0, code.start() - 16), code.start())
-        if led and _is_code(text[led.start() : code.end()]):
+        if led and _is_code(text[led.start() : code.end()]) and not is_computed(text, *code.span()):
             yield led.start(), code.end()
     for cut in from_first(_CUT_OFF, text) if "..." in text else ():
         yield cut.span()

@@ -59,7 +59,11 @@ _IP6 = re.compile(
     r"|(?:[0-9A-Fa-f]{1,4}:){1,6}(?::[0-9A-Fa-f]{1,4}){1,6})(?![\w:])"
 )
 _POINT = re.compile(r"\.[0-9]{4}")
-_COORDINATES = re.compile(r"(?<![\d.])-?\d{1,2}\.\d{4,8}[°NS]?, ?-?\d{1,3}\.\d{4,8}[°EW]?(?!\d)")
+_NORTH, _EAST = r"(?:49|5\d|60)\.\d{4,16}", r"(?:-[0-8]|[01])\.\d{4,16}"  # of the British Isles
+_COORDINATES = re.compile(
+    r"(?<![\d.])(?:-?\d{1,2}\.\d{4,16}[°NS]?, ?-?\d{1,3}\.\d{4,16}[°EW]?"
+    rf"|{_NORTH}[\s;|]{{1,3}}{_EAST}|{_EAST}[\s;|]{{1,3}}{_NORTH})(?!\d)"
+)
 _CLOCK = re.compile(r"(?:[01]?\d|2[0-3])(?::[0-5]\d){1,2}(?::\d\d)?")
 
 

@@ -16,6 +16,7 @@ from typing import NamedTuple
 from services.redaction.detectors.scoring.case_citations import cited
 from services.redaction.detectors.structured import checksums, labelled
 from services.redaction.detectors.structured.contacts import contacts
+from services.redaction.detectors.structured.decimals import is_computed
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.structured.shapes import Row, in_postcode_area, rows_in, shape
 from services.redaction.detectors.tables.helplines import HELPLINES
@@ -61,6 +62,9 @@ _FULL = 10
 _KEPT_BEFORE = re.compile(
     r"(?:\b(?:v|ver|version|release|build|SI|S\.I\.|S\.I|Directive|Regulation|Regulations|Regulation \((?:EU|EC)\)|Decision|Order|Act|No|Law|Statutory Instrument|batch|lot|Batch|Lot)\.? ?(?:No\.? ?)?|[£$€])$"
 )
+_COUNTS = re.compile(
+    r"[0-9.\t]+"
+)  # figures in cells of their own are one number only by a check digit
 _YEAR = 4
 _MONTHS = frozenset(m[:3].capitalize() for m in MONTHS)
 _BEFORE_COUNTS = (
@@ -211,7 +215,9 @@ def _by_shape(text: str, start: int, end: int, best: dict[tuple[int, int], Readi
         if known is not None and known.sure >= surest:
             continue
         value = written[begin:stop]
-        if not row.takes(value):
+        if not row.takes(value) or ("." in written and is_computed(text, *place)):
+            continue
+        if "\t" in value and _COUNTS.fullmatch(value) and not (row.check and row.check(value)):
             continue
         if row.wary and _KEPT_BEFORE.search(text, max(0, place[0] - 28), place[0]):
             continue

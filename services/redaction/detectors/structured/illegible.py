@@ -58,7 +58,6 @@ _HALF = re.compile(r"[A-Z]{3}")  # "SBI OTR"
 _MARKS = ".,:;()[]'\"-*_/"
 _OPENS, _ENDS = "([", (";", ")", "]")
 _FEWEST = 3  # figures, or what looks like one
-_ROW, _ROWS = 240, 12  # characters of a table's row and how many are looked at below its heading
 
 
 def _misread(label: str) -> set[str]:
@@ -80,7 +79,13 @@ def _labels() -> dict[str, Kind]:
     return twice | once | numbered | clear
 
 
-watch("unread", _labels())
+_LABELS = _labels()
+watch("unread", _LABELS)
+
+
+def announces_birth(heading: str) -> bool:
+    """Whether a heading is a label of birth, also as a poor scan shows it."""
+    return _LABELS.get(heading.lower().strip(_MARKS + " ")) is _BIRTH
 
 
 class UnreadDetector:
@@ -98,35 +103,15 @@ class UnreadDetector:
         for start, end, kind in standing("unread", lowered(text)):
             if text[start - 1 : start].isalnum() or text[end : end + 1].isalpha():
                 continue
-            for pieces in _values(text, start, end, kind):
-                garbled = [piece for piece in pieces if _is_garbled(piece.group(), kind)]
-                if not _tells(garbled):
-                    continue
-                taken = taken or covered(len(text), found)
-                if any(_is_open(piece, taken) for piece in garbled):
-                    last = pieces[-1].end()
-                    what = kind.category, kind.label, Reason.DIRECT_ID
-                    yield Span(pieces[0].start(), last, *what, NAME, 0.6)
-
-
-def _values(text: str, start: int, end: int, kind: Kind) -> Iterator[list[re.Match[str]]]:
-    """What stands after a label, or else below it where it heads a column."""
-    tail = _TAIL.match(text, end)
-    if tail and (beside := _value(text, tail.end(), kind)):
-        yield beside
-        return
-    top = text.rfind("\n", max(0, start - _ROW), start) + 1
-    if not top and start > _ROW:
-        return
-    stop = text.find("\n", end, end + _ROW)
-    column = text.count("\t", top, start)
-    for _ in range(_ROWS if "\t" in text[top : max(stop, 0)] else 0):
-        first, stop = stop + 1, text.find("\n", stop + 1, stop + _ROW)
-        cells = text[first : stop if stop > 0 else first + _ROW].split("\t")
-        if 1 < len(cells) > column:
-            yield _value(text, first + sum(len(cell) + 1 for cell in cells[:column]), kind)
-        if stop < 0 or len(cells) == 1:
-            return
+            tail = _TAIL.match(text, end)
+            pieces = _value(text, tail.end(), kind) if tail else []
+            garbled = [piece for piece in pieces if _is_garbled(piece.group(), kind)]
+            if not _tells(garbled):
+                continue
+            taken = taken or covered(len(text), found)
+            if any(_is_open(piece, taken) for piece in garbled):
+                what = kind.category, kind.label, Reason.DIRECT_ID
+                yield Span(pieces[0].start(), pieces[-1].end(), *what, NAME, 0.6)
 
 
 def _value(text: str, at: int, kind: Kind) -> list[re.Match[str]]:

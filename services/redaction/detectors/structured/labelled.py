@@ -114,7 +114,7 @@ _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
         ("crime|crimed|crime report|incident|inc|misper|mfh|niche|occurrence|occ|niche occurrence|athena|police|urn|custody|custody record|op|connect|holmes|intel"
          "|intelligence|vpa|ppn|dash|merlin|cris|report|exhibit|bail|warrant"),
      "crime reference", C.POLICE_NUMBER, _OF_DAY + r"|[A-Z]{0,5}[ \-/]{0,2}\d[\dA-Z]*(?:[/\-][A-Z0-9]+){0,4}(?<=[0-9A-Z]{2})", 0.88),
-    ("court|claim|case no|application|applications|appl|docket|proceedings|petition|indictment|family court", "court number", C.COURT_NUMBER,
+    ("court|claim|case no|application|applications|appl|docket|proceedings|petition|indictment|family court|familyman", "court number", C.COURT_NUMBER,
      r"\d{1,6}/\d{2,4}|[A-Z]{0,3} ?\d{1,7}(?:[/\-]\d{2,4})?(?:[A-Z]?\d{3,6})?(?<=\d{3})", 0.85),
     (
         ("lcs|ics|mosaic|liquidlogic|liquid logic|carefirst|care first|pid|person|client|swis|azeus|ssid|paris|capita|synergy|ehm|early help"
@@ -127,6 +127,7 @@ _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
      "review reference", C.CASE_NUMBER, _CODE, 0.88),
     ("uprn|usrn|property ref|property reference|property", "property reference", C.ADDRESS, r"\d{5,12}", 0.95),
     ("grid ref|grid reference|os grid|grid", "grid reference", C.PLACE, r"[A-Z]{2} ?\d{2,5} ?\d{2,5}", 0.9),
+    ("lat|latitude|lon|lng|longitude", "coordinates", C.ADDRESS, r"\d{1,3}\.\d{3,16}", 0.9),
     ("post code|postcode|postal code", "postcode", C.POSTCODE, r"[A-Za-z]{1,2}\d[A-Za-z\d]?(?: ?[0-9OI][A-Za-z]{2})?", 0.95),
     ("sort code|sortcode|s/c|sort", "sort code", C.FINANCIAL, r"\d{2}[ \-\n]?\d{2}[ \-\n]?\d{2}", 0.96),
     ("account|acc|acct|a/c|bank|iban|roll|building society", "account number", C.FINANCIAL, r"\d[\d ]{5,10}\d(?:-\d{1,3})?", 0.92),

@@ -234,6 +234,7 @@ ROWS: tuple[Row, ...] = (
     _row("prison number", C.POLICE_NUMBER, r"A9999AA", 0.88),
     # -- courts
     _row("court number", C.COURT_NUMBER, r"AA99A9{5}", 0.95),
+    _row("court number", C.COURT_NUMBER, r"[Aa]{2}99[Aa]9{5}", 0.8),
     _row("court number", C.COURT_NUMBER, r"AA99AA9{4}|A999A9{5}", 0.7, fits=_scanned_case),
     _row("court number", C.COURT_NUMBER, r"9{4}[ \-\n]9{4}[ \-\n]9{4}[ \-\n]9{4}", 0.9, check=checksums.luhn, passed=0.96),
     _row("application number", C.COURT_NUMBER, r"9{4,6}/99", 0.85, fits=_application),

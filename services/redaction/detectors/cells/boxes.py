@@ -1,0 +1,74 @@
+"""Values that a form has written one character to a cell."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from string import ascii_uppercase
+from typing import NamedTuple
+
+from services.redaction.detectors.cells.columns import Row
+from services.redaction.detectors.cells.headings import Heading, Holds
+
+_FEWEST, _FEWEST_UNNAMED = 2, 4
+_GROUP = re.compile(r"[0-9]{2,4}")
+_BY_FIGURES = frozenset((Holds.BIRTH, Holds.NUMBER))
+_TICKS = frozenset("YNX")
+_SCALES = ("01234567890123456789", "9876543210", ascii_uppercase, "SMTWTFSS", "MTWTF" * 6)
+_SAID = re.compile(r"[AEIOUY0-9]|[^\W\x00-\x7f]")
+
+
+class Boxed(NamedTuple):
+    """Where a value stands, the value as one piece, and what its label announces if anything."""
+
+    start: int
+    end: int
+    value: str
+    heading: Heading | None
+
+
+def boxed(row: Row, cells: Sequence[str], said: Callable[[str], Heading | None]) -> Iterator[Boxed]:
+    """The values in a row's boxes. Columns with a heading each hold marks or counts: no boxes."""
+    for label, places in _runs(cells, said):
+        if len(places) >= _FEWEST:
+            value = " ".join("".join(c or " " for c in cells[places[0] : places[-1] + 1]).split())
+            heading = label or row.speaking.get(places[0])
+            if _is_value(value, heading, [row.over[at] for at in places if at < len(row.over)]):
+                spread = row.block.cells
+                yield Boxed(spread[places[0]][0], spread[places[-1]][1], value, heading)
+
+
+def _runs(
+    cells: Sequence[str], said: Callable[[str], Heading | None]
+) -> Iterator[tuple[Heading | None, list[int]]]:
+    """Cells on end that hold one character, or a group of the figures that their label asks for."""
+    before = ""
+    places: list[int] = []
+    for at, cell in enumerate(cells):
+        label = said(before) if _GROUP.fullmatch(cell) and before[:1].isalpha() else None
+        if len(cell) == 1 or (label and label.holds in _BY_FIGURES):
+            places.append(at)
+        elif cell:
+            if places:
+                yield said(before), places
+            before, places = cell, []
+    if places:
+        yield said(before), places
+
+
+def _is_value(value: str, heading: Heading | None, over: Sequence[str]) -> bool:
+    signs = value.replace(" ", "").upper()
+    if _TICKS.issuperset(filter(str.isalnum, signs)) or not _SAID.search(signs):
+        return False
+    if heading and heading.holds is Holds.BIRTH:
+        return True
+    if _FEWEST * sum(len(cell) > 1 for cell in over) > max(_FEWEST, len(over)):
+        return False
+    if heading:
+        return heading.holds is Holds.NUMBER or len(signs) == _FEWEST or not _is_scale(signs)
+    return len(signs) >= _FEWEST_UNNAMED and not _is_scale(signs) and not _is_scale("".join(over))
+
+
+def _is_scale(signs: str) -> bool:
+    """Whether signs count up or down, or through the week."""
+    return len(signs) > _FEWEST and any(signs.upper() in scale for scale in _SCALES)

@@ -1,0 +1,124 @@
+"""What a heading says about the cells it stands for, and whether a cell can be a heading at all."""
+
+from __future__ import annotations
+
+import re
+from enum import Enum, auto
+from typing import NamedTuple
+
+from services.redaction.detectors.entities.name_shape import NO_NAME
+from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.structured import labelled
+from services.redaction.detectors.structured.illegible import announces_birth
+from services.redaction.detectors.tables import cues, heads
+from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.tables.places import TOWNS
+from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.text.folding import fold
+from services.redaction.detectors.wordlist import words
+
+LONGEST = 60
+"""Characters of a heading."""
+DAY_OF_BIRTH = "Day of birth"
+
+_WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
+_REMARK = re.compile(r"(?<=\S) ?\([^()]*\)|'s\b")
+_OF_A_PROGRAM = re.compile(r"[A-Za-z][a-z]+(?:[A-Z][A-Za-z0-9]*)+|[A-Za-z0-9]+(?:_[A-Za-z0-9]+)+")
+_BIRTH = re.compile(
+    r"\b(?:dobs?|d o b|d of b|(?:dates?|day|dt) ?(?:of ?)?birth|birth ?(?:date|day|dt)s?)\b"
+    r"|\bborn(?: on)?$|^birth$|dyddiad geni"
+)
+_PART_OF_NAME = re.compile(
+    r"\b(?:surname|forename|(?:first|last|given|family|middle|maiden) ?name)s?$"
+)
+_NAMED = words("name names")
+_SUBJECTS = words("child pupil patient student client")
+_WHOSE = heads.FIELDS | heads.ROLE_NOUNS | cues.RELATIONS | words("of other legal young s and")
+_NO_HOME = words("email e mail ip web mac")
+_TIMES = words("date dates dated time times")
+_SMALL_UNITS = re.compile(r"(?i)month|mth|week|wk|day|gestation")
+_COUNTED = words("no nos num number numbers")
+
+
+class Holds(Enum):
+    """What stands under a heading."""
+
+    BIRTH = auto()
+    NAME = auto()
+    PART_OF_NAME = auto()
+    ADDRESS = auto()
+    NUMBER = auto()
+    AGE = auto()
+
+
+class Heading(NamedTuple):
+    """What a heading announces, and the label by which the rules know that in a line of text."""
+
+    holds: Holds
+    label: str
+
+
+def words_of(cell: str) -> list[str]:
+    """The words of a cell in small letters, those of "PersonBirthDate" and "birth_date" too."""
+    return [word.lower() for word in _WORD.findall(fold(cell).text)]
+
+
+def of_a_program(cell: str) -> bool:
+    """Whether a cell is written as a database names its fields."""
+    return _OF_A_PROGRAM.fullmatch(cell) is not None
+
+
+def heading(cell: str) -> Heading | None:
+    """What a cell announces if it is a heading; None where that tells the rules nothing."""
+    if not 1 < len(cell) <= LONGEST:
+        return None
+    bare = _REMARK.sub("", fold(cell).text)
+    said = words_of(bare)
+    line = " ".join(said)
+    if _BIRTH.search(line) or line.replace(" ", "") == "dob" or announces_birth(bare):
+        return Heading(Holds.BIRTH, DAY_OF_BIRTH if "day" in said else "Date of birth")
+    if not said or not _TIMES.isdisjoint(said):
+        return None
+    if holds := _of_a_person(cell, said, line):
+        return Heading(holds, "Address" if holds is Holds.ADDRESS else "Name")
+    numbered = not _COUNTED.issuperset(said) and labelled.before(f"{line}: ", len(line) + 2)
+    return Heading(Holds.NUMBER, line) if numbered else None
+
+
+def _of_a_person(cell: str, said: list[str], line: str) -> Holds | None:
+    if _PART_OF_NAME.search(line):
+        return Holds.PART_OF_NAME
+    if line in _SUBJECTS or (not _NAMED.isdisjoint(said) and _WHOSE.issuperset(said)):
+        return Holds.NAME
+    if said[-1] == "address" and _NO_HOME.isdisjoint(said):
+        return Holds.ADDRESS
+    return Holds.AGE if "age" in {said[0], said[-1]} and not _SMALL_UNITS.search(cell) else None
+
+
+def is_plain(cell: str, but: frozenset[str] = frozenset()) -> bool:
+    """Whether a cell is a few everyday words that hardly name anybody, ``but`` for these."""
+    if len(cell) > LONGEST or not cell[:1].isalpha() or not fold(cell).text.isascii():
+        return False
+    return all(word in but or _is_plain(word) for word in words_of(cell))
+
+
+def _is_plain(word: str) -> bool:
+    if word in GIVEN_NAMES or word in TOWNS or word in WORD_NAMES:
+        return word in NO_NAME and word not in GIVEN_NAMES
+    return len(word) == 1 or ordinary(word) or word.upper() in ACRONYMS or word in _UNITS
+
+
+_UNITS = words("kg cm mm mg ml dd yy yyyy hh dt")
+
+
+def may_be_a_name(cell: str) -> bool:
+    """Whether plain words are all names as well: "Young", "Ward"."""
+    said = words_of(cell)
+    return bool(said) and WORD_NAMES.issuperset(said) and _NAMED.isdisjoint(said)
+
+
+def of_people(cell: str) -> bool:
+    """Whether a heading may stand over people, whatever else it may stand over."""
+    said = words_of(cell)
+    return "who" in said or not (_WHOSE - {"of", "and", "s"}).isdisjoint(said)

@@ -1,0 +1,310 @@
+"""Detection in a text that has tables.
+
+The rules read the text once, with every row closed so that nothing reaches into the next. A cell
+that a heading speaks for and that is still open is then read as a line of a form would be
+("Date of birth: 09/03/2016"), and so is a value in boxes. A finding is cut where cells part, so
+that each keeps a label of its own. What the register holds is never excused.
+"""
+
+from __future__ import annotations
+
+import re
+from array import array
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import groupby, islice, pairwise
+from operator import attrgetter, itemgetter
+
+from services.redaction.detectors.cells import headings
+from services.redaction.detectors.cells.boxes import Boxed, boxed
+from services.redaction.detectors.cells.columns import Columns, Row
+from services.redaction.detectors.cells.headings import Heading, Holds
+from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
+from services.redaction.detectors.structured.illegible import covered
+from services.redaction.domain.dates import parse_date
+from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, moved
+from services.redaction.domain.reading import Block
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Reason, Span, made_by
+
+Read = Callable[[str], list[Span]]
+"""Every rule's spans for a text."""
+
+NAME = "cells"
+_C = Category
+_CLOSED = "\n~_"
+"""A line that is no word, number, gap or stop: no rule reads across it."""
+_LINES = 2000  # that are read together
+_LONGEST = 200  # characters of a cell that is one value
+_LONGEST_NAME = 4  # words
+_TOLD = frozenset((_C.DATE, _C.AGE, _C.TRAIT, _C.RELATIONSHIP, _C.EVENT))
+_NAMED = PEOPLE | {_C.PLACE, _C.SCHOOL, _C.ORGANISATION, _C.HEALTH_PROVIDER, _C.PLACEMENT}
+_ANY = frozenset(_C) - (_TOLD - {_C.DATE})
+_WANTED = {
+    Holds.BIRTH: frozenset((_C.DATE_OF_BIRTH,)),
+    Holds.NAME: PEOPLE,
+    Holds.PART_OF_NAME: PEOPLE,
+    Holds.ADDRESS: frozenset((_C.ADDRESS,)),
+    Holds.NUMBER: frozenset(_C) - _TOLD - _NAMED,
+}
+_NO_HEADING = PEOPLE | {_C.ADDRESS}
+_DEFAULT_NAME = re.compile(
+    r"(?i)(?:hidden sheet|(?:work)?sheet|table|chart|taflen|feuil(?:le)?|tabelle|hoja|blad|foglio)"
+    r" ?\d*(?: \(\d+\))?"
+)
+_NOBODY = re.compile(
+    r"(?i)\W*(?:n/?[ak]|none|nil|tb[ac]|totals?|unknown|unborn|not \w+|(?:same )?as \w+)?\W*"
+)
+_FIGURES = re.compile(r"(?:\D*\d){4}")
+_MISREAD = re.compile(r"(?=\D*\d)(?=.*[A-Za-z?!|]).{6}")
+_COUNT = re.compile(r"\d{4}")  # or a year, or an hour, unless the heading asks for a number
+_NUMBERED = ("no", "number", "ref", "reference", "id")
+_DATED = re.compile(r"\d{1,4}([/.-])\d{1,2}\1\d{2,4}(?![\d/-])|\d{1,2}[ -][A-Za-z]{3,9}[ -]\d")
+_YEARS = re.compile(r"\d{1,2}(?:\.\d+)?")
+_MONTH_FIRST = re.compile(r"(?<![^\t\n])(?:0?[1-9]|1[0-2])/(?:1[3-9]|2\d|3[01])/\d\d")
+_EITHER_WAY = re.compile(r"(0?[1-9]|1[0-2])[/.-](?!\1\b)(?:0?[1-9]|1[0-2])[/.-]\d{2,4}")
+_BORN = "date of birth"
+_UNSURE = "date of birth (the month may stand first)"
+"""Of a label with a remark no month is shown."""
+_START = itemgetter(0)
+
+
+def tabled(text: str, register: Register, read: Read) -> list[Span]:
+    """What ``read`` finds, mended by what the text's tables say; the spans may overlap."""
+    blocks, sheets = rows_of(text), list(sheet_names(text))
+    if not blocks and not sheets:
+        return read(text)
+    columns = Columns(text)
+    ends = sorted([*_row_ends(blocks, columns), *(end for _, end in sheets)])
+    found = _closed(text, ends, read)
+    table = _Table(text, register, columns, found)
+    for start, end in sheets:
+        if _DEFAULT_NAME.fullmatch(text, start, end):
+            table.excused[start, end] = frozenset(_C)
+        elif columns.is_plain(text[start:end]) and not headings.may_be_a_name(text[start:end]):
+            table.excused[start, end] = PEOPLE
+    for row in columns.read(blocks):
+        table.look(row)
+    return table.mended(_cut(text, found, blocks), read)
+
+
+def _row_ends(blocks: Sequence[Block], columns: Columns) -> Iterator[int]:
+    """Where rows are closed: not after a label alone, nor where a typed line may go on."""
+    for table, its in groupby(blocks, attrgetter("table")):
+        rows = list(its)
+        if table <= TYPED:
+            width = max(len(row.cells) for row in rows)
+            rows = [a for a, b in pairwise(rows) if width in {len(a.cells), len(b.cells)}]
+        for row in rows:
+            filled = [cell for cell in columns.cells(row) if cell]
+            if len(filled) != 1 or not columns.is_plain(filled[0]):
+                yield row.end
+
+
+def _closed(text: str, ends: Sequence[int], read: Read) -> list[Span]:
+    """What is found when a closing line follows each of these places, in offsets of ``text``."""
+    step = len(_CLOSED)
+    added = array("l", (end + step * at for at, end in enumerate(ends)))
+
+    def back(place: int) -> int:
+        before = bisect_right(added, place)
+        return max(place - step * before, ends[before - 1]) if before else place
+
+    found = read(_CLOSED.join(text[a:b] for a, b in pairwise([0, *ends, len(text)])))
+    for at, span in enumerate(found):
+        found[at] = moved(span, back(span.start), back(span.end))
+    return found
+
+
+def _cut(text: str, found: Iterable[Span], blocks: Sequence[Block]) -> Iterator[Span]:
+    """Each span, or its piece in each cell; one character to a cell stays one value."""
+    starts = array("l", map(attrgetter("start"), blocks))
+    for span in found:
+        start, end = span[:2]
+        value = text[start:end]
+        if "\t" not in value and "\n" not in value and "|" not in value:
+            yield span
+            continue
+        rows = blocks[max(0, bisect_right(starts, start) - 1) : bisect_right(starts, end)]
+        edges = [at for row in rows for cell in row.cells for at in cell if start < at < end]
+        parts = (_filled(text, *part) for part in pairwise([start, *edges, end]))
+        pieces = [(a, b) for a, b in parts if a < b]
+        if not edges or all(b - a == 1 for a, b in pieces):
+            yield span
+        else:  # what may be read yields to whatever else a cell holds
+            torn = span.category in _TOLD and span.confidence > DROP_BELOW
+            like = span._replace(confidence=DROP_BELOW) if torn else span
+            yield from (moved(like, *piece) for piece in pieces)
+
+
+def _filled(text: str, start: int, end: int) -> Range:
+    written = text[start:end]
+    first = end - len(written.lstrip(" \t\r\n|"))
+    return first, first + len(written.strip(" \t\r\n|"))
+
+
+class _Table:
+    """What the rows of one text have to say about the spans that were found in it."""
+
+    def __init__(self, text: str, register: Register, columns: Columns, found: list[Span]) -> None:
+        self._text, self._register, self._columns = text, register, columns
+        self._taken = covered(len(text), (s for s in found if s.category not in _TOLD))
+        self._people = covered(len(text), (s for s in found if s.category in PEOPLE))
+        self._births = bytearray(len(text))
+        self._month_first = _MONTH_FIRST.search(text) is not None
+        self._asked: dict[tuple[Heading, str], list[int]] = {}
+        self._boxes: list[Boxed] = []
+        self._more: list[Span] = []
+        self.excused: dict[Range, frozenset[Category]] = {}
+
+    def look(self, row: Row) -> None:
+        """Notes what the headings say about the cells of one row."""
+        columns, places = self._columns, row.block.cells
+        cells = columns.cells(row.block)
+        for place in row.own:
+            coded = headings.of_a_program(self._text[place[0] : place[1]])
+            self.excused[place] = frozenset(_C) if coded else _NO_HEADING
+        self._boxes += boxed(row, cells, columns.heading)
+        for at, said in (*row.speaking.items(), *self._beside(row, cells)):
+            if at < len(cells) and cells[at]:
+                self._under(said, places[at][0], cells[at])
+        for at, title in row.titles.items():
+            named = at < len(cells) and cells[at] and self._people[places[at][0]]
+            if named and self._is_word(cells[at], title):
+                self.excused[places[at]] = PEOPLE
+
+    def _beside(self, row: Row, cells: Sequence[str]) -> Iterator[tuple[int, Heading]]:
+        """The cells that the first of a row speaks for: up to the next label."""
+        filled = (at for at, cell in enumerate(cells) if cell)
+        first = cells[next(filled, 0)] if cells and not row.own else ""
+        said = self._columns.heading(first) if first[:1].isalpha() else None
+        if said is None:
+            return
+        for at in filled:
+            cell = cells[at]
+            sure = said.holds is Holds.PART_OF_NAME and headings.may_be_a_name(cell) and cell[1:]
+            if not sure and not _NOBODY.fullmatch(cell) and self._is_label(cell, said):
+                return
+            if said.holds is Holds.PART_OF_NAME and not sure:
+                said = said._replace(holds=Holds.NAME)
+            yield at, said
+
+    def _is_label(self, cell: str, after: Heading) -> bool:
+        if after.holds in {Holds.BIRTH, Holds.NUMBER, Holds.AGE}:
+            return cell[0].isalpha() and not _FIGURES.match(cell)
+        return self._columns.is_plain(cell) or self._columns.heading(cell) is not None
+
+    def _is_word(self, cell: str, title: str) -> bool:
+        """Whether a cell is everyday words under a heading that asks for nobody: "Female"."""
+        plain = self._columns.is_plain(cell) and not headings.may_be_a_name(cell)
+        said = self._columns.heading(title)
+        return plain and not headings.of_people(title) and (not said or said.holds is Holds.NUMBER)
+
+    def _under(self, said: Heading, start: int, cell: str) -> None:
+        end = start + len(cell)
+        if said.holds is Holds.BIRTH:
+            self._births[start:end] = b"\x01" * len(cell)
+        if len(cell) > _LONGEST or self._taken.find(0, start, end) < 0:
+            return
+        if said.holds is Holds.AGE:
+            if _YEARS.fullmatch(cell):
+                self._more.append(_span(start, end, _C.AGE, "age", Reason.QUASI_ID))
+        elif said.label == headings.DAY_OF_BIRTH and _YEARS.fullmatch(cell):
+            self._more.append(_span(start, end, _C.DATE_OF_BIRTH, _BORN, Reason.DIRECT_ID))
+        elif self._is_open(said, cell):
+            self._asked.setdefault((said, cell), []).append(start)
+
+    def _is_open(self, said: Heading, cell: str) -> bool:
+        """Whether a cell may hold what its heading announces."""
+        if len(cell) == 1:
+            return False
+        if said.holds is Holds.NUMBER:
+            count = _COUNT.fullmatch(cell) and not said.label.endswith(_NUMBERED)
+            coded = _FIGURES.match(cell) or cell.isupper() or _MISREAD.match(cell)
+            return bool(coded) and not (count or _DATED.match(cell))
+        if said.holds is Holds.BIRTH:
+            return not self._columns.is_plain(cell) or any(map(str.isdigit, cell))
+        if _NOBODY.fullmatch(cell) or not any(map(str.isalpha, cell)):
+            return False
+        if headings.may_be_a_name(cell):
+            return True
+        worded = said.holds is not Holds.PART_OF_NAME and self._columns.is_plain(cell)
+        return not worded and not self._columns.heading(cell)
+
+    def mended(self, found: Iterable[Span], read: Read) -> list[Span]:
+        """The spans that no heading excuses, with those that headings and boxes add."""
+        excused = sorted(self.excused)
+        spans = [span for span in found if not self._is_excused(span, excused)]
+        spans += [*self._more, *self._in_cells(read), *self._in_boxes(read)]
+        for at, span in enumerate(spans):
+            if span.category in {_C.DATE, _C.DATE_OF_BIRTH} and span.start < span.end:
+                spans[at] = self._born(span) if self._births[span.end - 1] else span
+        return spans
+
+    def _is_excused(self, span: Span, excused: Sequence[Range]) -> bool:
+        at = bisect_right(excused, span.start, key=_START) - 1
+        if at < 0 or span.end > excused[at][1] or span.entry or span.detector == "register":
+            return False
+        return span.category in self.excused[excused[at]]
+
+    def _born(self, span: Span) -> Span:
+        """A date under a heading of birth; where the month may stand first, none is shown."""
+        value = self._text[span.start : span.end]
+        label = _BORN if span.category is _C.DATE else span.label
+        if _EITHER_WAY.fullmatch(value):
+            entry = self._register.entry(span.entry) if span.entry else None
+            turned = entry.dob != parse_date(value).exact() if entry else self._month_first
+            label = _UNSURE if turned else label
+        return span._replace(category=_C.DATE_OF_BIRTH, label=label, reason=Reason.DIRECT_ID)
+
+    def _in_cells(self, read: Read) -> Iterator[Span]:
+        lines = ((said.label, cell) for said, cell in self._asked)
+        for (said, cell), found in zip(self._asked, _as_lines(lines, read), strict=True):
+            spans = [span for span in found if span.category in _WANTED[said.holds]]
+            if said.holds is Holds.PART_OF_NAME and len(cell.split()) <= _LONGEST_NAME:
+                spans.append(_span(0, len(cell), _C.PERSON, "Person", Reason.THIRD_PARTY, 0.4))
+            for at in self._asked[said, cell]:
+                yield from (moved(span, at + span.start, at + span.end) for span in spans)
+
+    def _in_boxes(self, read: Read) -> Iterator[Span]:
+        """All the boxes of a value in which anything is found, under the best finding's label."""
+        lines = (line for one in self._boxes for line in _ways(one))
+        answers = _as_lines(lines, read)
+        for one, written, titled in zip(self._boxes, answers, answers, strict=True):
+            spans = [span for span in (*written, *titled) if span.category in _ANY]
+            if one.heading and one.heading.holds is Holds.PART_OF_NAME and one.value[0].isalpha():
+                spans.append(_span(0, 0, _C.PERSON, "Person", Reason.THIRD_PARTY))
+            if spans:
+                best = max(spans, key=lambda s: (bool(s.entry), s.end - s.start, s.confidence))
+                yield moved(best, one.start, one.end)
+
+
+def _ways(one: Boxed) -> tuple[tuple[str, str], ...]:
+    """A value from boxes as it stands, and with the capitals of a name."""
+    label = one.heading.label if one.heading else "Written"
+    named = label if one.heading or not one.value.replace(" ", "").isalpha() else "Name"
+    return (label, one.value), (named, one.value.title())
+
+
+def _as_lines(lines: Iterator[tuple[str, str]], read: Read) -> Iterator[list[Span]]:
+    """For each label and value, what is found in the value when they stand as a line of a form."""
+    while some := list(islice(lines, _LINES)):
+        written = [f"{label}: {value}{_CLOSED}\n" for label, value in some]
+        starts, at = [], 0
+        for line, (label, _) in zip(written, some, strict=True):
+            starts.append(at + len(label) + len(": "))
+            at += len(line)
+        found: list[list[Span]] = [[] for _ in some]
+        for span in read("".join(written)):
+            number = bisect_right(starts, span.end - 1) - 1
+            start = max(0, span.start - starts[number])
+            end = min(len(some[number][1]), span.end - starts[number])
+            if number >= 0 and start < end and span.confidence >= DROP_BELOW:
+                found[number].append(moved(span, start, end))
+        yield from found
+
+
+def _span(
+    start: int, end: int, category: Category, label: str, reason: Reason, sure: float = 0.8
+) -> Span:
+    return made_by(NAME)(start, end, category, label, reason, NAME, sure)
