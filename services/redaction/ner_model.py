@@ -19,6 +19,7 @@ from typing import Any
 
 from services.redaction.detectors.plugged import KINDS, Kind
 from services.redaction.detectors.scoring.uncased import uncased_stretches
+from services.redaction.domain.overlap import DROP_BELOW, moved
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.domain.errors import Invalid
@@ -26,8 +27,11 @@ from shared.domain.errors import Invalid
 SETTING = "LOCKGATE_NER_MODEL"
 NAME = "ner-model"
 _REASONS = {Category.PERSON: Reason.THIRD_PARTY, Category.PLACE: Reason.QUASI_ID}
+_VAGUE = frozenset((Category.PLACE, Category.EVENT, Category.TRAIT))
+_FREE = re.compile(rb"\x00+")
+_WORDS = re.compile(r"\w.*\w", re.DOTALL)
 _LEAST = 0.5  # of the model's score
-_MOST = 0.85  # a finding is never surer than the register's own, which keeps its label
+_MOST = 0.85  # as the small model's findings at most
 _PIECE = 500  # characters, each at most one of the 512 tokens that such a model reads
 _SHARED = 80  # so that a name on a seam is whole in one piece
 _POSITION = re.compile(r"^[BIESLU]-")
@@ -47,17 +51,24 @@ class NerModel:
         return self.follow(text, register, ())
 
     def follow(self, text: str, register: Register, found: Iterable[Span]) -> list[Span]:
-        """The same, but for words that the register has claimed."""
+        """The same, but for what the register holds, and no place where more may be at stake.
+
+        A recipient may be allowed to read a place, so none replaces a person or an address.
+        """
         del register
-        held = bytearray(len(text))
+        taken = {category: bytearray(len(text)) for category in _REASONS}
         for span in found:
-            if span.entry:
-                held[span.start : span.end] = b"\x01" * (span.end - span.start)
+            mark = b"\x01" * (span.end - span.start)
+            if span.detector == "register" and span.confidence >= DROP_BELOW:
+                taken[Category.PERSON][span.start : span.end] = mark
+            if span.confidence >= DROP_BELOW and span.category not in _VAGUE:
+                taken[Category.PLACE][span.start : span.end] = mark
         return [
-            span
+            moved(span, *words.span())
             for start, end in _pieces(text)
             for span in self._spans(text[start:end], start)
-            if held.find(0, span.start, span.end) >= 0
+            for free in _FREE.finditer(taken[span.category], span.start, span.end)
+            if (words := _WORDS.search(text, *free.span()))
         ]
 
     def _spans(self, piece: str, at: int) -> Iterator[Span]:

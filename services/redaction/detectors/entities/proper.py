@@ -48,6 +48,7 @@ from services.redaction.detectors.entities.speakers import greeted, speakers
 from services.redaction.detectors.entities.streets import addresses
 from services.redaction.detectors.entities.traits import traits
 from services.redaction.detectors.scoring.allow_list import public_ranges
+from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.tables.nations import COUNTRIES, PEOPLES
@@ -166,6 +167,7 @@ class ProperNameDetector:
         state.named = [*said, *(s for s in (*spans, *whole, *shown) if _names_person(s))]
         heard(text, memory, state.named)
         spans += [*said, *whole, *state.apply(_SECOND_LOOK), *shown]
+        spans = without_false_names(text, spans)
         if written is text:
             return spans
         return [s for s in spans if not _GENE.fullmatch(written, s.start, s.end)]

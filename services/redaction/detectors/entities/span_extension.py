@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator
 from services.redaction.detectors.entities.linked import CAPITAL, PEOPLE
 from services.redaction.detectors.entities.name_shape import OPENERS, whole
 from services.redaction.detectors.entities.runs import LINKING, NAME
+from services.redaction.detectors.entities.small_surnames import small_surnames
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import VERBS, before, opens_sentence
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
@@ -24,11 +25,12 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.overlap import moved
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Reason, Span, stamped
 
 _LINE_END = re.compile(
     rf"\.?[ \t]{{0,2}}\n[ \t>]{{0,4}}((?:(?:{'|'.join(sorted(p for p in PARTICLES if len(p) > 1))}) ){{0,2}})({CAPITAL}|[0158][a-z]{{2,}})(?![A-Za-z])"
 )
+_MAIL_HEADER = re.compile(r"(?:From|Sender|Sent|Reply-To|To|Cc|Bcc|Subject|Date)[\t:]")
 # what stands behind a name: "SOLANKI, Dhruv (Master)", "Deborah Lanyon KC"
 _TITLE_LAST = re.compile(rf" (?:\((?:{cues.TITLE_AS_WRITTEN}|Master|Mstr)\.?\)|[KQ]C(?![\w]))")
 # what a ward calls a child who has no first name yet: "Twin 2 Hart"
@@ -57,7 +59,8 @@ def completed(text: str, spans: Iterable[Span]) -> Iterator[Span]:
     """Each span with what belongs to it."""
     meant = mended(text)
     public = public_ranges(meant)
-    for found in spans:
+    given = list(spans)
+    for found in (*given, *stamped("small_surnames", small_surnames(text, given))):
         stranger = found.category in PEOPLE and found.detector != "register"
         span = whole(meant, found, public) if stranger else found
         start, end, category = span[:3]
@@ -289,7 +292,7 @@ def _whole_place(text: str, span: Span) -> Span:
 
 def _longer(text: str, span: Span) -> Span:
     after = _LINE_END.match(text, span.end)
-    if after is None:
+    if after is None or _MAIL_HEADER.match(text, after.start(2)):
         return span
     last = text[span.start : span.end].rsplit(maxsplit=1)[-1].rstrip(".").lower()
     if len(last) == 1 or last in PARTICLES or after.group(1) or _wrapped(text, span, after):

@@ -33,6 +33,7 @@ from services.redaction.detectors.model.word_classes import AGENCY_WORDS, TELLIN
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.context import ARTICLES, before, judge, opens_sentence
+from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
@@ -119,7 +120,7 @@ class LearnedDetector:
         cells = {span.end + 1 for span in found if span.entry and text.startswith("\t", span.end)}
         return [
             span
-            for span in spans
+            for span in without_false_names(text, spans)
             if not (span.start in cells and _is_entered(text, span)) and not _is_word(text, span)
         ]
 

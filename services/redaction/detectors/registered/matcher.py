@@ -16,6 +16,7 @@ from itertools import accumulate, chain
 import ahocorasick
 
 from services.redaction.detectors.entities.lettered import is_door, lone_letters
+from services.redaction.detectors.registered.acronyms import without_acronyms
 from services.redaction.detectors.registered.beside import Beside
 from services.redaction.detectors.registered.index import (
     Forms,
@@ -106,7 +107,8 @@ class Roster:
             hits = list(_unsaid(text, hits))
             merged = (hit for hit in merge(text, low, hits) if hit.confidence > _IF_BESIDE)
             mentions = (self.beside.taken_in(text, hit) for hit in merged)
-            spans = [self.naming.span(text, hit) for hit in mentions]
+            named = (self.naming.span(text, hit) for hit in mentions)
+            spans = list(without_acronyms(text, named, self.automaton, self.initials))
         spans.extend(self.numbers.find(text))
         return spans
 

@@ -454,7 +454,7 @@ ACRONYMS = words(
 )
 
 
-def _is_somebody(text: str, start: int, end: int) -> bool:
+def is_somebody(text: str, start: int, end: int) -> bool:
     """Whether an abbreviation is initials here: "CLIENT OH", "PS + 2 kids", "spoke to FA alone"."""
     if _CLIENT.search(text, max(0, start - 9), start) or _WITH_CHILDREN.match(text, end):
         return True
@@ -475,11 +475,11 @@ def initials(text: str, known: Container[str]) -> Iterator[tuple[int, int, str, 
         if dotted:
             marked = "." in written or "-" in written
             yield found.start(), found.end(), letters, 0.6 if marked else 0.35  # "FW: K M"
-        elif written not in ACRONYMS or _is_somebody(text, *found.span()):
+        elif written not in ACRONYMS or is_somebody(text, *found.span()):
             previous, apart = before(text, found.start())
             marks, then = after(text, found.end())
             capitals = previous.isalpha() and previous.isupper() and apart == " "
-            capitals = capitals and not _is_somebody(text, *found.span())
+            capitals = capitals and not is_somebody(text, *found.span())
             if previous.lower() in _DETERMINERS or capitals or _shouted(marks, then):
                 continue
             person = then.lower() in VERBS or previous.lower() in BEFORE_PERSON

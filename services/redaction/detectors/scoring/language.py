@@ -55,7 +55,7 @@ def foreign_sentences(text: str) -> list[tuple[int, int]]:
     return foreign
 
 
-def _verdict(sentence: str) -> _Verdict | None:
+def _verdict(sentence: str) -> _Verdict | None:  # noqa: PLR0911 - one line a reading
     """What the words in small letters say of the language; None where there are none."""
     if " " not in sentence:
         return None

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from services.redaction.detectors.scoring.chat_style import unkempt
 
 _CELL = re.compile(r"[^\n\t|]+")
-_SENTENCE = re.compile(r"\S.*?(?:[.!?]+(?=\s|$)|$)")
+_SENTENCE = re.compile(r"\S.*?(?:[.!?](?=\s|$)|$)")
 _SMALL = re.compile(r"(?<![\w@./'-])[a-z]{2,}(?![\w@/]|\.\w)")
 _CAPITAL = re.compile(r"(?<![\w'])[A-Z][a-z]")
 _ENDS = (".", "!", "?", ":")

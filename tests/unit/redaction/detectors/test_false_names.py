@@ -1,0 +1,122 @@
+"""What names nobody stays: placeholders, acronyms, form words and the words of other languages."""
+
+import json
+
+import pytest
+
+from services.redaction.detection import detection
+from services.redaction.detectors.scoring.language import language_warnings
+from services.redaction.domain.register import load_register
+from services.redaction.readers.warnings import WARNINGS
+
+PEOPLE = {"Mother": "Sarah Okafor", "Father": "Edward Marsh", "Aunt": "Clare Flynn"}
+REGISTER = load_register(
+    json.dumps(
+        {
+            "entries": [
+                {"label": label, "kind": "person", "names": [name], "dob": f"199{n}-02-17"}
+                for n, (label, name) in enumerate(PEOPLE.items())
+            ]
+        }
+    )
+)
+
+
+def found(text):
+    """What is proposed, as words and label."""
+    return {text[span.start : span.end]: span.label for span in detection()(text, REGISTER)}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Date of birth\nDD MM YYYY",
+        "Date signed (dd/mm/yyyy)",
+        "Reason for recall\n{{recall_type_details}}\nlast_recorded_address",
+        "The visit was made by Her Majesty’s Inspectors.",
+        "Textphone available on request.",
+        "The team handles SARs under the Act.",
+        "She was taken to the ED by ambulance.",
+    ],
+)
+def test_what_names_nobody_stays(text):
+    """Placeholders, forms of address and acronyms are not proposed."""
+    assert found(text) == {}
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("See notes_on_sarah for more.", "sarah"),
+        ("His Majesty met Tendai Moyo.", "Tendai Moyo"),
+        ("Sidebottom said that he was out.", "Sidebottom"),
+    ],
+)
+def test_a_name_of_the_same_shape_goes(text, name):
+    """A field, a form of address or a compound does not shelter a name."""
+    assert any(name in value for value in found(text))
+
+
+@pytest.mark.parametrize("text", ["She attended ED last night.", "He was tested for CF today."])
+def test_an_acronym_that_is_a_name_too_gets_no_relatives_label(text):
+    """It may be the person, so it goes, under a label that does not say what they are called."""
+    assert list(found(text).values()) == ["Word"]
+
+
+def test_capitals_that_act_are_the_person():
+    """Where the sentence makes the letters somebody, they keep the label."""
+    assert found("Later ED said so. CF was out.") == {"ED": "Father", "CF": "Aunt"}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Annwyl rieni,\n\nBydd yr ysgol ar gau yfory oherwydd y tywydd. Diolch am eich amynedd.",
+        "Dziecko nie przyszło dzisiaj do szkoły, bo było chore. Proszę o kontakt.",
+        "Copilul nu a venit astăzi la școală pentru că este bolnav.",
+        "Ребёнок сегодня не пришёл в школу из-за болезни.",
+    ],
+    ids=["welsh", "polish", "romanian", "russian"],
+)
+def test_another_language_keeps_its_words_and_is_flagged(text):
+    """A letter that names nobody has no proposal, and a warning that has a sentence."""
+    assert found(text) == {}
+    (warning,) = language_warnings(text)
+    assert "not in English" in WARNINGS[warning]
+
+
+def test_welsh_loses_register_values_identifiers_and_names():
+    """Those go, and no word beside them."""
+    text = (
+        "Ganwyd Sarah ar 17 Chwefror 1990 ac mae hi'n byw gyda Rhys ap Pritchard ers hynny. "
+        "Mae ei rhif wedi newid i 01248 712345 erbyn hyn.\nmae bethan probert wedi symud hefyd"
+    )
+    assert set(found(text)) == {
+        "Sarah", "17 Chwefror 1990", "Rhys ap Pritchard", "01248 712345", "bethan probert",
+    }  # fmt: skip
+
+
+def test_english_beside_welsh_is_read_as_english():
+    """A sentence's language is its own: a Welsh word is a name in the English one."""
+    assert "Mae" in found("Mae eich plentyn yn absennol heddiw. The school rang Mae about it.")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The child was seen at home and appeared well.",
+        "Attendees zofia nowak li wei bilal hussain tendai moyo",
+        "Families okonkwo, adeyemi, ng, kowalski, dhaliwal, pickersgill",
+        "hi mae okonkwo",
+        "wot u doin 2nite cba goin skool tmoz lol",
+        "Given paracetamol, salbutamol and amoxicillin as prescribed.",
+    ],
+)
+def test_names_and_hurried_english_are_no_other_language(text):
+    """Unknown words alone do not switch the search for names off."""
+    assert language_warnings(text) == ()
+
+
+def test_a_script_without_capitals_is_flagged():
+    """Nothing tells a name from a word there, so a person must look."""
+    assert language_warnings("لم يحضر الطفل إلى المدرسة اليوم بسبب المرض") == ("not-english",)
