@@ -4,7 +4,8 @@
 #   docker build -f deploy/container/Dockerfile --target proxy -t lockgate-proxy .
 #   docker build -f deploy/container/Dockerfile --target mail -t lockgate-mail .
 #
-# BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans.
+# BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans;
+# libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
 ARG BASE_IMAGE=debian:trixie-slim
 
 FROM ${BASE_IMAGE} AS python

@@ -22,7 +22,7 @@ from shared.adapters.sandbox_isolation import (
     die_with_caller,
     restrict,
 )
-from shared.ports.program import ProgramRefusal, ProgramStopped
+from shared.ports.program import SCRATCH, ProgramRefusal, ProgramStopped
 from shared.ports.sandbox import Frame
 
 _BLOCK = 1 << 16
@@ -173,7 +173,7 @@ def main(fd: int, lifeline: int, root: str) -> int:
     start = json.loads(channel.receive())
     limits = start["limits"]
     code = (f"{root}/shared", f"{root}/services", *start["code"])
-    allowance = Allowance(limits["cpu"], limits["memory"], limits["file"], code)
+    allowance = Allowance(limits["cpu"], limits["memory"], limits["file"], code, start["scratch"])
     try:
         die_with_caller(lifeline)
         report = restrict(allowance)
@@ -181,6 +181,8 @@ def main(fd: int, lifeline: int, root: str) -> int:
         step = str(error) if isinstance(error, IsolationFailed) else "limits"
         channel.send(wire.UNAVAILABLE, step.encode("ascii", "replace"))
         return 1
+    if allowance.scratch and report["landlock"]:
+        os.environ[SCRATCH] = allowance.scratch
     peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
     channel.send(wire.HELLO, json.dumps({**report, wire.PEAK: peak}).encode())
     _run(channel, start)

@@ -15,11 +15,12 @@ import signal
 import socket
 import struct
 import sys
+import time
 from collections import Counter
 from contextlib import suppress
 from typing import Any
 
-from shared.adapters import sandbox_child
+from shared.adapters import sandbox_child, sandbox_scratch
 
 COPY, END = b"C", b"E"
 PID = struct.Struct(">i")
@@ -34,6 +35,7 @@ _NEVER = ("numpy",)
 """Optional to libraries that programs use, and loaded wherever it is installed: half the time that
 loading all of them takes, and code that no program has a use for."""
 _STANDARD = 2
+_DYING_SECONDS = 0.2  # for a killed caller to let go of its locks, and its copies to end
 
 
 def main(fd: int, root: str) -> int:
@@ -41,6 +43,14 @@ def main(fd: int, root: str) -> int:
     control = socket.socket(fileno=fd)
     modules: dict[str, Any] = sys.modules
     modules.update(dict.fromkeys(_NEVER))  # importing one says that it is not installed
+    try:
+        return _serve(control, root)
+    finally:
+        time.sleep(_DYING_SECONDS)
+        sandbox_scratch.sweep()
+
+
+def _serve(control: socket.socket, root: str) -> int:
     runs: Counter[str] = Counter()
     while True:
         request, given, _, _ = socket.recv_fds(control, MOST, 2)

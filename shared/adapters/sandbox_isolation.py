@@ -32,18 +32,26 @@ _PROCESSES = 32
 
 _SYSTEM = ("/usr", "/bin", "/lib", "/lib32", "/lib64", "/opt")
 _SYSTEM_FILES = ("/etc/ld.so.cache", "/etc/fonts", "/dev/null", "/dev/zero", "/dev/urandom")
+_CONVERTER_FILES = (
+    "/etc/libreoffice", "/var/lib/libreoffice", "/var/spool/libreoffice", "/var/cache/fontconfig",
+)  # fmt: skip
+"""The parts of Debian's LibreOffice outside /usr; readable in a run with a scratch folder."""
 # Found out once, by the process that copies are made of.
 _LIBRARIES = sorted({sys.prefix, sys.base_prefix, *sysconfig.get_paths().values()})
 
 
 @dataclass(frozen=True, slots=True)
 class Allowance:
-    """What the process may use, and the folders that hold the project's code."""
+    """What the process may use, and the folders that hold the project's code.
+
+    ``scratch`` is a folder that it may write to; it is granted only where Landlock stands.
+    """
 
     cpu_seconds: int
     memory_bytes: int
     file_bytes: int
     code: tuple[str, ...]
+    scratch: str = ""
 
 
 class IsolationFailed(Exception):
@@ -71,8 +79,9 @@ def restrict(allowance: Allowance) -> dict[str, int | bool]:
     network_namespace = _own_namespaces(libc)
     _drop_capabilities(libc)
     try:
-        landlock = sandbox_landlock.restrict(_readable(allowance.code), _SYSTEM)
-        sandbox_seccomp.install()
+        readable = _readable(allowance.code) + list(_CONVERTER_FILES if allowance.scratch else ())
+        landlock = sandbox_landlock.restrict(readable, _SYSTEM, allowance.scratch)
+        sandbox_seccomp.install(scratch=bool(allowance.scratch and landlock))
     except (OSError, KeyError) as error:
         raise IsolationFailed("seccomp-or-landlock") from error
     if not _sockets_are_gone(libc):

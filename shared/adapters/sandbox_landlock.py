@@ -1,7 +1,8 @@
 """Landlock through ctypes: after this, files outside a short list do not open.
 
 Only reading is ever granted, and executing below the system folders (for an OCR engine); there is
-no writable place at all, so no text of a document can be left behind on a disk.
+no writable place, so no text of a document can be left behind on a disk. The one exception is the
+scratch folder in memory of a run that asks for it.
 """
 
 from __future__ import annotations
@@ -19,6 +20,8 @@ _RULE_PATH_BENEATH = 1
 _EXECUTE, _READ_FILE, _READ_DIR = 1 << 0, 1 << 2, 1 << 3
 _ALL_FS_V1 = (1 << 13) - 1
 _REFER, _TRUNCATE, _IOCTL_DEV = 1 << 13, 1 << 14, 1 << 15
+_WRITE_FILE, _REMOVE_DIR, _REMOVE_FILE, _MAKE_DIR, _MAKE_REG = (1 << n for n in (1, 4, 5, 7, 8))
+_CHANGE = _WRITE_FILE | _REMOVE_DIR | _REMOVE_FILE | _MAKE_DIR | _MAKE_REG | _REFER | _TRUNCATE
 _ALL_NET = 0b11
 _ALL_SCOPES = 0b11
 
@@ -88,7 +91,7 @@ def _allow(ruleset: int, path: str, access: int) -> None:
         os.close(fd)
 
 
-def restrict(readable: Iterable[str], executable: Iterable[str]) -> int:
+def restrict(readable: Iterable[str], executable: Iterable[str], scratch: str = "") -> int:
     """Confine this process to the given paths for ever; answers the version, 0 when unsupported.
 
     Raises OSError when the kernel has Landlock and refuses the rules. Needs no_new_privs.
@@ -103,6 +106,8 @@ def restrict(readable: Iterable[str], executable: Iterable[str]) -> int:
             _allow(ruleset, path, _READ_FILE | _READ_DIR)
         for path in executable:
             _allow(ruleset, path, _READ_FILE | _READ_DIR | _EXECUTE)
+        if scratch:
+            _allow(ruleset, scratch, (_READ_FILE | _READ_DIR | _CHANGE) & attr.handled_access_fs)
         _call(_RESTRICT_SELF, ctypes.c_int(ruleset), ctypes.c_uint32(0))
     finally:
         os.close(ruleset)

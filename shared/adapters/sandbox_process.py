@@ -27,6 +27,7 @@ from typing import Any
 
 from shared.adapters import sandbox_fork_server, sandbox_landlock, sandbox_seccomp
 from shared.adapters import sandbox_wire as wire
+from shared.adapters.sandbox_scratch import Scratch
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.refusals import refusal_message
 from shared.ports.sandbox import Frame, Limits
@@ -41,6 +42,7 @@ _START = (
 _ENVIRONMENT = {"LANG": "C.UTF-8", "PATH": "/usr/local/bin:/usr/bin:/bin"}
 _MEMORY_SHARE = 0.6
 _GRACE_SECONDS = 2.0
+_WATCH_SECONDS = 0.1  # between two looks at a scratch folder
 _TOLD_TO_END = frozenset({signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGQUIT})
 """Signals that nothing in a copy can cause: the walls let it send none, and no limit does."""
 
@@ -233,6 +235,7 @@ class _Child:
         self._ended = self._reaped = False
         self._status = 0
         self._first_peak_bytes = self._peak_bytes = 0
+        self._scratch: Scratch | None = None
         self._socket, theirs = socket.socketpair()
         lifeline, self._lifeline = os.pipe()
         try:
@@ -268,12 +271,16 @@ class _Child:
             "memory": self._limits.memory_bytes,
             "file": self._limits.file_bytes,
         }
+        if self._limits.scratch_bytes:
+            with suppress(OSError):  # the program finds that it has none, and says so
+                self._scratch = Scratch()
         order = {
             "program": program,
             "request": dict(request),
             "size": self._source.size,
             "limits": limits,
             "code": list(self._code_folders),
+            "scratch": str(self._scratch.path) if self._scratch else "",
         }
         self._send(json.dumps(order).encode())
         tag, payload = self._receive() or (wire.UNAVAILABLE, b"no-answer")
@@ -292,6 +299,8 @@ class _Child:
         self._socket.close()
         os.close(self._lifeline)
         self._ended = True
+        if self._scratch:
+            self._scratch.remove()
 
     def _serve(self, payload: bytes) -> None:
         if len(payload) != wire.READ.size:
@@ -346,7 +355,21 @@ class _Child:
             data += piece
         return bytes(data)
 
+    def _watch(self, scratch: Scratch) -> None:
+        """Wait for the program's next word, and refuse the file if it fills its scratch folder."""
+        waiting = select.poll()
+        waiting.register(self._socket, select.POLLIN)
+        ready = False
+        while not ready and self._left > 0:
+            began = time.monotonic()
+            ready = bool(waiting.poll(_WATCH_SECONDS * 1000))
+            if scratch.exceeds(self._limits.scratch_bytes):
+                raise refusal("sandbox-memory")
+            self._left -= time.monotonic() - began
+
     def _some(self, most: int) -> bytes:
+        if self._scratch:
+            self._watch(self._scratch)
         if self._left <= 0:
             raise refusal("sandbox-timeout")
         began = time.monotonic()

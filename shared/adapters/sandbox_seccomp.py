@@ -156,6 +156,12 @@ _DENIED: dict[str, tuple[int, int]] = {
 }
 """Call to its numbers on x86-64 and aarch64; -1 where the machine does not have it."""
 
+_FOR_SCRATCH = frozenset(
+    ("rename", "renameat", "renameat2", "unlink", "unlinkat", "mkdir", "mkdirat", "rmdir")
+)
+"""Left to Landlock in a run with a scratch folder, as is opening to write. Every version of it
+governs these; O_TRUNC, modes, owners and times it does not, so they stay denied."""
+
 _MACHINES = {"x86_64": (0, 0xC000003E), "aarch64": (1, 0xC00000B7)}
 
 _CLONE, _CLONE3 = (56, 220), (435, 435)
@@ -219,7 +225,7 @@ def _only_self(number: int, allowed: tuple[int, ...]) -> list[_Rule]:
     return [(_JEQ, 0, 2 + len(passes), number), (_LOAD, 0, 0, _ARGS), *passes, _deny()]
 
 
-def rules(machine: str, pid: int) -> list[_Rule]:
+def rules(machine: str, pid: int, *, scratch: bool = False) -> list[_Rule]:
     """The filter for one kind of machine. Raises KeyError for a machine it does not know."""
     column, arch = _MACHINES[machine]
     program: list[_Rule] = [
@@ -230,13 +236,15 @@ def rules(machine: str, pid: int) -> list[_Rule]:
     ]
     if machine == "x86_64":
         program += [(_JGE, 0, 1, _X32_BIT), _deny()]
-    for numbers in _DENIED.values():
-        program += _refuse(numbers[column])
+    for name, numbers in _DENIED.items():
+        if not (scratch and name in _FOR_SCRATCH):
+            program += _refuse(numbers[column])
+    writing = os.O_TRUNC if scratch else _WRITE_FLAGS
     program += _refuse(_CLONE3[column], errno.ENOSYS)
     program += _refuse(_OPENAT2[column], errno.ENOSYS)
     program += _refuse_flags(_CLONE[column], 0, _NEW_NAMESPACES)
-    program += _refuse_flags(_OPEN[column], 1, _WRITE_FLAGS)
-    program += _refuse_flags(_OPENAT[column], 2, _WRITE_FLAGS)
+    program += _refuse_flags(_OPEN[column], 1, writing)
+    program += _refuse_flags(_OPENAT[column], 2, writing)
     program += _refuse_values(_IOCTL[column], 1, (_TIOCSTI, _TIOCLINUX))
     program += _only_self(_TGKILL[column], (pid,))
     program += _only_self(_PRLIMIT[column], (0, pid))
@@ -248,14 +256,13 @@ def supported() -> bool:
     return platform.machine() in _MACHINES
 
 
-def install() -> None:
+def install(*, scratch: bool = False) -> None:
     """Put the filter on this process for ever. Raises OSError or KeyError when it cannot.
 
     Needs no_new_privs.
     """
-    encoded = b"".join(
-        struct.pack("=HBBI", *rule) for rule in rules(platform.machine(), os.getpid())
-    )
+    chosen = rules(platform.machine(), os.getpid(), scratch=scratch)
+    encoded = b"".join(struct.pack("=HBBI", *rule) for rule in chosen)
     buffer = ctypes.create_string_buffer(encoded, len(encoded))
     program = _Program(len(encoded) // 8, ctypes.cast(buffer, ctypes.c_void_p))
     libc = ctypes.CDLL(None, use_errno=True)

@@ -10,11 +10,14 @@ import re
 import struct
 from collections.abc import Collection
 
+from shared.domain.delimited import TOLD, delimiter_of
 from shared.domain.ziptable import BadZip, ReadAt, read_table
 
-READABLE = frozenset(
-    ("pdf", "docx", "xlsx", "csv", "eml", "msg", "txt", "html", "png", "jpeg", "tiff", "zip")
-)
+CONVERTED = frozenset(("doc", "rtf", "odt", "xls", "xlsb", "ods", "ppt", "odp"))
+"""Read once LibreOffice has made docx, xlsx or pptx of them."""
+PICTURES = frozenset(("png", "jpeg", "tiff", "gif", "webp", "heic"))
+_DOCUMENTS = ("pdf", "docx", "xlsx", "pptx", "csv", "eml", "msg", "winmail", "txt", "html", "zip")
+READABLE = frozenset((*_DOCUMENTS, *PICTURES, *CONVERTED))
 
 _HEAD = 16 << 10
 _SAMPLE = 64 << 10
@@ -27,14 +30,13 @@ _MAGIC: tuple[tuple[bytes, str], ...] = (
     (b"MM\x00*", "tiff"),
     (b"II+\x00", "tiff"),
     (b"MM\x00+", "tiff"),
-    (b"GIF8", "gif"),
-    (b"BM", "bmp"),
+    (b"GIF87a", "gif"),
+    (b"GIF89a", "gif"),
     (b"{\\rtf", "rtf"),
     (b"\x78\x9f\x3e\x22", "winmail"),
     (b"7z\xbc\xaf\x27\x1c", "7z"),
     (b"Rar!\x1a\x07", "rar"),
     (b"\x1f\x8b", "gzip"),
-    (b"BZh", "bzip2"),
     (b"\xfd7zXZ\x00", "xz"),
     (b"!BDN", "pst"),
     (b"%!PS", "postscript"),
@@ -46,9 +48,20 @@ _MAGIC: tuple[tuple[bytes, str], ...] = (
     (b"\x00asm", "executable"),
     (b"#!", "executable"),
     (b"L\x00\x00\x00\x01\x14\x02\x00", "executable"),
+)
+_LETTERS: tuple[tuple[bytes, str], ...] = (
+    (b"BM", "bmp"),
+    (b"BZh", "bzip2"),
     (b"MSCF", "cabinet"),
     (b"ITSF", "executable"),
+    (b"RIFF", "video"),
 )
+"""Marks that a text may begin with as well ("BMI 17"): they count only for what is not text."""
+_HEIF_BRANDS = frozenset((b"heic", b"heix", b"heim", b"heis", b"hevc", b"mif1", b"msf1"))
+_OPENDOCUMENT = re.compile(
+    rb"application/vnd\.oasis\.opendocument\.(text|spreadsheet|presentation)"
+)
+_OPENDOCUMENT_TYPES = {b"text": "odt", b"spreadsheet": "ods", b"presentation": "odp"}
 _CFB = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _DOS_HEADER = 0x40
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
@@ -69,7 +82,7 @@ _SVG = re.compile(
     r"\A\s*(?:<\?xml[^>]*>|<!--.*?-->|<!doctype[^>]*>|\s)*<svg\b", re.IGNORECASE | re.DOTALL
 )
 _SCRIPT = re.compile(r"\A\s*(?:@echo\s+off|<\?php|<%@|<script\b|<job\b|<hta:)", re.IGNORECASE)
-CSV_TOLD = re.compile(r"\Asep=([,;\t|])\r?\n")
+CSV_TOLD = TOLD
 """The line in front of delimited text that names its delimiter and is no record."""
 _CONTROL = frozenset(range(32)) - {7, 8, 9, 10, 12, 13, 27}
 _MAX_CONTROL_SHARE = 0.002
@@ -86,11 +99,11 @@ def identify(size: int, read_at: ReadAt, hint: str = "") -> str:
     if head.startswith(_ZIP):
         return _zip_type(size, read_at)
     if head.startswith(_CFB):
-        return _compound_type(cfb_names(size, read_at))
+        return _compound_kind(size, read_at)
     if _is_windows_program(head, size, read_at):
         return "executable"
     sample = read_at(0, min(_SAMPLE, size))
-    return _by_magic(head) or _text_type(sample, hint) or _late_pdf(head) or "unknown"
+    return _by_magic(head) or _text_type(sample, hint) or _by_letters(head) or "unknown"
 
 
 def _by_magic(head: bytes) -> str:
@@ -98,10 +111,12 @@ def _by_magic(head: bytes) -> str:
         if head.startswith(magic):
             return name
     if head[4:8] == b"ftyp":
-        return "heic" if head[8:12] in {b"heic", b"heix", b"mif1", b"heim"} else "video"
-    if head[:4] == b"RIFF":
-        return "webp" if head[8:12] == b"WEBP" else "video"
-    return ""
+        return "heic" if head[8:12] in _HEIF_BRANDS else "video"
+    return "webp" if head[:4] == b"RIFF" and head[8:12] == b"WEBP" else ""
+
+
+def _by_letters(head: bytes) -> str:
+    return next((name for mark, name in _LETTERS if head.startswith(mark)), _late_pdf(head))
 
 
 def _late_pdf(head: bytes) -> str:
@@ -121,13 +136,21 @@ def _zip_type(size: int, read_at: ReadAt) -> str:
         names = {entry.untrusted_name for entry in read_table(size, read_at)}
     except BadZip:
         return "zip"
-    return office_type(names)
+    kind = office_type(names)
+    if kind != "opendocument":
+        return kind
+    told = _OPENDOCUMENT.search(read_at(0, 256))  # the first member, by the standard, not packed
+    if told:
+        return _OPENDOCUMENT_TYPES[told[1]]
+    return "odt" if "content.xml" in names else kind  # packed anew; LibreOffice will tell
 
 
 def office_type(names: Collection[str]) -> str:
     """Which office format a ZIP with these entry names is, or plain ``zip``."""
     lowered = {name.replace("\\", "/").lower() for name in names}
     if "[content_types].xml" in lowered and "_rels/.rels" in lowered:
+        if "xl/workbook.bin" in lowered:
+            return "xlsb"
         for folder, name in (("word/", "docx"), ("xl/", "xlsx"), ("ppt/", "pptx")):
             if any(entry.startswith(folder) for entry in lowered):
                 return name
@@ -137,6 +160,19 @@ def office_type(names: Collection[str]) -> str:
     if "meta-inf/manifest.mf" in lowered or "androidmanifest.xml" in lowered:
         return "executable"
     return "zip"
+
+
+def _compound_kind(size: int, read_at: ReadAt) -> str:
+    """By the streams at the top: a letter with a message embedded in it is still a letter."""
+    entries = _cfb_entries(size, read_at)
+    top: dict[int, str] = {}
+    waiting = [int.from_bytes(root[76:80], "little") for root in entries[:1]]
+    while waiting:
+        if (at := waiting.pop()) < len(entries) and at not in top:
+            top[at] = _cfb_name(entries[at], 0)
+            waiting += struct.unpack_from("<2L", entries[at], 68)
+    kind = _compound_type(top.values())
+    return _compound_type(cfb_names(size, read_at)) if kind == "compound" else kind
 
 
 def _compound_type(names: Collection[str]) -> str:
@@ -158,22 +194,30 @@ def _compound_type(names: Collection[str]) -> str:
 
 def cfb_names(size: int, read_at: ReadAt, most: int = 4096) -> tuple[str, ...]:
     """Names of the first ``most`` directory entries of an OLE compound file; empty if unsound."""
+    return tuple(filter(None, (_cfb_name(one, 0) for one in _cfb_entries(size, read_at, most))))
+
+
+def _cfb_entries(size: int, read_at: ReadAt, most: int = 4096) -> list[bytes]:
     header = read_at(0, 512)
     if len(header) < 512 or not header.startswith(_CFB):  # noqa: PLR2004 - header size
-        return ()
+        return []
     shift, first = struct.unpack_from("<H", header, 30)[0], struct.unpack_from("<L", header, 48)[0]
     if shift not in {9, 12}:
-        return ()
+        return []
     sector = 1 << shift
     fat = struct.unpack_from("<109L", header, 76)
-    names: list[str] = []
+    more = int.from_bytes(header[68:72], "little")  # the table's further sectors, beyond 7 MB
+    while len(fat) * sector // 4 * sector < size and (more + 2) * sector <= size:
+        *further, more = struct.unpack(f"<{sector // 4}L", read_at((more + 1) * sector, sector))
+        fat += tuple(further)
+    entries: list[bytes] = []
     seen: set[int] = set()
-    while first < 0xFFFFFFFA and first not in seen and len(names) < most:  # noqa: PLR2004 - end mark
+    while first < 0xFFFFFFFA and first not in seen and len(entries) < most:  # noqa: PLR2004 - end
         seen.add(first)
         block = read_at((first + 1) * sector, sector)
-        names += [name for at in range(0, len(block) - 127, 128) if (name := _cfb_name(block, at))]
+        entries += [block[at : at + 128] for at in range(0, len(block) - 127, 128)]
         first = _next_sector(first, fat, sector, size, read_at)
-    return tuple(names)
+    return entries
 
 
 def _next_sector(
@@ -236,7 +280,7 @@ def _text_type(sample: bytes, hint: str) -> str:
             return kind
     if _is_mail(text):
         return "eml"
-    return hint if hint in {"csv", "txt"} else "csv" if csv_delimiter(text) else "txt"
+    return hint if hint in {"csv", "txt"} else "csv" if csv_delimiter(text, records=2) else "txt"
 
 
 def _is_mail(text: str) -> bool:
@@ -254,39 +298,5 @@ def _is_mail(text: str) -> bool:
 
 
 def csv_delimiter(text: str, records: int = 3) -> str:
-    """The delimiter of delimited text (comma, semicolon, tab or bar), or empty.
-
-    Delimited means: at least ``records`` records with the same number of fields, two or more, in
-    nearly all of the first hundred, quoted fields respected. Two fields parted by comma and space
-    are prose. A first line such as ``sep=;`` tells Excel and settles it.
-    """
-    if told := CSV_TOLD.match(text):
-        return told[1]
-    for delimiter in ",;\t|":
-        widths = _widths(text, delimiter)
-        if len(widths) < records or widths[0] < 2:  # noqa: PLR2004
-            continue
-        if widths[0] == 2 and f"{delimiter} " in text:  # noqa: PLR2004
-            continue
-        if sum(width == widths[0] for width in widths) >= 0.9 * len(widths):
-            return delimiter
-    return ""
-
-
-def _widths(text: str, delimiter: str) -> list[int]:
-    widths: list[int] = []
-    fields, quoted, empty = 1, False, True
-    for char in text:
-        if char == '"':
-            quoted, empty = not quoted, False
-        elif char == "\n" and not quoted:
-            if not empty:
-                widths.append(fields)
-            fields, empty = 1, True
-            if len(widths) == 100:  # noqa: PLR2004 - enough to tell
-                return widths
-        elif char == delimiter and not quoted:
-            fields, empty = fields + 1, False
-        elif char not in "\r ":
-            empty = False
-    return widths if empty or quoted else [*widths, fields]
+    """The delimiter of delimited text of so many records or more, or empty."""
+    return delimiter_of(text, records)

@@ -17,16 +17,31 @@ REFUSALS = MappingProxyType(
         "file-damaged": "The file is damaged and cannot be read completely. Open it, save it "
         "again, and upload the new copy.",
         "file-encrypted": "The file is protected by a password or encryption. Remove the "
-        "protection and upload it again.",
+        "protection and upload it again. For an encrypted email, open it in your mail program and "
+        "save or forward it without encryption.",
         "file-bomb": "The file unpacks to far more than its size, or is built to exhaust the "
         "computer that opens it. Ask the sender for a plain copy.",
         "file-too-large": "The file holds more than can be checked in one piece. Split it into "
         "smaller files and upload those.",
+        "table-too-large": "The file holds more than 200,000 rows, 3 million cells or 20 million "
+        "characters. Split it into smaller files, or leave out rows and columns that the review "
+        "does not need.",
         "file-too-deep": "The file holds files inside files beyond the allowed depth. Take the "
         "inner files out and upload them separately.",
-        "file-type-unsupported": "This kind of file cannot be checked. Save it as PDF, Word "
-        "(docx), Excel (xlsx), CSV, email (eml or msg), text, HTML, PNG, JPEG, TIFF or ZIP, and "
-        "upload that.",
+        "file-type-unsupported": "This kind of file cannot be checked. Save it as PDF, Word, "
+        "Excel, PowerPoint, OpenDocument, CSV, email (eml or msg), text, HTML, PNG, JPEG, TIFF or "
+        "ZIP, and upload that.",
+        "file-not-converted": "LibreOffice could not convert the file. Open it, save it as docx, "
+        "xlsx, pptx or PDF, and upload the new copy.",
+        "libreoffice-unavailable": "This file needs LibreOffice, which is missing or does not "
+        "start. Ask the operator to install libreoffice-writer, libreoffice-calc and "
+        "libreoffice-impress, then send it again. Or save it as docx, xlsx or PDF.",
+        "libreoffice-unconfined": "This kind of file is read with LibreOffice, which is run only "
+        "on a machine with Landlock and with shared memory that it may write to. Tell the "
+        "operator, or save the file as docx, xlsx, pptx or PDF.",
+        "heic-unavailable": "HEIC pictures are read with libheif, which is not installed or has "
+        "no decoder for this one. Ask the operator to install libheif1, then send the file again. "
+        "Or save it as JPEG.",
         "file-winmail": "Outlook packed an email and its attached files into winmail.dat, which "
         "cannot be opened here. Ask the sender to send them again as HTML or plain text, not Rich "
         "Text, or as PDF, and upload what comes.",

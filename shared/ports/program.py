@@ -14,6 +14,9 @@ from shared.ports.sandbox import Frame
 
 Emit = Callable[[Frame], None]
 
+SCRATCH = "SANDBOX_SCRATCH"
+"""The environment variable that names the run's scratch folder; not set when it has none."""
+
 
 class ProgramSource(Protocol):
     """The untrusted file as a program sees it: random access, never whole in memory."""

@@ -19,7 +19,11 @@ Frame = dict[str, Any] | bytes
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """What one run may use. Sizes in bytes, times in seconds."""
+    """What one run may use. Sizes in bytes, times in seconds.
+
+    With ``scratch_bytes`` the run gets a folder in memory that it may write to, if the machine can
+    confine it to that folder (``shared.ports.program.SCRATCH``).
+    """
 
     wall_seconds: float = 300.0
     cpu_seconds: int = 240
@@ -27,6 +31,7 @@ class Limits:
     file_bytes: int = 64 << 20
     frame_bytes: int = 64 << 20
     total_bytes: int = 2 << 30
+    scratch_bytes: int = 0
 
 
 class Sandbox(Protocol):

@@ -13,6 +13,7 @@ import json
 import sys
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -26,7 +27,7 @@ from shared.ports.sandbox import Frame, Limits, Sandbox
 from shared.ports.source import BytesSource, Source
 from tests.fuzz import dies, lies
 from tests.fuzz.mutate import mutated
-from tests.fuzz.seeds import seeds
+from tests.fuzz.seeds import every_seed
 
 LIMITS = Limits(wall_seconds=300.0, cpu_seconds=20, memory_bytes=1536 << 20)
 AT_A_LIMIT = frozenset(("sandbox-timeout", "sandbox-memory", "sandbox-output"))
@@ -66,8 +67,8 @@ class _Limited(ProcessSandbox):
         self, program: str, request: Mapping[str, Any], source: Source, limits: Limits = LIMITS
     ) -> Iterator[Frame]:
         """Yield the program's frames."""
-        del limits
-        return super().run(self._program or program, request, source, LIMITS)
+        given = replace(LIMITS, scratch_bytes=limits.scratch_bytes)
+        return super().run(self._program or program, request, source, given)
 
 
 def originals() -> dict[str, Counter[str]]:
@@ -75,7 +76,7 @@ def originals() -> dict[str, Counter[str]]:
     sandbox = _Limited()
     return {
         kind: Counter(outcome(sandbox, data, 1, kind.split("-")[0]) for data in files)
-        for kind, files in seeds().items()
+        for kind, files in every_seed().items()
     }
 
 
@@ -96,7 +97,7 @@ def damaged(
     for at in range(count):
         kind = kinds[at % len(kinds)]
         number = seed * 10_000_000 + at
-        files = seeds()[kind]
+        files = every_seed()[kind]
         data = mutated(kind, files[number // len(kinds) % len(files)], number)
         end = outcome(sandbox, data, number // len(kinds), kind)
         ends[kind][end] += 1
@@ -118,7 +119,7 @@ def main() -> int:
     parser.add_argument("--keep", type=Path, help="folder for files that failed")
     parser.add_argument("--json", action="store_true", help="ends, originals and controls as JSON")
     options = parser.parse_args()
-    kinds = [options.only] if options.only else list(seeds())
+    kinds = [options.only] if options.only else list(every_seed())
     ends = damaged(kinds, options.count, options.seed, options.keep)
     if options.json:
         told = {"damaged": ends, "originals": originals(), "controls": controls()}

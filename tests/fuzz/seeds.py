@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import io
+import shutil
 from functools import cache
 
 import pikepdf
 
-from tests.builders import files
+from tests.builders import files, formats, mail_files
 
+OUTSIDE = ("doc", "rtf", "odt", "xls", "xlsb", "ods", "ppt", "odp", "heic")
+"""The kinds that need LibreOffice or libheif, to be made or to be read."""
 _LINES = ["Amelia Okafor was seen at home on 4 May 2024.", "NHS number 999 000 0018, see below."]
 _HTML = (
     "<!doctype html><html><head><meta charset=utf-8><title>Note</title></head><body><h1>Note</h1>"
@@ -29,7 +32,7 @@ def _editable(data: bytes) -> bytes:
 def _small_picture(kind: str, pages: int = 1) -> bytes:
     image = files.picture(["Amelia"], width=300, height=200)
     out = io.BytesIO()
-    more = {"save_all": True, "append_images": [image] * (pages - 1)} if kind == "TIFF" else {}
+    more = {"save_all": True, "append_images": [image] * (pages - 1)} if pages > 1 else {}
     image.save(out, kind, dpi=(150, 150), **more)
     return out.getvalue()
 
@@ -63,15 +66,32 @@ def seeds() -> dict[str, tuple[bytes, ...]]:
             b'Date,Who,What\n1 May,"Okafor, A",seen\n2 May,Bob,"two\nlines"\n' * 5,
             "Jour;Nom\n1;Zoë\n2;Anaïs\n".encode("utf-16"),
         ),
-        "eml": (message, message.replace(b"\n", b"\r\n")),
-        "msg": (files.msg("Subject", "Body " * 300, {"a.txt": b"text", "b.bin": bytes(5000)}),),
+        "eml": (
+            message, message.replace(b"\n", b"\r\n"), mail_files.signed_eml("Seen.", opaque=True),
+        ),
+        "winmail": (mail_files.winmail("Seen today.", {"a.txt": b"x"}),),
+        "pptx": (formats.presentation(),),
+        "msg": (
+            files.msg("Subject", "Body " * 300, {"a.txt": b"text", "b.bin": bytes(5000)}),
+            mail_files.rtf_msg(rb"{\rtf1 Seen today.}"),
+        ),
         "txt": (("\n".join(_LINES) + "\n\nMore – text.\n").encode() * 3, "Zoë".encode("utf-16")),
         "html": (_HTML.encode(), _HTML.replace("utf-8", "utf-7").encode()),
         "png": (_small_picture("PNG"),),
         "jpeg": (_small_picture("JPEG"),),
         "tiff": (_small_picture("TIFF", 2),),
+        "gif": (_small_picture("GIF", 2),),
+        "webp": (_small_picture("WEBP"),),
         "zip": (
             files.zip_of({"a.txt": "x" * 100, "b/c.txt": "y", "__MACOSX/z": "z"}),
             files.zip_nested(2), files.zip_overlapping(3),
         ),
     }  # fmt: skip
+
+
+@cache
+def every_seed() -> dict[str, tuple[bytes, ...]]:
+    """The same, with the ``OUTSIDE`` kinds where LibreOffice is installed."""
+    if not shutil.which("soffice"):
+        return seeds()
+    return seeds() | {kind: (formats.sample(kind),) for kind in OUTSIDE}

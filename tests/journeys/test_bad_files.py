@@ -27,7 +27,7 @@ pytestmark = pytest.mark.long
 PDF = files.pdf_text([["Seen at home.", "No change."]])
 DOCX = files.docx(files.paragraph("Dear colleague"))
 BAD = (
-    ("wrong type", "letter.rtf", b"{\\rtf1 hello}", "file-type-unsupported"),
+    ("wrong type", "letter.ps", b"%!PS (hello) show", "file-type-unsupported"),
     ("wrong type", "film.mp4", b"\0\0\0\x18ftypmp42" + bytes(500), "file-type-unsupported"),
     ("truncated", "report.pdf", PDF[: len(PDF) // 2], "file-truncated"),
     ("truncated", "files.zip", DOCX[:-100], "file-truncated"),

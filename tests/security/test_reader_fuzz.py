@@ -19,7 +19,8 @@ from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.fuzz import run
 from tests.fuzz.mutate import mutated
-from tests.fuzz.seeds import seeds
+from tests.fuzz.seeds import OUTSIDE, every_seed, seeds
+from tests.servers import program
 
 pytestmark = pytest.mark.long
 
@@ -38,18 +39,25 @@ ENDS = {
 @pytest.fixture(scope="module")
 def ends() -> dict[str, dict[str, dict[str, int]]]:
     """How files end in copies of a fresh process that has imported every reader and nothing else."""
-    count = ROUNDS * len(seeds())
+    count = ROUNDS * len(every_seed())
     told = subprocess.run(
         [sys.executable, "-m", "tests.fuzz.run", "--json", "--seed", "0", "--count", str(count)],
         cwd=ROOT,
         capture_output=True,
         check=True,
-        timeout=1800,
+        timeout=3600,
     ).stdout
     return json.loads(told)
 
 
-@pytest.mark.parametrize("kind", seeds())
+@pytest.fixture(params=[*seeds(), *OUTSIDE])
+def kind(request):
+    """Each kind of file; some need LibreOffice."""
+    if request.param in OUTSIDE:
+        program("soffice")
+    return request.param
+
+
 def test_damaged_files_end_well(ends, kind):
     """Every damaged file gives a reading that passed all checks, or a refusal from the list."""
     found = ends["damaged"][kind]
@@ -58,7 +66,6 @@ def test_damaged_files_end_well(ends, kind):
     assert len(found) > 1
 
 
-@pytest.mark.parametrize("kind", seeds())
 def test_seeds_are_read(ends, kind):
     """The control: before the damage every seed is read, but for those made to be refused."""
     found = set(ends["originals"][kind])
@@ -91,12 +98,11 @@ def test_a_copy_ends_like_a_child(ends):
     }
 
 
-@pytest.mark.parametrize("kind", seeds())
 def test_damaged_uploads_are_judged(kind):
     """Inspection of a damaged file always answers, within its own list of findings."""
     sandbox = ProcessSandbox()
     for number in range(4):
-        data = mutated(kind, seeds()[kind][0], 7_000 + number)
+        data = mutated(kind, every_seed()[kind][0], 7_000 + number)
         inspection = inspect(sandbox, BytesSource(data), kind.split("-")[0])
         assert "sandbox-timeout" not in inspection.findings
         assert inspection.file_type

@@ -47,9 +47,14 @@ def _reading(settings: Settings, service: str) -> Iterator[Check]:
         yield from machine.sandbox_reach(settings)
     if _of("redaction", service):
         yield machine.text_recognition()
+        yield machine.older_formats()
+        yield machine.heic()
         if settings.detectors:
             do = "docs/guides/recognisers.md"
             yield tried("detectors", partial(machine.recognisers, settings), do)
+        if settings.ner_model:
+            do = "docs/guides/recognisers.md"
+            yield tried("NER model", partial(machine.ner_model, settings), do)
     if _of("intake", service):
         yield machine.holidays()
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ctypes
 import shutil
 import subprocess
 import sys
@@ -9,10 +10,15 @@ from collections.abc import Iterator
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.redaction.detectors.plugged import plug_in
+from services.redaction.ner_model import load_ner_model
+from services.redaction.readers import heif
+from services.redaction.readers.client import read_document
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.holidays_govuk import health
 from shared.adapters.sandbox_isolation import can_read
-from shared.adapters.sandbox_process import isolation_report
+from shared.adapters.sandbox_process import ProcessSandbox, isolation_report
+from shared.domain.errors import LockgateError
+from shared.ports.source import BytesSource
 from shared.runtime.compose import root_file
 from shared.settings import Settings, describe, variable
 
@@ -99,6 +105,31 @@ def text_recognition() -> Check:
     return Check(name, BROKEN, found, "install tesseract-ocr-eng, or remove tesseract")
 
 
+def older_formats() -> Check:
+    """Whether LibreOffice converts a file here, by a real run in the sandbox."""
+    name = "older office files"
+    try:
+        read_document(ProcessSandbox(), BytesSource(rb"{\rtf1 A line.}"), ocr=False)
+    except LockgateError as error:
+        found = f"doc, rtf, xls, ppt and OpenDocument files are held back ({error.code})"
+        do = "install libreoffice-writer, libreoffice-calc and libreoffice-impress"
+        if error.code in {"libreoffice-unconfined", "sandbox-unavailable"}:
+            do = "LibreOffice needs the sandbox with Landlock, and a tmpfs at /dev/shm"
+        return Check(name, ATTENTION, found, do)
+    return Check(name, OK, "converted by LibreOffice in the sandbox")
+
+
+def heic() -> Check:
+    """Whether the library that decodes HEIC pictures loads."""
+    name = "HEIC pictures"
+    try:
+        ctypes.CDLL(heif.LIBRARY)
+    except OSError:
+        found = "libheif is not installed; such pictures are held back"
+        return Check(name, ATTENTION, found, "install libheif1")
+    return Check(name, OK, "decoded by libheif in the sandbox")
+
+
 def room(settings: Settings) -> Check:
     """Room on the disk of the data folder."""
     name = "disk"
@@ -131,3 +162,9 @@ def holidays() -> Check:
 def recognisers(settings: Settings) -> str:
     """How many of the operator's own recognisers there are; raises what making them raises."""
     return f"{len(plug_in(settings.detectors))} plugged in"
+
+
+def ner_model(settings: Settings) -> str:
+    """That the model for text without capitals loads and finds a name; raises if not."""
+    load_ner_model(settings.ner_model)
+    return "loaded"

@@ -38,16 +38,22 @@ def archive_findings(source: ProgramSource) -> Iterator[str]:
     yield from _archive(cast("IO[bytes]", source.file()), source, 1, [MAX_UNPACKED])
 
 
-def office_findings(source: ProgramSource, file_type: str) -> Iterator[str]:
-    """Findings on a Word or Excel package."""
+def office_findings(
+    source: ProgramSource, file_type: str, *, macros: bool = False
+) -> Iterator[str]:
+    """Findings on a Word, Excel or PowerPoint package.
+
+    Macros are noted where the file's name admits to them (``macros``), and refused where not.
+    """
+    of_macros = "macros" if macros else "active-content"
     entries = _checked_entries(source)
     if any(mark in f"/{e.untrusted_name}".casefold() for e in entries for mark in _MACRO_PARTS):
-        yield "active-content"
+        yield of_macros
     if any("/embeddings/" in f"/{e.untrusted_name}".casefold() for e in entries):
         yield "embedded-files"
     package = _opened(cast("IO[bytes]", source.file()))
     for info in package.infolist():
-        yield from _part_findings(package, info, file_type)
+        yield from _part_findings(package, info, file_type, of_macros)
 
 
 def _checked_entries(source: ProgramSource) -> tuple[ZipEntry, ...]:
@@ -142,7 +148,7 @@ def _read(package: zipfile.ZipFile, info: zipfile.ZipInfo, most: int) -> bytes:
 
 
 def _part_findings(
-    package: zipfile.ZipFile, info: zipfile.ZipInfo, file_type: str
+    package: zipfile.ZipFile, info: zipfile.ZipInfo, file_type: str, of_macros: str
 ) -> Iterator[str]:
     name = info.filename.casefold()
     if not name.endswith((".xml", ".rels", ".vml")):
@@ -151,7 +157,7 @@ def _part_findings(
     if _DOCTYPE.search(head.replace(b"\x00", b"")):
         raise ProgramRefusal("file-bomb")
     if name == "[content_types].xml" and _MACRO_TYPES.search(_read(package, info, _MAX_SCANNED)):
-        yield "active-content"
+        yield of_macros
     elif name.endswith(".rels"):
         yield from _relation_findings(_read(package, info, _MAX_SCANNED))
     elif file_type == "docx" and name.startswith("word/"):

@@ -16,6 +16,7 @@ MAX_PIXELS = 120_000_000
 MAX_FRAMES = 2_000
 MAX_TEXT_BYTES = 80_000_000
 MAX_MAIL_BYTES = 200 << 20
+_MAX_PICTURE_BYTES = 512 << 20
 _TAIL = 64 << 10
 _HEAD = 64 << 10
 _SCRIPT = re.compile(r"<script\b|\bon(?:load|error|click)\s*=|javascript:", re.IGNORECASE)
@@ -97,10 +98,13 @@ def _has(holder: Any, key: str) -> bool:
 
 
 def picture_findings(source: ProgramSource, file_type: str) -> Iterator[str]:
-    """Findings on a PNG, JPEG or TIFF. Raises ProgramRefusal for floods of pixels and damage."""
+    """Findings on a picture. Raises ProgramRefusal for floods of pixels and damage."""
     from PIL import Image, UnidentifiedImageError  # noqa: PLC0415 - as above
 
-    yield from _ending_findings(file_type, _tail(source))
+    if file_type == "heic":  # its size is judged by the reader, which has the decoder
+        _check_boxes(source)
+        return
+    yield from _ending_findings(file_type, source)
     if file_type == "tiff":
         _check_tiff(source.size, source.read_at)
     Image.MAX_IMAGE_PIXELS = None  # judged here, by our own limit
@@ -113,15 +117,45 @@ def picture_findings(source: ProgramSource, file_type: str) -> Iterator[str]:
         raise ProgramRefusal("file-bomb")
 
 
-def _ending_findings(file_type: str, tail: bytes) -> Iterator[str]:
+def _ending_findings(file_type: str, source: ProgramSource) -> Iterator[str]:
+    if file_type == "webp" and int.from_bytes(source.read_at(4, 4), "little") + 8 > source.size:
+        raise ProgramRefusal("file-truncated")
     mark = {"png": b"IEND\xaeB`\x82", "jpeg": b"\xff\xd9"}.get(file_type)
     if mark is None:
         return
+    tail = _tail(source)
     at = tail.rfind(mark)
-    if at < 0:
+    if at < 0 and not _holds(source, mark, _scan_start(source) if file_type == "jpeg" else 0):
         raise ProgramRefusal("file-truncated")
-    if tail[at + len(mark) :].strip(b"\x00\r\n "):
+    if at < 0 or tail[at + len(mark) :].strip(b"\x00\r\n "):  # a motion photo's film, say
         yield "trailing-data"
+
+
+def _scan_start(source: ProgramSource) -> int:
+    """Where a JPEG's own pixels begin: a thumbnail before them has an end mark too."""
+    at = 2
+    while (head := _exactly(source.read_at, at, 4))[:2] != b"\xff\xda":
+        at += 1 if head[:2] == b"\xff\xff" else 2 + int.from_bytes(head[2:], "big")
+    return at
+
+
+def _holds(source: ProgramSource, mark: bytes, start: int) -> bool:
+    places = range(start, min(source.size, _MAX_PICTURE_BYTES), _HEAD)
+    return any(mark in source.read_at(at, _HEAD + len(mark)) for at in places)
+
+
+def _check_boxes(source: ProgramSource) -> None:
+    """Follow the boxes of a HEIC file as far as its pixels."""
+    at = 0
+    while True:
+        length, name = struct.unpack(">L4s", _exactly(source.read_at, at, 8))
+        if length == 1:
+            (length,) = struct.unpack(">Q", _exactly(source.read_at, at + 8, 8))
+        at += length
+        if at > source.size:
+            raise ProgramRefusal("file-truncated")
+        if name == b"mdat" or not length or at == source.size:
+            return
 
 
 def _check_tiff(size: int, read_at: ReadAt) -> None:

@@ -5,7 +5,11 @@ from __future__ import annotations
 _BY_EXTENSION = {
     "pdf": "pdf",
     "docx": "docx",
+    "docm": "docx",
     "xlsx": "xlsx",
+    "xlsm": "xlsx",
+    "pptx": "pptx",
+    "pptm": "pptx",
     "csv": "text",
     "tsv": "text",
     "txt": "text",
@@ -24,13 +28,25 @@ _BY_EXTENSION = {
     "tiff": "tiff",
     "zip": "zip",
 }
+_LOOSE = {
+    **{kind: kind for kind in ("doc", "rtf", "odt", "xls", "xlsb", "ods", "ppt", "odp")},
+    **{kind: kind for kind in ("gif", "webp", "heic")},
+    "dat": "winmail",
+    "tnef": "winmail",
+    "heif": "heic",
+    "pps": "ppt",
+    "ppsx": "pptx",
+}
+"""Endings that say little: case systems export RTF as .doc, and HTML or CSV as .xls."""
+WITH_MACROS = frozenset(("docm", "xlsm", "pptm"))
+"""Endings that admit to macros. The text is read; nothing here can run a macro."""
 _TEXT_TYPES = frozenset(("csv", "txt", "html", "eml"))
 
 DANGEROUS = frozenset(
-    ("app", "bat", "chm", "cmd", "com", "cpl", "dll", "docm", "dotm", "exe", "gadget", "hta", "inf",
-     "jar", "js", "jse", "lnk", "msc", "msi", "msp", "pif", "potm", "ppsm", "pptm", "ps1", "psm1",
+    ("app", "bat", "chm", "cmd", "com", "cpl", "dll", "dotm", "exe", "gadget", "hta", "inf",
+     "jar", "js", "jse", "lnk", "msc", "msi", "msp", "pif", "potm", "ppsm", "ps1", "psm1",
      "py", "reg", "scf", "scr", "sct", "sh", "url", "vb", "vbe", "vbs", "wsc", "wsf", "wsh", "xlam",
-     "xlsm", "xltm")
+     "xltm")
 )  # fmt: skip
 """Endings a computer runs, or opens with macros."""
 
@@ -45,7 +61,7 @@ def extension(untrusted_name: str) -> str:
 def known_ending(untrusted_name: str) -> str:
     """The ending of a name if it is one of those listed here, else empty: never a person's name."""
     ending = extension(untrusted_name)
-    return ending if ending in _BY_EXTENSION or ending in DANGEROUS else ""
+    return ending if ending in {*_BY_EXTENSION, *_LOOSE, *DANGEROUS} else ""
 
 
 def name_finding(ending: str, file_type: str) -> str:
@@ -54,7 +70,7 @@ def name_finding(ending: str, file_type: str) -> str:
         return "file-executable"
     claimed = _BY_EXTENSION.get(ending)
     if claimed is None:
-        return "extension-unknown"
+        return "" if _LOOSE.get(ending) == file_type else "extension-unknown"
     found = "text" if file_type in _TEXT_TYPES else file_type
     return "" if claimed == found else "file-mislabelled"
 

@@ -11,8 +11,9 @@ from typing import Any
 
 from services.intake.inspection.archives import archive_findings, office_findings
 from services.intake.inspection.documents import pdf_findings, picture_findings, text_findings
-from services.intake.inspection.names import name_finding
-from shared.domain.filetypes import READABLE, identify
+from services.intake.inspection.names import WITH_MACROS, name_finding
+from shared.domain.filetypes import CONVERTED, PICTURES, READABLE, identify
+from shared.domain.office_files import fault_of
 from shared.domain.refusals import refusal_of
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
@@ -36,7 +37,7 @@ def _findings(source: ProgramSource, file_type: str, ending: str) -> Iterator[st
     if finding := name_finding(ending, file_type):
         yield finding
     try:
-        yield from _type_findings(source, file_type)
+        yield from _type_findings(source, file_type, ending)
     except ProgramRefusal as refusal:
         yield refusal.code
     except MemoryError:
@@ -45,14 +46,17 @@ def _findings(source: ProgramSource, file_type: str, ending: str) -> Iterator[st
         yield "file-damaged"
 
 
-def _type_findings(source: ProgramSource, file_type: str) -> Iterator[str]:
+def _type_findings(source: ProgramSource, file_type: str, ending: str) -> Iterator[str]:
     if file_type == "pdf":
         yield from pdf_findings(source)
-    elif file_type in {"png", "jpeg", "tiff"}:
+    elif file_type in PICTURES:
         yield from picture_findings(source, file_type)
     elif file_type == "zip":
         yield from archive_findings(source)
-    elif file_type in {"docx", "xlsx"}:
-        yield from office_findings(source, file_type)
-    elif file_type != "msg":
+    elif file_type in {"docx", "xlsx", "pptx"}:
+        yield from office_findings(source, file_type, macros=ending in WITH_MACROS)
+    elif file_type in CONVERTED:
+        if fault := fault_of(file_type, source.size, source.read_at, source.file()):
+            yield fault
+    elif file_type not in {"msg", "winmail"}:
         yield from text_findings(source, file_type)

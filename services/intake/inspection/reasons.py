@@ -38,6 +38,7 @@ _NOTES = {
     "external-data": "The file refers to data stored elsewhere, which is never fetched.",
     "external-template": "The file refers to a template stored elsewhere, which is never fetched.",
     "hidden-content": "The file holds sheets or text that do not show when it is opened.",
+    "macros": "The file may hold macros. They are never run and never passed on.",
     "nested-archive": "The archive holds other archives. Each is opened and checked by itself.",
     "pdf-form": "The PDF is a form. Its answers are read together with its pages.",
     "pdf-javascript": "The PDF holds scripts. They are never run and never passed on.",

@@ -7,8 +7,11 @@ program, because an honest one never sends it.
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
+from itertools import islice
+from pathlib import Path
 from typing import Any, Self
 
 from PIL import Image
@@ -25,6 +28,13 @@ PROGRAM = "services.redaction.readers.program"
 
 READ_LIMITS = Limits(wall_seconds=600.0, cpu_seconds=600, memory_bytes=1536 << 20)
 OCR_LIMITS = Limits(wall_seconds=7200.0, cpu_seconds=1800, memory_bytes=1536 << 20)
+CONVERT_LIMITS = Limits(
+    wall_seconds=600.0,
+    cpu_seconds=300,
+    memory_bytes=2 << 30,
+    file_bytes=256 << 20,
+    scratch_bytes=512 << 20,
+)
 RENDER_LIMITS = Limits(
     wall_seconds=1800.0, cpu_seconds=1800, memory_bytes=1536 << 20, total_bytes=256 << 30
 )
@@ -99,10 +109,33 @@ def read_document(
     port names, and Invalid ``sandbox-crash`` when the answer breaks a promise.
     """
     request = {"task": "read", "ocr": ocr, "hint": hint}
-    frames = sandbox.run(PROGRAM, request, source, OCR_LIMITS if ocr else READ_LIMITS)
+    frames = _frames(sandbox, request, source, OCR_LIMITS if ocr else READ_LIMITS)
     reader = _Reader(frames, on_progress, on_attachment)
     try:
         return reader.result()
+    finally:
+        _close(frames)
+
+
+def soffice() -> str:
+    """The real path of the LibreOffice that is on the path, or empty."""
+    found = shutil.which("soffice") or shutil.which("libreoffice")
+    return str(Path(found).resolve()) if found else ""
+
+
+def _frames(
+    sandbox: Sandbox, request: dict[str, Any], source: Source, limits: Limits
+) -> Iterator[Frame]:
+    """The frames of a reading. Only a file that asks for LibreOffice gets a scratch folder."""
+    frames = sandbox.run(PROGRAM, request, source, limits)
+    try:
+        try:
+            yield from islice(frames, 1)
+        except Invalid as refused:
+            if refused.code != "libreoffice-unavailable" or not (found := soffice()):
+                raise
+            frames = sandbox.run(PROGRAM, {**request, "soffice": found}, source, CONVERT_LIMITS)
+        yield from frames
     finally:
         _close(frames)
 

@@ -1,4 +1,4 @@
-"""PNG, JPEG and TIFF files as pages of pixels; words only where text recognition reads them.
+"""Picture files as pages of pixels; words only where text recognition reads them.
 
 Nothing of the file but its pixels is used: no metadata, thumbnail or profile goes on.
 """
@@ -13,8 +13,8 @@ from PIL import Image, ImageOps, UnidentifiedImageError
 from PIL.ExifTags import Base
 
 from services.redaction.domain.reading import EditionKind, PageSource
+from services.redaction.readers import heif, spots
 from services.redaction.readers import ocr as recognition
-from services.redaction.readers import spots
 from services.redaction.readers.assemble import Assembly, Found
 from services.redaction.readers.lines import RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
@@ -24,7 +24,7 @@ from services.redaction.readers.scans import read_scan
 from services.redaction.readers.turning import Turn
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
-_FORMATS = ("PNG", "JPEG", "TIFF")
+_FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP")
 _MAX_PIXELS = 120_000_000
 _MAX_PAGES = 2_000
 _LONG_SIDE = 842.0
@@ -41,6 +41,8 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     total = _frames(image)
     assembly.edition = EditionKind.PAGE
     assembly.warn("pages-are-images")
+    if _has_further_frames(image):
+        assembly.warn("further-frames")
     for index in range(total):
         frame = _frame(image, index, "RGB")
         words, turn = read_scan(*_to_read(frame)) if ocr else (None, Turn())
@@ -98,6 +100,8 @@ def render(source: ProgramSource, emit: Emit, dpi: int, pages: Sequence[int] | N
 def _open(source: ProgramSource) -> Image.Image:
     warnings.simplefilter("ignore")
     Image.MAX_IMAGE_PIXELS = None  # our own limit is checked below, before anything is unpacked
+    if source.read_at(4, 4) == b"ftyp":
+        return heif.decode(source, _MAX_PIXELS)
     try:
         return Image.open(cast("IO[bytes]", source.file()), formats=_FORMATS)
     except (UnidentifiedImageError, OSError, ValueError, SyntaxError) as error:
@@ -110,6 +114,12 @@ def _frames(image: Image.Image) -> int:
     if total > _MAX_PAGES:
         raise ProgramRefusal("file-too-large")
     return total
+
+
+def _has_further_frames(image: Image.Image) -> bool:
+    if image.format in {"GIF", "WEBP", "PNG"}:
+        return bool(getattr(image, "is_animated", False))
+    return image.format is None and image.info["pictures"] > 1
 
 
 def _frame(image: Image.Image, index: int, mode: str) -> Image.Image:

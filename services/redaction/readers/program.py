@@ -3,6 +3,7 @@
 ``{"task": "read", "ocr": bool, "hint": str}`` emits progress, text, blocks, pages and attachments,
 and last an ``end`` object. ``{"task": "render", "dpi": n, "pages": [..] or null}`` emits, for each
 page, its size as an object and then its pixels. Ends in a result or in a refusal code.
+A file that LibreOffice must convert is read only when the request names ``soffice``.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
+from services.redaction.readers import libreoffice
 from services.redaction.readers.assemble import Assembly
 from services.redaction.readers.protocols import (
     ReaderName,
@@ -20,7 +22,7 @@ from services.redaction.readers.protocols import (
     load_reader,
     load_renderer,
 )
-from shared.domain.filetypes import identify
+from shared.domain.filetypes import CONVERTED, PICTURES, identify
 from shared.domain.refusals import refusal_of
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource, ProgramStopped
 
@@ -31,13 +33,13 @@ READERS: dict[str, ReaderName] = {
     "docx": "word_document",
     "eml": "mail",
     "msg": "outlook",
-    "png": "pictures",
-    "jpeg": "pictures",
-    "tiff": "pictures",
+    **dict.fromkeys(PICTURES, "pictures"),
     "txt": "plain",
     "csv": "delimited",
     "html": "web_page",
     "zip": "archive",
+    "winmail": "winmail",
+    "pptx": "slides",
     "xlsx": "workbook",
 }
 """File type to the module that reads it; loaded only when needed, to start fast.
@@ -46,9 +48,7 @@ The slowest to load stands last."""
 
 RENDERERS: dict[str, RendererName] = {
     "pdf": "pdf_render",
-    "png": "pictures",
-    "jpeg": "pictures",
-    "tiff": "pictures",
+    **dict.fromkeys(PICTURES, "pictures"),
 }
 """File type to the module that draws its pages."""
 
@@ -62,6 +62,11 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     gc.set_threshold(50_000, 20, 50)  # a page of words is no reason to collect garbage
     file_type = identify(source.size, source.read_at, str(request.get("hint", "")))
     modules = RENDERERS if request["task"] == "render" else READERS
+    converted = file_type in CONVERTED and modules is READERS
+    if converted:
+        with _errors_as_damage():
+            source = made = libreoffice.convert(source, file_type, str(request.get("soffice", "")))
+        file_type = made.file_type
     if file_type not in modules:
         raise ProgramRefusal(refusal_of(file_type))
     if request["task"] == "render":
@@ -72,6 +77,8 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
         reader = load_reader(READERS[file_type])
         with _errors_as_damage():
             assembly = Assembly(emit, file_type)
+            if converted:
+                assembly.warn("converted")
             reader.read(source, assembly, ocr=bool(request.get("ocr")))
             assembly.finish()
 

@@ -23,6 +23,8 @@ ReaderName = Literal[
     "web_page",
     "archive",
     "workbook",
+    "slides",
+    "winmail",
 ]
 RendererName = Literal["pdf_render", "pictures"]
 
@@ -86,6 +88,14 @@ def load_reader(name: ReaderName) -> Reader:  # noqa: C901, PLR0911 - a table
             from services.redaction.readers import workbook
 
             return workbook
+        case "slides":
+            from services.redaction.readers import slides
+
+            return slides
+        case "winmail":
+            from services.redaction.readers import winmail
+
+            return winmail
 
 
 def load_renderer(name: RendererName) -> Renderer:

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from shared.domain.filetypes import READABLE, cfb_names, csv_delimiter, identify, text_encoding
 from shared.domain.ziptable import BadZip, bomb_reason, read_table
-from tests.builders import files
+from tests.builders import files, formats
 
 
 def kind(data: bytes, hint: str = "") -> str:
@@ -114,8 +114,25 @@ def test_every_readable_type_is_produced_by_some_file():
         kind(b"plain"), kind(b"<html>"), kind(files.picture_file(["x"])),
         kind(files.picture_file(["x"], "JPEG")), kind(files.picture_file(["x"], "TIFF")),
         kind(files.zip_of({"a": "b"})),
+        kind(formats.presentation()), kind(formats.xlsb()), kind(b"{\\rtf1"), kind(b"GIF89a"),
+        kind(b"RIFF1234WEBP"), kind(b"\0\0\0\x18ftypheic"), kind(b"\x78\x9f\x3e\x22"),
     }  # fmt: skip
+    for stream in ("WordDocument", "Workbook", "PowerPoint Document"):
+        made.add(kind(files._compound({stream: b"x"})))
+    for family in ("text", "spreadsheet", "presentation"):
+        told = f"application/vnd.oasis.opendocument.{family}"
+        out = io.BytesIO()
+        with zipfile.ZipFile(out, "w") as package:
+            package.writestr("mimetype", told)
+            package.writestr("META-INF/manifest.xml", "x")
+        made.add(kind(out.getvalue()))
     assert made == READABLE
+
+
+def test_what_is_embedded_does_not_decide_the_type():
+    """A workbook with a letter and a message in it is a workbook."""
+    inside = {"WordDocument": b"x", "__properties_version1.0": b"x"}
+    assert kind(files._compound({"MBD0001": inside, "Workbook": b"x"})) == "xls"
 
 
 def test_cfb_names_of_a_message():

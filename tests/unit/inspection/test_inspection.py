@@ -76,8 +76,7 @@ BAD = [
     (PDF, "report.docx", "file-mislabelled"),
     (DOCX, "letter.pdf", "file-mislabelled"),
     (files.picture_file(["x"]), "scan.jpg", "file-mislabelled"),
-    (b"{\\rtf1 hello}", "x.rtf", "file-type-unsupported"),
-    (b"\x78\x9f\x3e\x22" + bytes(40), "winmail.dat", "file-winmail"),
+    (b"{\\rtf1 hello", "x.rtf", "file-truncated"),
     (b"<svg xmlns='http://www.w3.org/2000/svg'><script/></svg>", "x.svg", "file-type-unsupported"),
     (bytes(range(256)) * 100, "x.dat", "file-type-unsupported"),
 ]

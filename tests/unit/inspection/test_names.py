@@ -21,7 +21,8 @@ def test_extension_is_the_last_ending(name, ending):
     ("name", "file_type", "finding"),
     [("a.txt", "csv", ""), ("a.csv", "eml", ""), ("a.jpeg", "jpeg", ""), ("a.tif", "tiff", ""),
      ("a.pdf", "png", "file-mislabelled"), ("a.xyz", "pdf", "extension-unknown"),
-     ("a.js", "txt", "file-executable"), ("a.docm", "docx", "file-executable")],
+     ("a.js", "txt", "file-executable"), ("a.dotm", "docx", "file-executable"), ("a.docm", "docx", ""),
+     ("a.doc", "doc", ""), ("a.xls", "html", "extension-unknown")],
 )  # fmt: skip
 def test_name_against_content(name, file_type, finding):
     """Kinds of text may go under each other's names; other disagreements are told."""

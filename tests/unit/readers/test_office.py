@@ -268,16 +268,14 @@ def test_html_picture_that_stands_in_the_page_is_handed_out(read):
 @pytest.mark.parametrize(
     ("data", "code"),
     [
-        (files.docx_with_macro(), "active-content"),
         (files.docx_with_entities(), "file-bomb"),
         (files.encrypted_office(), "file-encrypted"),
         (files.docx("<w:p>" * 500 + "</w:p>" * 500), "file-too-deep"),
         (files.docx("<w:p>"), "file-damaged"),
-        (files.with_member(files.xlsx_chronology(), "xl/vbaProject.bin", b"x"), "active-content"),
     ],
 )
 def test_office_refusals(read, data, code):
-    """Macros, entities, passwords, absurd depth and broken XML are each refused by code."""
+    """Entities, passwords, absurd depth and broken XML are each refused by code."""
     with pytest.raises(Invalid) as caught:
         read(data)
     assert caught.value.code == code
