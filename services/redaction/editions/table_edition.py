@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.apply import EditedBlock, Piece, apply_replacements
+from services.redaction.editions.apply import EditedBlock, Piece, edited_blocks
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.text_edition import remarks
 from services.redaction.editions.workbook_writer import Sheet, write_workbook
@@ -63,13 +63,17 @@ class _Leaf:
             self.heading = len(self.rows)
 
 
-def build_xlsx(reading: Reading, replacements: Sequence[Replacement], *, title: str) -> bytes:
+def build_xlsx(
+    reading: Reading, replacements: Sequence[Replacement], *, title: str, notes: Sequence[str] = ()
+) -> bytes:
     """A workbook with a sheet about itself and one sheet for each table and its title.
+
+    ``notes`` are further sentences for the first sheet.
 
     Raises:
         Invalid: ``replacements-invalid``.
     """
-    about = [(title,), (_NOTICE,), *((text,) for text in remarks(reading))]
+    about = [(title,), (_NOTICE,), *((text,) for text in (*remarks(reading), *notes))]
     sheets = [Sheet("About", about)]
     for number, leaf in enumerate(_leaves(reading, replacements), 1):
         rows = [tuple(_fitting(inert(text)) for text in row) for row in leaf.rows]
@@ -107,7 +111,7 @@ def inert(text: str) -> str:
 
 def _leaves(reading: Reading, replacements: Sequence[Replacement]) -> Iterator[_Leaf]:
     leaf = _Leaf()
-    for block in apply_replacements(reading, replacements):
+    for block in edited_blocks(reading, replacements):
         if not leaf.takes(block):
             yield leaf
             leaf = _Leaf()

@@ -1,24 +1,23 @@
-"""Numbers in a workbook as people see them: dates as dd/mm/yyyy, numbers without exponent.
-
-Number formats that only group digits ("000 000 0000" for an NHS number) are applied, because the
-detectors look for what stands on the page.
-"""
+"""A workbook's cell styles, and values as people see them in those styles."""
 
 from __future__ import annotations
 
-import re
-from datetime import date, datetime, time, timedelta
+from datetime import datetime
 from decimal import Decimal, InvalidOperation
 from xml.etree.ElementTree import Element
 
-from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format, is_datetime
-from openpyxl.utils.datetime import CALENDAR_MAC_1904, CALENDAR_WINDOWS_1900, from_excel
+from openpyxl.styles.numbers import BUILTIN_FORMATS
+
+from services.redaction.readers.number_formats import shown_number, shown_text
 
 _SHEET = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
-_DIGITS_ONLY = re.compile(r"[0# ()\\\-\"+/]*0[0# ()\\\-\"+/]*\Z")
-_QUOTES = re.compile(r'["\\]')
 _SIGNIFICANT = 15
-_BRITISH_DATES = {14: "dd/mm/yyyy", 22: "dd/mm/yyyy hh:mm"}
+_BRITISH = {
+    14: "dd/mm/yyyy", 20: "hh:mm", 21: "hh:mm:ss", 22: "dd/mm/yyyy hh:mm", 47: "mm:ss.0",
+    44: '"\u00a3"#,##0.00;-"\u00a3"#,##0.00;"\u00a3"-',
+    **dict.fromkeys((*range(27, 32), 36, *range(50, 59)), "dd/mm/yyyy"),
+}  # fmt: skip
+"""Formats that a file only numbers and each country's Excel shows in its own way."""
 
 
 def strikes(font: Element | None) -> bool:
@@ -31,23 +30,31 @@ class CellFormats:
     """The workbook's number formats by cell style."""
 
     def __init__(self, styles: Element | None, *, date1904: bool) -> None:
-        self._epoch = CALENDAR_MAC_1904 if date1904 else CALENDAR_WINDOWS_1900
-        self._codes: list[str] = []
+        self._date1904 = date1904
+        self._codes: dict[str, str] = {}
+        self._fonts: dict[str, str] = {}
         self._struck: set[str] = set()
         if styles is None:
             return
         own = {
             one.get("numFmtId", ""): one.get("formatCode", "")
-            for one in styles.iter(f"{_SHEET}numFmt")
+            for one in styles.iterfind(f"{_SHEET}numFmts/{_SHEET}numFmt")
         }
         cells = styles.find(f"{_SHEET}cellXfs")
-        fonts = enumerate(styles.iterfind(f"{_SHEET}fonts/{_SHEET}font"))
-        struck = {str(at) for at, font in fonts if strikes(font)}
+        listed = styles.iterfind(f"{_SHEET}fonts/{_SHEET}font")
+        fonts = {str(at): font for at, font in enumerate(listed)}
         for at, one in enumerate(() if cells is None else cells):
-            if one.get("fontId") in struck:
+            font = fonts.get(one.get("fontId", ""))
+            if strikes(font):
                 self._struck.add(str(at))
+            if font is not None and (name := font.find(f"{_SHEET}name")) is not None:
+                self._fonts[str(at)] = name.get("val", "")
             key = one.get("numFmtId", "0")
-            self._codes.append(own.get(key) or _builtin(key))
+            self._codes[str(at)] = own.get(key) or _builtin(key)
+
+    def font(self, style: str) -> str:
+        """The name of this style's font, or empty."""
+        return self._fonts.get(style, "")
 
     def strikes(self, style: str) -> bool:
         """Whether cells in this style are crossed out."""
@@ -61,55 +68,24 @@ class CellFormats:
             return value
         if not number.is_finite():
             return value
-        index = int(style) if style.isdigit() else 0
-        code = self._codes[index] if index < len(self._codes) else "General"
-        first = code.split(";")[0]
-        if is_date_format(first):
-            return self._date(number, first)
-        return _grouped(number, first) or plain_number(number, percent="%" in first)
+        return shown_number(number, self._codes.get(style, "General"), date1904=self._date1904)
+
+    def worded(self, text: str, style: str) -> str:
+        """A stored text as it shows."""
+        return shown_text(text, self._codes.get(style, "General")) if text else text
 
     def iso_date(self, value: str) -> str:
         """An ISO date or time as people write it here; anything else as written."""
         try:
-            return _written(datetime.fromisoformat(value.removesuffix("Z")), "datetime")
+            moment = datetime.fromisoformat(value.removesuffix("Z"))
         except ValueError:
             return value
-
-    def _date(self, number: Decimal, code: str) -> str:
-        try:
-            moment = from_excel(float(number), self._epoch)
-        except (OverflowError, ValueError):
-            return plain_number(number)
-        return _written(moment, is_datetime(code) or "datetime")
+        return moment.strftime("%d/%m/%Y %H:%M" if moment.hour or moment.minute else "%d/%m/%Y")
 
 
 def _builtin(key: str) -> str:
     number = int(key) if key.isdigit() else 0
-    return _BRITISH_DATES.get(number) or BUILTIN_FORMATS.get(number, "General")
-
-
-def _written(moment: datetime | date | time | timedelta | None, kind: str) -> str:
-    if isinstance(moment, datetime):
-        with_time = kind != "date" and (moment.hour or moment.minute)
-        return moment.strftime("%d/%m/%Y %H:%M" if with_time else "%d/%m/%Y")
-    if isinstance(moment, time):
-        return moment.strftime("%H:%M")
-    return "" if moment is None else str(moment)
-
-
-def _grouped(number: Decimal, code: str) -> str:
-    """A whole number in a format made of digits and separators, or empty when it is not one."""
-    plain = _QUOTES.sub("", code)
-    if code.count("0") < 2 or not _DIGITS_ONLY.match(code) or number != int(number) or number < 0:  # noqa: PLR2004
-        return ""
-    digits = list(str(int(number)))
-    shown: list[str] = []
-    for mark in reversed(plain):
-        if mark in "0#":
-            shown.append(digits.pop() if digits else "0" if mark == "0" else "")
-        else:
-            shown.append(mark)
-    return ("".join(digits) + "".join(reversed(shown))).strip()
+    return _BRITISH.get(number) or BUILTIN_FORMATS.get(number, "General").replace("$", "\u00a3")
 
 
 def plain_number(number: Decimal, *, percent: bool = False) -> str:

@@ -2,27 +2,31 @@
 
 from __future__ import annotations
 
-import csv
-
-from services.redaction.readers.assemble import Assembly
+from services.redaction.readers.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.plain import decode
-from shared.domain.filetypes import CSV_TOLD, csv_delimiter
-from shared.ports.program import ProgramRefusal, ProgramSource
+from services.redaction.readers.tables import MAX_CELLS, MAX_ROWS, Tables, check_size
+from shared.domain.delimited import delimiter_of, records
+from shared.ports.program import ProgramSource
 
-_MAX_FIELD = 1 << 20
+_NONE = "\0"  # no clean text has it
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # noqa: ARG001
-    """Read the records; the first is taken as the heading row."""
+    """Read the records as one table; without a delimiter it has one column."""
+    check_size(characters=source.size // 4)
     text = decode(source)
-    delimiter = csv_delimiter(text, records=1) or ","
-    text = CSV_TOLD.sub("", text, count=1)
-    csv.field_size_limit(_MAX_FIELD)
-    table = assembly.new_table()
-    header = True
-    try:
-        for record in csv.reader(text.splitlines(keepends=True), delimiter=delimiter):
-            if assembly.row(record, table, header=header) is not None:
-                header = False
-    except csv.Error as error:
-        raise ProgramRefusal("file-damaged") from error
+    delimiter = delimiter_of(text, 1) or _NONE
+    lines = text.count("\n") + 1
+    if lines > MAX_ROWS or lines + text.count(delimiter) > MAX_CELLS or len(text) > MAX_TEXT:
+        _count(text, delimiter)
+    Tables(assembly).add(records(text, delimiter))
+
+
+def _count(text: str, delimiter: str) -> None:
+    """Refuse what is too large before any of it is written."""
+    rows = cells = characters = 0
+    for record in records(text, delimiter):
+        if any(record):
+            rows, cells = rows + 1, cells + len(record)
+            characters += sum(map(len, record))
+            check_size(rows, cells, characters)

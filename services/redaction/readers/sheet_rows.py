@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 from xml.etree.ElementTree import Element
 
 from services.redaction.readers.cell_values import CellFormats, strikes
 from services.redaction.readers.crossed_out import has_struck, said, struck
+from services.redaction.readers.signs import in_font, settled, signs_of
 from shared.ports.program import ProgramRefusal
 
 SHEET = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
@@ -29,14 +32,50 @@ class Row:
     crossed_out: bool = False
 
 
-def rich_text(element: Element) -> str:
+Tick = tuple[int, int, str]
+"""A box to tick that lies on the sheet: row, column, and what it shows."""
+
+
+class SharedStrings(Sequence[str]):
+    """The texts that cells refer to by number."""
+
+    def __init__(self, root: Element | None) -> None:
+        items = () if root is None else root
+        self._texts = [rich_text(one) for one in items]
+        self._runs = {at: one for at, one in enumerate(items) if one.find(f"{SHEET}r") is not None}
+
+    def __len__(self) -> int:
+        return len(self._texts)
+
+    def __getitem__(self, at: Any) -> Any:
+        return self._texts[at]
+
+    def in_font(self, at: int, font: str) -> str:
+        """One of them in a cell of this font, which pieces with their own font do not take."""
+        runs = self._runs.get(at)
+        return _shown(self._texts[at], font) if runs is None else rich_text(runs, font)
+
+
+def rich_text(element: Element, font: str = "") -> str:
     """All text of a string item or comment without pronunciation guides, yet to be ``said``."""
+    if len(element) == 1 and element[0].tag == f"{SHEET}t":  # nearly every one
+        return _shown(_unescaped(element[0].text or ""), font)
+    return settled(_runs(element, font))
+
+
+def _shown(text: str, font: str) -> str:
+    return settled(in_font(text, font)) if signs_of(font) else text
+
+
+def _runs(element: Element, font: str) -> str:
+    if (own := element.find(f"{SHEET}rPr/{SHEET}rFont")) is not None:
+        font = own.get("val", "")
     pieces = []
     for child in element:
         if child.tag == f"{SHEET}t":
-            pieces.append(_unescaped(child.text or ""))
+            pieces.append(in_font(_unescaped(child.text or ""), font))
         elif child.tag != f"{SHEET}rPh":
-            pieces.append(rich_text(child))
+            pieces.append(_runs(child, font))
     text = "".join(pieces)
     raised = element.find(f"{SHEET}rPr/{SHEET}vertAlign[@val='superscript']") is not None
     if raised and text[:1].isdigit():
@@ -49,8 +88,13 @@ def _unescaped(text: str) -> str:
     return _ESCAPED.sub(lambda code: chr(int(code[1], 16)), text) if "_x" in text else text
 
 
-def read_rows(root: Element, strings: Sequence[str], formats: CellFormats) -> Iterator[Row]:
-    """Rows that hold anything. Raises ProgramRefusal for references that make no sense."""
+def read_rows(
+    root: Element, strings: Sequence[str], formats: CellFormats, ticks: deque[Tick] | None = None
+) -> Iterator[Row]:
+    """Rows that hold anything. Raises ProgramRefusal for references that make no sense.
+
+    ``ticks`` are in order; those that lie in or above these rows are taken out of it.
+    """
     hidden_columns = list(_hidden_columns(root))
     data = root.find(f"{SHEET}sheetData")
     for element in () if data is None else data.iter(f"{SHEET}row"):
@@ -59,20 +103,42 @@ def read_rows(root: Element, strings: Sequence[str], formats: CellFormats) -> It
         for cell in element.iter(f"{SHEET}c"):
             place = _column(cell.get("r"), place)
             text = _text(cell, strings, formats)
+            if not text:
+                row.lacks_value |= cell.find(f"{SHEET}f") is not None and not _has_value(cell)
+                continue
             if formats.strikes(cell.get("s", "0")) and not has_struck(text):
                 text = struck(text)
             row.crossed_out |= has_struck(text)
             unseen = not row.hidden and any(low <= place <= high for low, high in hidden_columns)
             _put(row.hidden_cells if unseen else row.cells, place, said(text))
-            row.lacks_value |= cell.find(f"{SHEET}f") is not None and not text
+        if ticks and (number := element.get("r", "")).isdigit():
+            yield from rows_of_ticks(ticks, int(number))
+            _tick(row, ticks, int(number))
         if any(row.cells) or any(row.hidden_cells):
             yield row
 
 
+def rows_of_ticks(ticks: deque[Tick], before: int | None = None) -> Iterator[Row]:
+    """Rows that have nothing but boxes to tick, up to a row or to the end."""
+    while ticks and (before is None or ticks[0][0] < before):
+        row = Row(hidden=False)
+        _tick(row, ticks, ticks[0][0])
+        yield row
+
+
+def _tick(row: Row, ticks: deque[Tick], number: int) -> None:
+    while ticks and ticks[0][0] == number:
+        _, place, text = ticks.popleft()
+        _put(row.cells, min(place, MAX_COLUMNS), text)
+
+
+def _has_value(cell: Element) -> bool:
+    return bool(cell.findtext(f"{SHEET}v"))
+
+
 def _put(cells: list[str], place: int, text: str) -> None:
-    if text:
-        cells.extend([""] * (place - 1 - len(cells)))
-        cells.append(text)
+    cells.extend([""] * (place - len(cells)))
+    cells[place - 1] = f"{cells[place - 1]} {text}" if cells[place - 1] else text
 
 
 def _hidden_columns(root: Element) -> Iterator[tuple[int, int]]:
@@ -97,18 +163,25 @@ def _column(reference: str | None, before: int) -> int:
 
 
 def _text(cell: Element, strings: Sequence[str], formats: CellFormats) -> str:
-    kind = cell.get("t", "n")
+    kind, style = cell.get("t", "n"), cell.get("s", "0")
+    font = formats.font(style)
     if kind == "inlineStr":
         inline = cell.find(f"{SHEET}is")
-        return "" if inline is None else rich_text(inline)
+        return "" if inline is None else formats.worded(rich_text(inline, font), style)
     value = cell.findtext(f"{SHEET}v") or ""
     if kind == "s":
         index = int(value) if value.isdigit() else -1
         if not 0 <= index < len(strings):
             raise ProgramRefusal("file-damaged")
-        return strings[index]
+        text = (
+            strings.in_font(index, font) if isinstance(strings, SharedStrings) else strings[index]
+        )
+        return formats.worded(text, style)
     if kind == "b":
         return "TRUE" if value == "1" else "FALSE"
     if kind == "n" and value:
-        return formats.shown(value, cell.get("s", "0"))
-    return formats.iso_date(value) if kind == "d" else _unescaped(value)
+        text = formats.shown(value, style)
+        return text if any(map(str.isdigit, text)) else _shown(text, font)
+    if kind == "d":
+        return formats.iso_date(value)
+    return formats.worded(_shown(_unescaped(value), font), style) if kind == "str" else value

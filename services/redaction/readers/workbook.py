@@ -9,17 +9,34 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator
+from collections import deque
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly
 from services.redaction.readers.cell_values import CellFormats
+from services.redaction.readers.charts import add_chart
+from services.redaction.readers.completeness import shown_in_package
 from services.redaction.readers.crossed_out import said
 from services.redaction.readers.package import Package
 from services.redaction.readers.pictures_inside import hand_out_parts
-from services.redaction.readers.sheet_rows import SHEET, Row, read_rows, rich_text
+from services.redaction.readers.sheet_parts import batches, check_sheets
+from services.redaction.readers.sheet_rows import (
+    SHEET,
+    Row,
+    SharedStrings,
+    Tick,
+    read_rows,
+    rich_text,
+    rows_of_ticks,
+)
+from services.redaction.readers.sheet_ticks import ticks
+from services.redaction.readers.tables import Tables, check_size
 from services.redaction.readers.word_document import chart_texts
+from services.redaction.readers.xml_tree import parse_xml
+from shared.domain.encodings import decode_text
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _R_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
@@ -41,14 +58,42 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     package = Package(source)
     names = [name.casefold() for name in package.names]
     if any(mark in name for name in names for mark in _MACROS):
-        raise ProgramRefusal("active-content")
+        assembly.warn("macros")
     for prefix, code in _FLAGS:
         if any(name.startswith(prefix) for name in names):
             assembly.warn(code)
+    assembly.completeness.expect(shown_in_package(package))
     book = _Book(package, assembly)
+    check_sheets(package, (part for _, part, _ in book.sheets()))
     for number, (name, part, hidden) in enumerate(book.sheets(), start=1):
         book.sheet(number, name, part, hidden=hidden)
     _embedded(package, assembly)
+
+
+@dataclass(slots=True)
+class _Apart:
+    """What is kept of a sheet while its rows go by, to follow them."""
+
+    rows: list[list[str]] = field(default_factory=list)
+    columns: list[list[str]] = field(default_factory=list)
+    margins: list[str] = field(default_factory=list)
+    crossed_out: bool = False
+    lacks_value: bool = False
+
+    def shown(self, rows: Iterable[Row]) -> Iterator[list[str]]:
+        """The cells that the sheet shows."""
+        kept = 0
+        for row in rows:
+            self.crossed_out |= row.crossed_out
+            self.lacks_value |= row.lacks_value
+            kept += len(row.cells if row.hidden else row.hidden_cells)
+            check_size(cells=kept)
+            if row.hidden:
+                self.rows.append(row.cells)
+                continue
+            if any(row.hidden_cells):
+                self.columns.append(row.hidden_cells)
+            yield row.cells
 
 
 class _Book:
@@ -65,8 +110,8 @@ class _Book:
         properties = self._root.find(f"{SHEET}workbookPr")
         old_dates = properties is not None and properties.get("date1904") in {"1", "true"}
         self._formats = CellFormats(self._shared_part("styles"), date1904=old_dates)
-        strings = self._shared_part("sharedStrings")
-        self._strings = [] if strings is None else [rich_text(one) for one in strings]
+        self._strings = SharedStrings(self._shared_part("sharedStrings"))
+        self._tables = Tables(assembly)
 
     def _shared_part(self, kind: str) -> Element | None:
         for relation in self._relations.values():
@@ -92,40 +137,42 @@ class _Book:
             self._assembly.warn("hidden-sheet")
         self._assembly.part("Hidden sheet" if hidden else "Sheet", number)
         self._assembly.add(BlockKind.HEADING, name, 1)
-        root = self._package.xml(part)
-        rows = list(read_rows(root, self._strings, self._formats))
-        self._rows(rows)
-        self._unseen("Hidden rows", [row.cells for row in rows if row.hidden], "hidden-rows")
-        unseen = [row.hidden_cells for row in rows if not row.hidden and any(row.hidden_cells)]
-        self._unseen("Hidden columns", unseen, "hidden-columns")
-        self._header_and_footer(root)
+        apart = _Apart()
+        self._tables.add(apart.shown(self._rows(part, apart.margins)))
+        self._unseen("Hidden rows", apart.rows, "hidden-rows")
+        self._unseen("Hidden columns", apart.columns, "hidden-columns")
+        self._assembly.part("Sheet header or footer")
+        for text in apart.margins:
+            words = _HEADER_CODES.sub(_header_text, text)
+            if words.split() not in (["Page"], ["Page", "of"]):  # the numbers are not kept
+                self._assembly.add(BlockKind.NOTE, words)
         self._belongings(part)
-        if any(row.crossed_out for row in rows):
+        if apart.crossed_out:
             self._assembly.warn("crossed-out-text")
-        if any(row.lacks_value for row in rows):
+        if apart.lacks_value:
             self._assembly.warn("formulas-without-values")
 
-    def _rows(self, rows: list[Row]) -> None:
-        table = self._assembly.new_table()
-        header = True
-        for row in rows:
-            if not row.hidden and self._assembly.row(row.cells, table, header=header):
-                header = False
+    def _rows(self, part: str, margins: list[str]) -> Iterator[Row]:
+        """The sheet's rows; the texts of its page headers and footers are put in ``margins``."""
+        boxes = deque(sorted(self._ticks(part)))
+        for batch in batches(self._package, part):
+            root = parse_xml(batch)
+            yield from read_rows(root, self._strings, self._formats, boxes)
+            for holder in root.iter(f"{SHEET}headerFooter"):
+                margins += [one.text or "" for one in holder]
+        yield from rows_of_ticks(boxes)
+
+    def _ticks(self, part: str) -> Iterator[Tick]:
+        for relation in self._package.relations(part):
+            name = package_name(self._package, relation.target, relation.external)
+            if relation.kind == "vmlDrawing" and name:
+                yield from ticks(decode_text(self._package.read(name)))
 
     def _unseen(self, title: str, rows: list[list[str]], code: str) -> None:
-        if not rows:
-            return
-        self._assembly.warn(code)
-        self._assembly.part(title)
-        table = self._assembly.new_table()
-        for cells in rows:
-            self._assembly.row(cells, table)
-
-    def _header_and_footer(self, root: Element) -> None:
-        self._assembly.part("Sheet header or footer")
-        for holder in root.iter(f"{SHEET}headerFooter"):
-            for one in holder:
-                self._assembly.add(BlockKind.NOTE, _HEADER_CODES.sub(_header_text, one.text or ""))
+        if rows:
+            self._assembly.warn(code)
+            self._assembly.part(title)
+            self._tables.add(rows, headed=False)
 
     def _belongings(self, part: str) -> None:
         for relation in self._package.relations(part):
@@ -153,8 +200,7 @@ class _Book:
             chart = package_name(self._package, relation.target, relation.external)
             if relation.kind in {"chart", "chartEx", "diagramData"} and chart:
                 self._assembly.part("Chart")
-                for text in chart_texts(self._package.xml(chart)):
-                    self._assembly.add(BlockKind.NOTE, text)
+                add_chart(self._assembly, self._package.xml(chart))
 
 
 def _header_text(code: re.Match[str]) -> str:
