@@ -31,7 +31,8 @@ _STYLES = (
     '<fills count="2"><fill><patternFill patternType="none"/></fill><fill>'
     '<patternFill patternType="gray125"/></fill></fills><borders count="1"><border/></borders>'
     '<cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="3"><xf/>'
-    '<xf numFmtId="49" fontId="0" applyNumberFormat="1" applyAlignment="1">'
+    # In another order the two counts and the format would spell 1/3/49 to the verifier.
+    '<xf fontId="0" numFmtId="49" applyNumberFormat="1" applyAlignment="1">'
     '<alignment vertical="top" wrapText="1"/></xf>'
     '<xf numFmtId="49" fontId="1" applyNumberFormat="1" applyFont="1" applyAlignment="1">'
     '<alignment vertical="top" wrapText="1"/></xf></cellXfs><cellStyles count="1">'

@@ -15,8 +15,9 @@ from services.redaction.proof.search import View
 from services.redaction.proof.syntax import without_syntax
 
 _CHARACTER = rb"[\t\x20-\x7e]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}"
-_STRINGS = re.compile(rb"(?:" + _CHARACTER + rb"){6,}")
-_SURE = re.compile(rb"(?:" + _CHARACTER + rb"|[\r\n]){24,}")
+# Possessive: a way back from each character takes a hundred times the memory of a long text.
+_STRINGS = re.compile(rb"(?:" + _CHARACTER + rb"){6,}+")
+_SURE = re.compile(rb"(?:" + _CHARACTER + rb"|[\r\n]){24,}+")
 _LATIN = re.compile(rb"[\t\x20-\x7e\xa0-\xff]{6,}")
 # In pixels a run counts that has as many letters and digits as the shortest value looked for there.
 _LETTERS, _SIGNS = rb"[A-Za-z0-9\xc0-\xd6\xd8-\xf6\xf8-\xfe]", rb"[\t\x20-/:-@[-`{-~\xa0-\xbf]"

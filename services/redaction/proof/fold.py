@@ -5,8 +5,9 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import cached_property, lru_cache
+from itertools import chain
 from typing import overload
 
 # Letters of other scripts that look like Latin ones, and Latin letters without a decomposition.
@@ -18,6 +19,7 @@ _WIDER = {"ß": "ss", "Æ": "Ae", "æ": "ae", "Œ": "Oe", "œ": "oe", "Þ": "Th"
 # written so that a search has a first character to go to
 _WIDE = re.compile(r"[^\x00-\x7f][^\x00-\x7f]*")
 _SELDOM = 1.1  # bytes a character: up to here, others than those of English are few
+_BATCH = 1 << 18
 _SPLIT_WORD = re.compile(r"[-\u00ad]\s*[\r\n]\s*")
 _TOKEN = re.compile(r"[^\W_]+")
 _CAMEL = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+")
@@ -95,11 +97,20 @@ def _narrowed(hit: re.Match[str]) -> str:
     return hit.group().translate(_NARROWED)
 
 
+def in_batches(text: str) -> Iterator[list[str]]:
+    """What ``split`` gives, some at a time: all words of a long text take ten times its size."""
+    at = 0
+    while (end := text.find(" ", at + _BATCH)) >= 0:
+        yield text[at:end].split()
+        at = end
+    yield text[at:].split()
+
+
 @lru_cache(maxsize=4)
 def as_written(folded: str) -> str:
     """The words of a folded text, one space before, between and after them."""
     plain_words = folded.translate(_WORDS_ONLY) if folded.isascii() else _NOT_ALNUM.sub(" ", folded)
-    return f" {' '.join(plain_words.split())} "
+    return f" {' '.join(filter(None, map(' '.join, in_batches(plain_words))))} "
 
 
 @lru_cache(maxsize=4)
@@ -111,7 +122,7 @@ def spaced(folded: str) -> str:
 @lru_cache(maxsize=4)
 def word_bag(spaced: str) -> frozenset[str]:
     """The different words of a spaced text."""
-    return frozenset(spaced.split())
+    return frozenset(chain.from_iterable(in_batches(spaced)))
 
 
 class Tokens(Sequence[Token]):

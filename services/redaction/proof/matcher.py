@@ -14,7 +14,7 @@ from typing import Any
 import ahocorasick
 
 from services.redaction.proof.days import MONTH_STARTS, days
-from services.redaction.proof.fold import spaced
+from services.redaction.proof.fold import as_written, plain, spaced, word_bag
 from services.redaction.proof.kept import Decided
 from services.redaction.proof.near import Neighbours
 from services.redaction.proof.needles import Needle, Needles
@@ -62,6 +62,11 @@ class Matcher:
         self._years: dict[int, list[tuple[int, int]]] = {}
         for year, month, day in needles.days:
             self._years.setdefault(year, []).append((month, day))
+
+    def forget(self) -> None:
+        """Drop what is remembered of the last texts."""
+        for remembering in (self.standing, _kinds, plain, as_written, spaced, word_bag):
+            remembering.cache_clear()
 
     def _standing(self, written: str, spaced: str, *, raw: bool) -> tuple[list[int], set[str]]:
         """Which words some phrase may begin with, counted from 0, and the runs that stand there.

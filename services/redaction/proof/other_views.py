@@ -15,6 +15,7 @@ from PIL import Image
 
 from services.redaction.proof.bytes_views import unescaped
 from services.redaction.proof.search import View
+from services.redaction.proof.sheet_layout import without_layout
 from services.redaction.proof.syntax import without_syntax
 from services.redaction.proof.views import Found, Opener, Part, Unreadable, sniff
 
@@ -60,7 +61,7 @@ def _entry(
         yield Unreadable(place, "too-large")
         return
     try:
-        data = archive.read(entry)
+        data = without_layout(archive.read(entry))
     except _DAMAGED:
         yield Unreadable(place, "encrypted" if entry.flag_bits & 1 else "damaged-archive")
         return

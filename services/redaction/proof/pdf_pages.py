@@ -37,6 +37,7 @@ _APART = 3  # letters two extractors may differ by before others are asked
 _LONG_NUMBER = b"0" * 6  # shorter numbers are found by nobody
 _DIGITS = bytes(ord("0") if chr(code) in string.digits else ord(".") for code in range(256))
 _BROKEN_HYPHEN = re.compile("[\ufffe\x02]\r?\n?")
+_PAGE_MARK = re.compile(r"Page \d+ of the original(?: begins in the text above)?\s*")
 _LETTERS = string.ascii_lowercase + string.digits
 _DAMAGE = "unreadable-pages"
 
@@ -113,6 +114,8 @@ class OwnReader:
         ordered = in_order(shown.pieces)
         disputed = differ(ordered, other)
         yield View(f"{place}/pdf-text-2", ordered, number, glued=True)
+        if (unmarked := _PAGE_MARK.sub("", ordered)) != ordered:  # a value may go on after one
+            yield View(f"{place}/pdf-text-2:unmarked", unmarked, number, glued=True)
         run = "".join(piece.text for piece in shown.pieces)
         if "".join(run.split()) != "".join(ordered.split()):
             yield View(f"{place}/pdf-text-2:run", run, number, glued=True)

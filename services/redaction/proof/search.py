@@ -6,12 +6,14 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import chain
 
 from services.redaction.proof.fold import (
     Token,
     Tokens,
     as_written,
     camel_parts,
+    in_batches,
     plain,
     spaced,
     tight,
@@ -28,6 +30,7 @@ _SPELLED = re.compile(r"(?<![^\W_])[^\W_](?:[\s.\-][^\W_]){3,}(?![^\W_])")
 _NOTE = re.compile(r"\d(?:(?<=[A-Za-z]{4}\d)|(?<=[/.-]\d{5}))\d?(?![^\W_])")
 _NOTED_DAY = re.compile(r"(?<!\d)\d\d[/.-]\d\d[/.-]\d{4}$")
 _NOTED_WORD = re.compile(r"(?<![^\W_])[A-Za-z]{4}$")  # longer names are found inside words
+_LONG = 1 << 20  # characters of a view whose forms are not worth their memory afterwards
 _NOTED_REACH = 11  # characters of a day, and one before it
 _BROKEN = re.compile(r"(?<![^\W\d_])([^\W\d_]{1,60})[ ]?[\n\t]+[ ]?([^\W\d_]{1,60})")
 
@@ -72,6 +75,8 @@ def search(needles: Needles | Matcher, view: View) -> Iterator[Needle]:
         excused, left = ready.decided.excused({form for _, _, form in found}, folded)
         excused -= {form for _, _, form in _once(ready, view, left)} if excused else set()
         found = {key: needle for key, needle in found.items() if key[2] not in excused}
+    if len(folded) > _LONG:
+        ready.forget()
     yield from found.values()
 
 
@@ -187,7 +192,7 @@ def _runs(
 
 def _handles(folded: str) -> Iterator[str]:
     """Chunks that look like an address, a handle or a file name rather than a word."""
-    for chunk in folded.split():
+    for chunk in chain.from_iterable(in_batches(folded)):
         core = chunk.strip(_EDGES)
         if _HANDLE.search(core) and not tight(core).isdigit():
             yield core

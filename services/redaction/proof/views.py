@@ -58,7 +58,7 @@ def sniff(data: bytes) -> str:
     """What the bytes are, from their own structure."""
     head = data[:1024]
     for kind, magics in _MAGICS.items():
-        if any(head.startswith(magic) for magic in magics):
+        if head.startswith(magics) and not (head.startswith(b"BM") and _is_text(data)):  # "BMI"
             return kind
     if b"%PDF-" in head:
         return "pdf"

@@ -47,14 +47,14 @@ def workbook_faults(data: bytes) -> Iterator[str]:
 
 def table_faults(data: bytes) -> Iterator[str]:
     """The same for a rebuilt table of separated values: no cell may act as a formula."""
+    csv.field_size_limit(max(len(data), csv.field_size_limit()))
     rows = csv.reader(io.StringIO(data.decode("utf-8", "replace"), newline=""))
+    cells = (cell.lstrip(" \u00a0") for row in rows for cell in row)
     try:
-        cells = [cell.lstrip(" \u00a0") for row in rows for cell in row]
+        if any(cell.startswith(_ACTIVE) and not _NUMBER.fullmatch(cell) for cell in cells):
+            yield "has-formula"
     except csv.Error:
         yield "damaged-table"
-        return
-    if any(cell.startswith(_ACTIVE) and not _NUMBER.fullmatch(cell) for cell in cells):
-        yield "has-formula"
 
 
 def _faults(packed: zipfile.ZipFile) -> Iterator[str]:
