@@ -17,6 +17,7 @@ from typing import Any
 from services.redaction.domain import typed
 from services.redaction.domain.generic import GENERIC
 from shared.domain.audience import Audience, AudienceKind
+from shared.domain.encodings import decode_text
 from shared.domain.errors import Invalid
 
 MAX_LABEL = 40
@@ -122,7 +123,12 @@ def load_register(text: str | bytes) -> Register:
             place named), a label used twice or one that itself gives a person's name away.
     """
     try:
-        raw = json.loads(text)
+        raw = json.loads(
+            text.removeprefix("\ufeff") if isinstance(text, str) else decode_text(text)
+        )
+    except json.JSONDecodeError as error:
+        said = f"The register is not valid JSON at line {error.lineno}, column {error.colno}."
+        raise Invalid("register-json", said, line=error.lineno, column=error.colno) from error
     except (ValueError, RecursionError) as error:
         raise Invalid("register-json", "The register is not valid JSON.") from error
     top = _object(raw, "register")

@@ -6,12 +6,11 @@ does what somebody else changed meanwhile.
 
 from __future__ import annotations
 
-import csv
-import io
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
+from itertools import takewhile
 
 from services.redaction.domain.dates import month_number
 from services.redaction.domain.register import (
@@ -25,6 +24,7 @@ from services.redaction.domain.register import (
     dump_register,
     load_register,
 )
+from shared.domain.delimited import MOST_TITLES, TOLD, delimiter_of, records
 from shared.domain.errors import Invalid
 
 COLUMNS = {
@@ -48,7 +48,11 @@ MAX_ROWS = 200
 _HEADINGS = {
     **{key: key for key in COLUMNS},
     **{words.casefold(): key for key, words in COLUMNS.items()},
-    "name": "names",
+    **dict.fromkeys(("name", "full name"), "names"),
+    **dict.fromkeys(("d o b", "birth date", "born"), "dob"),
+    "nhs no": "nhs",
+    "home address": "addresses",
+    "relationship": "role",
 }
 _ROLE_WORDS = {
     **{key: key for key in ROLES},
@@ -58,6 +62,8 @@ _ROLE_WORDS = {
 }
 _DAY = re.compile(r"([0-9]{1,2})[ ./-]+([0-9]{1,2}|[A-Za-z]+)[ ./-]+([0-9]{4})")
 _LABEL = "Enter a label of letters, digits and spaces, like Child A or Mother"
+TOO_LATE = "Enter a date of birth in the past, or the day an unborn child is due"
+_LONGEST_WAIT = timedelta(days=300)
 _TWICE = "Another entry has this label. Enter another"
 
 
@@ -67,6 +73,8 @@ class Row:
 
     cells: Mapping[str, str] = field(default_factory=dict)
     shown: Mapping[str, str] = field(default_factory=dict)
+    line: int = field(default=0, compare=False)
+    """Which row of its file it was read from, from 1."""
 
     def changed(self) -> dict[str, str]:
         """The cells that differ from what was shown."""
@@ -88,52 +96,94 @@ def row_of(entry: Entry) -> Row:
     return Row(cells, cells)
 
 
+def is_too_late(dob: date | None, today: date) -> bool:
+    """Whether nobody who is born or expected can have this date of birth."""
+    return dob is not None and dob > today + _LONGEST_WAIT
+
+
 def is_nhs(number: Identifier) -> bool:
     """Whether it is an NHS number, as "nhs" or "NHS number"."""
     return number.type.casefold().startswith("nhs")
 
 
-def read_rows(untrusted: str) -> list[Row]:
+def read_rows(untrusted: str, most: int = MAX_ROWS) -> list[Row]:
     """New people from CSV, or from cells that were copied out of a spreadsheet.
 
-    A first row of headings gives the order of the columns. Raises Invalid ``register-rows``, which
-    names a row or a column and never a value.
+    A row of headings gives the order of the columns. Raises Invalid ``register-rows``, which names
+    a row or a column and never a value.
     """
-    first = untrusted.lstrip("\r\n").partition("\n")[0]
-    stream = io.StringIO(untrusted, newline="")
-    try:
-        read = list(csv.reader(stream, delimiter="\t" if "\t" in first else ",", strict=True))
-    except csv.Error as error:
-        raise _unreadable("The rows cannot be read. Check their quotation marks") from error
+    read = list(records(untrusted, _delimiter(untrusted)))
+    for number, cells in enumerate(read, 1):
+        for column, cell in enumerate(cells, 1):
+            if cell.lstrip().startswith('"') and cell.count('"') % 2:
+                raise _unreadable(f"Check the quotation marks in row {number}, column {column}")
+    return rows_of_cells(read, most)
+
+
+def _delimiter(text: str) -> str:
+    """Semicolons also part the values of one cell, so the headings or the first row decide."""
+    if TOLD.match(text):
+        return delimiter_of(text)
+    lines = [line for line in text.splitlines() if line.strip()][: MOST_TITLES + 1]
+    line = next((one for one in lines if _is_headings(re.split(r"[\t,;|]", one))), None)
+    if line is not None:
+        return delimiter_of(line, 1) or ","
+    first = "".join(lines[:1])
+    return "\t" if "\t" in first else found[0] if (found := re.search("[,;|]", first)) else ","
+
+
+def _heading(cell: str) -> str:
+    return " ".join(re.findall(r"[^\W_]+", cell.casefold()))
+
+
+def _is_headings(cells: Sequence[str]) -> bool:
+    return "label" in map(_heading, cells)
+
+
+def rows_of_cells(read: Sequence[Sequence[str]], most: int = MAX_ROWS) -> list[Row]:
+    """The same from the cells of each row; a title above the headings is passed over."""
     lines = [(n, cells) for n, cells in enumerate(read, 1) if any(map(str.strip, cells))]
     columns = list(COLUMNS)
-    if lines and "label" in (cell.strip().casefold() for cell in lines[0][1]):
-        columns = _columns(lines.pop(0)[1])
-    if not 0 < len(lines) <= MAX_ROWS:
-        raise _unreadable(f"Give from 1 to {MAX_ROWS} people at a time")
-    if long := [str(n) for n, cells in lines if any(map(str.strip, cells[len(columns) :]))]:
-        raise _unreadable(
-            f"There are too many cells in row {', '.join(long)}. Put quotation marks around an "
-            "address that has commas"
-        )
-    return [_new_row(dict(zip(columns, cells, strict=False))) for _, cells in lines]
+    titles = sum(1 for _ in takewhile(lambda line: _filled(line[1]) == 1, lines[:MOST_TITLES]))
+    for at, (number, cells) in enumerate(lines[: titles + 1]):
+        if _is_headings(cells):
+            columns, lines = _columns(number, cells), lines[at + 1 :]
+            break
+    if not 0 < len(lines) <= most:
+        raise _unreadable(f"Give from 1 to {most} people at a time")
+    for number, cells in lines:
+        for at, cell in enumerate(cells):
+            if cell.strip() and not (at < len(columns) and columns[at]):
+                raise _unreadable(
+                    f"There are too many cells in row {number}: column {at + 1} has no heading. "
+                    "Put quotation marks around an address that has commas"
+                )
+    return [
+        replace(_new_row(dict(zip(columns, cells, strict=False))), line=n) for n, cells in lines
+    ]
 
 
-def _columns(headings: list[str]) -> list[str]:
-    while not headings[-1].strip():
-        headings = headings[:-1]
+def _filled(cells: Sequence[str]) -> int:
+    return sum(bool(cell.strip()) for cell in cells)
+
+
+def _columns(row: int, headings: Sequence[str]) -> list[str]:
+    """What each column holds; empty for one without a heading."""
     found: list[str] = []
     for number, heading in enumerate(headings, 1):
-        key = _HEADINGS.get(heading.strip().casefold())
-        if key is None or key in found:
+        key = _HEADINGS.get(_heading(heading)) if heading.strip() else ""
+        if key is None or (key and key in found):
             known = ", ".join(COLUMNS.values())
-            raise _unreadable(f"Change the heading of column {number}. Use each once: {known}")
+            raise _unreadable(
+                f"Change the heading in row {row}, column {number}. Use each once: {known}"
+            )
         found.append(key)
     return found
 
 
 def _new_row(cells: dict[str, str]) -> Row:
     lines = {key: "; ".join(filter(str.strip, value.splitlines())) for key, value in cells.items()}
+    lines.pop("", None)
     lines["addresses"] = ", ".join(filter(str.strip, cells.get("addresses", "").splitlines()))
     role = lines.get("role", "").strip()
     return Row({**lines, "role": _ROLE_WORDS.get(role.casefold(), role)})
@@ -144,7 +194,7 @@ def _unreadable(message: str) -> Invalid:
 
 
 def with_rows(
-    register: Register, rows: Sequence[Row]
+    register: Register, rows: Sequence[Row], today: date | None = None
 ) -> tuple[Register, dict[tuple[int, str], str]]:
     """The register with these rows, and what is wrong by row (from 1) and column.
 
@@ -164,6 +214,8 @@ def with_rows(
         else:
             changed = row.changed()
         entries[place], faults = _apply(entries[place], changed, register)
+        if today and "dob" in changed and is_too_late(entries[place].dob, today):
+            faults["dob"] = TOO_LATE
         rows_at[place] = number
         wrong |= {(number, column): said for column, said in faults.items()}
     taken = {one.label.casefold() for place, one in enumerate(entries) if place not in rows_at}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import json
 from contextlib import suppress
 from dataclasses import replace
@@ -12,6 +11,7 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from marshmallow import Schema, fields, validate
 from werkzeug.wrappers import Response
 
+from services.redaction import register_import
 from services.redaction.desk import Desk
 from services.redaction.domain import register_rows
 from services.redaction.domain.labels import Telling, telling_labels
@@ -160,6 +160,8 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def save_entry(case: str) -> str | Response | tuple[str, int]:
         record, register = desk.register(case)
         form = _read_with_day(EntrySchema(), "dob")
+        if form.ok and register_rows.is_too_late(form.values["dob"], desk.clock.now().date()):
+            form = Form({}, form.typed, {"dob": register_rows.TOO_LATE})
         if form.ok:
             text = _with_entry(register, form.values, request.args.get("label", ""))
             form = _save(desk, case, text, form)
@@ -230,12 +232,16 @@ def _importing(pages: Blueprint, desk: Desk) -> None:
         form = read_form(ImportSchema())
         chosen = request.files.get("file")
         untrusted = chosen.read() if chosen and chosen.filename else b""
-        # as it was pasted: a tab at its start is an empty cell
-        text = _decoded(untrusted) or request.form.get("register", "")
         field, name = ("file", chosen.filename) if chosen and untrusted else ("register", "")
+        try:
+            # as it was pasted: a tab at its start is an empty cell
+            pasted = request.form.get("register", "")
+            text = register_import.text_in(untrusted, lambda: desk.sandbox) or pasted
+        except Invalid as error:
+            return _import_form(record, Form({}, form.typed, {field: error.message})), 422
         if not text.strip():
             form = Form({}, form.typed, {"file": "Choose a file, or paste the rows"})
-        if form.ok and (text.lstrip().startswith(("{", "[")) or str(name).endswith(".json")):
+        if form.ok and (register_import.is_json(text) or str(name).endswith(".json")):
             form = _save(desk, case, text, form, field=field, sent={"register": text})
         elif form.ok:
             try:
@@ -248,16 +254,6 @@ def _importing(pages: Blueprint, desk: Desk) -> None:
             return _import_form(record, form), 422
         flash("The register was imported.", "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
-
-
-def _decoded(untrusted: bytes) -> str:
-    """A file's text in the encodings that spreadsheets write."""
-    if untrusted.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return untrusted.decode("utf-16", "replace")
-    try:
-        return untrusted.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        return untrusted.decode("cp1252", "replace")
 
 
 def _dating(pages: Blueprint, desk: Desk) -> None:

@@ -51,8 +51,11 @@ def save_rows(
 ) -> Response | tuple[str, int]:
     """Save all of the rows, or none and show them in the table with what is wrong."""
     record, before = desk.register(case)
-    register, wrong = with_rows(before, rows)
-    errors = {f"{column}-{n}": f"Row {n}: {said}" for (n, column), said in wrong.items()}
+    register, wrong = with_rows(before, rows, desk.clock.now().date())
+    errors = {
+        f"{column}-{n}": f"Row {n}, {COLUMNS[column]}: {said}"
+        for (n, column), said in wrong.items()
+    }
     if not errors and register != before:
         try:
             withdrawing.save_register(

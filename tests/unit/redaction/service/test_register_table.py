@@ -6,6 +6,7 @@ import io
 import re
 from html import unescape
 
+import openpyxl
 import pytest
 
 from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
@@ -61,7 +62,7 @@ def test_every_bad_row_is_named_and_all_that_was_typed_stays(site: Site):
     sent = row(1, AUNT) | row(2, AUNT | {"label": "Lindqvist", "dob": "31/02/1990"})
     sent |= row(3, AUNT | {"label": "mother", "role": "", "nhs": "12"})
     page = officer.post(TABLE, TABLE, 422, **sent)
-    named = re.findall(r'<a href="#([a-z]+-\d)">Row \d: ', page)
+    named = re.findall(r'<a href="#([a-z]+-\d)">Row \d, ', page)
     assert named == ["label-2", "dob-2", "label-3", "role-3", "nhs-3"]
     assert boxes(page) == {name: value for name, value in sent.items() if value}
     assert "Aunt" not in officer.get(REGISTER)
@@ -111,7 +112,7 @@ def test_pasted_rows_with_a_fault_are_put_into_the_table(site: Site):
     officer = site.browser(OFFICER)
     pasted = "\tfather\tNils Lindqvist\n" + "\t".join(AUNT.values())
     page = officer.post(IMPORT, IMPORT, 422, version=1, register=pasted)
-    assert '<a href="#label-1">Row 1: Enter a label' in page
+    assert '<a href="#label-1">Row 1, Label: Enter a label' in page
     shown = officer.post(TABLE, TABLE, **boxes(page) | {"label-1": "Father C"})
     assert "Nils Lindqvist" in shown
     assert "Zoë Lindqvist" in shown
@@ -142,3 +143,26 @@ def test_no_cell_is_dropped_in_silence(text: str, words: str):
         read_rows(text)
     assert words in refused.value.message
     assert "Secret" not in refused.value.message
+
+
+def test_a_workbook_adds_people(site: Site):
+    """It is read in the sandbox; a file that holds no table is refused at its field."""
+    book, made = openpyxl.Workbook(), io.BytesIO()
+    for cells in (AUNT, AUNT.values()):
+        book.active.append(list(cells))
+    book.save(made)
+    officer = site.browser(OFFICER)
+    broken = (io.BytesIO(made.getvalue()[:200]), "family.xlsx")
+    assert 'href="#file"' in officer.post(IMPORT, IMPORT, 422, version=1, file=broken)
+    file = (io.BytesIO(made.getvalue()), "family.xlsx")
+    assert "Zoë Lindqvist" in officer.post(IMPORT, IMPORT, version=1, file=file)
+
+
+def test_a_birth_far_ahead_is_refused(site: Site):
+    """In the table and in the form for one entry."""
+    officer, entry = site.browser(OFFICER), f"{REGISTER}/entry"
+    page = officer.post(TABLE, TABLE, 422, **row(1, AUNT | {"dob": "4 May 2091"}))
+    assert "Row 1, Date of birth: Enter a date of birth in the past" in page
+    day = {"dob-day": "4", "dob-month": "5", "dob-year": "2091"}
+    page = officer.post(entry, entry, 422, version=1, label="Aunt", kind="person", **day)
+    assert "Enter a date of birth in the past" in page
