@@ -64,7 +64,7 @@ def _verdict(sentence: str) -> _Verdict | None:  # noqa: PLR0911 - one line a re
     if english * 8 > len(split):
         return _Verdict.ENGLISH
     every = WORD.findall(sentence)
-    small = [word for word in every if word.islower()]
+    small = [word.removesuffix("'s") for word in every if word.islower()]
     if not small:
         return None
     welsh = WELSH.intersection(word.lower().partition("'")[0] for word in every)

@@ -108,6 +108,7 @@ def test_english_beside_welsh_is_read_as_english():
         "Attendees zofia nowak li wei bilal hussain tendai moyo",
         "Families okonkwo, adeyemi, ng, kowalski, dhaliwal, pickersgill",
         "hi mae okonkwo",
+        "So he's mum's new fella, he's nan's lodger",
         "wot u doin 2nite cba goin skool tmoz lol",
         "Given paracetamol, salbutamol and amoxicillin as prescribed.",
     ],
