@@ -6,6 +6,7 @@ Guarantees:
 * The width of a label depends on the label only; nothing of a source file's bytes is carried over.
 * PDF/UA-1 and PDF/A-2a in one file; the same input gives the same bytes; no clock is read.
 * A character the bundled fonts cannot draw is replaced by a visible remark, and a note says so.
+* Where the original has several pages, a mark says where each began.
 * A long document is typeset in sections, so that memory stays within bounds.
 """
 
@@ -20,6 +21,7 @@ from services.redaction.editions.apply import apply_replacements
 from services.redaction.editions.characters import drawable
 from services.redaction.editions.content import Content
 from services.redaction.editions.joining import joined, page_count
+from services.redaction.editions.page_marks import BEGAN, with_page_marks
 from services.redaction.editions.text_template import TEXT_TEMPLATE
 from services.redaction.editions.typesetter import typeset_pdf
 from shared.heap import give_back
@@ -40,6 +42,9 @@ _REMARKS = {
     "images-left-out": "Pictures in the original are not part of this copy.",
     "formulas-without-values": "Some formulas of the original have no stored result; their cells "
     "are empty.",
+    "text-left-out": "Some words of the original could not be read and are not in this copy.",
+    "body-not-read": "The text of the original message could not be read and is not in this copy.",
+    "mail-incomplete": "The original message ends before it should; a part may be missing.",
     "html-version-differs": "The original message says more in its web version than in its plain "
     "text; both are shown.",
 }
@@ -56,7 +61,7 @@ def build_text_edition(
         Invalid: ``replacements-invalid``, or ``text-not-typesettable`` when the typesetter refuses.
     """
     content = Content()
-    blocks = apply_replacements(reading, replacements)
+    blocks = list(with_page_marks(reading, apply_replacements(reading, replacements)))
     sections = [_as_json(section) for section in content.sections(blocks)]
     del blocks
     if sum(map(len, sections)) <= _WHOLE:
@@ -85,7 +90,7 @@ def _typeset(head: dict[str, object], sections: list[str]) -> Iterator[bytes]:
 
 def notices(reading: Reading) -> list[str]:
     """All that an edition of this reading may say of its own accord."""
-    return [_NOTICE, *remarks(reading), _UNDRAWN]
+    return [_NOTICE, *remarks(reading), _UNDRAWN, BEGAN.format("")]
 
 
 def remarks(reading: Reading) -> list[str]:

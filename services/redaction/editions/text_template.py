@@ -29,7 +29,14 @@ TEXT_TEMPLATE = rb"""
 #let label(words) = box(
   fill: grey, inset: (x: 2pt), outset: (y: 2.5pt), text(weight: "bold", words),
 )
-#let piece(p) = if type(p) == str { p } else if p == 0 { linebreak() } else { label(p.first()) }
+#let looks = (bold: strong, page: words => text(size: 9pt, fill: luma(70), words))
+#let piece(p) = {
+  if type(p) == str { p }
+  else if p == 0 { linebreak() }
+  else if p.len() == 1 { label(p.first()) }
+  else { looks.at(p.last())(p.first()) }
+}
+#let marks-a-page(c) = type(c) == array and c.any(p => type(p) == array and p.slice(1) == ("page",))
 #let shown(c) = if type(c) == str { c } else { c.map(piece).join() }
 
 #let entries(items) = list(
@@ -59,7 +66,13 @@ TEXT_TEMPLATE = rb"""
 }
 
 #let draw(item) = {
-  if item.k == "paragraph" { par(shown(item.c)) }
+  if item.k == "paragraph" and marks-a-page(item.c) {
+    block(
+      width: 100%, above: 1.2em, below: 0.8em, inset: (top: 4pt), sticky: true,
+      stroke: (top: 0.5pt + luma(150)), align(right, par(shown(item.c))),
+    )
+  }
+  else if item.k == "paragraph" { par(shown(item.c)) }
   else if item.k == "heading" { heading(level: item.level, shown(item.c)) }
   else if item.k == "quote" { quoted(item.depth, par(shown(item.c))) }
   else if item.k == "note" {
