@@ -268,31 +268,55 @@ def doctor(service: str, *, as_json: bool) -> None:
 
 # --- redaction ------------------------------------------------------------------------------------
 def _register_option(command: Any) -> Any:
-    return click.option("--register", type=_FILE, required=True, help="The register, JSON.")(
-        command
-    )
+    said = "The register: JSON, or people as CSV or a workbook."
+    return click.option("--register", type=_FILE, required=True, help=said)(command)
+
+
+def _sandbox() -> Any:
+    from shared.adapters.sandbox_process import ProcessSandbox
+    from shared.settings import load_settings
+
+    return ProcessSandbox(require_landlock=load_settings().require_landlock)
 
 
 @cli.command()
 @_register_option
 @click.option("--json", "as_json", is_flag=True, help="Print JSON.")
-@click.argument("file", type=click.File("r", encoding="utf-8"), default="-")
+@click.argument("file", type=click.File("rb"), default="-")
 def detect(register: Path, file: Any, *, as_json: bool) -> None:
     """Find what identifies somebody in plain text."""
     from services.redaction.detection import detection
     from services.redaction.detectors import spans_to_json
-    from services.redaction.domain.register import load_register
+    from services.redaction.register_import import register_in
     from shared.settings import load_settings
 
-    loaded = load_register(register.read_bytes())
-    text = file.read()
-    find = detection(load_settings().detectors)
+    settings = load_settings()
+    loaded = register_in(register.read_bytes(), _sandbox)
+    text = _text_of(file.read())
+    find = detection(settings.detectors, settings.ner_model)
     found = spans_to_json(text, find(text, loaded))
     if as_json:
         click.echo(json.dumps(found, ensure_ascii=False))
         return
     for span in found["spans"]:
         click.echo("{start}-{end}\t{label}\t{confidence:.2f}\t{rule}".format_map(span))
+
+
+def _text_of(data: bytes) -> str:
+    """Text in any encoding that ``redact`` reads, with line feeds as line ends."""
+    from shared.domain.encodings import decode_text
+    from shared.domain.filetypes import text_encoding
+
+    encoding = text_encoding(data)
+    try:
+        # A byte order mark counts in the offsets of UTF-8, and so do control characters.
+        text = data.decode() if encoding in {"utf-8", None} else decode_text(data)
+    except UnicodeDecodeError as error:
+        if encoding is None:
+            said = "This is not plain text. For other files use: lockgate redact."
+            raise Invalid("file-not-text", said) from error
+        text = decode_text(data)
+    return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
 @cli.command()
@@ -308,12 +332,11 @@ def redact(
     import shutil
 
     from services.redaction.detection import detection
-    from services.redaction.domain.register import load_register
     from services.redaction.offline import Run
     from services.redaction.offline import redact as rebuild
+    from services.redaction.register_import import register_in
     from shared.adapters import sandbox_landlock
     from shared.adapters.clock_system import SystemClock
-    from shared.adapters.sandbox_process import ProcessSandbox
     from shared.domain.audience import Audience
     from shared.settings import load_settings
 
@@ -321,17 +344,17 @@ def redact(
     if not sandbox_landlock.version():
         click.echo("This kernel has no Landlock: docs/runbooks/sandbox-unavailable.md", err=True)
     run_ = Run(
-        sandbox=ProcessSandbox(require_landlock=settings.require_landlock),
-        register=load_register(register.read_bytes()),
+        sandbox=_sandbox(),
+        register=register_in(register.read_bytes(), _sandbox),
         audience=Audience.parse(audience),
         out=out,
         ocr=not no_ocr and shutil.which("tesseract") is not None,
         now=SystemClock().now(),
-        find=detection(settings.detectors),
+        find=detection(settings.detectors, settings.ner_model),
         dpi=settings.page_dpi,
     )
     rows = rebuild(run_, files, lambda line: click.echo(line, err=True))
-    sys.exit(3 if any(row["status"] != "released" for row in rows) else 0)
+    sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)
 
 
 @cli.command()
@@ -342,8 +365,9 @@ def redact(
 def verify(register: Path, audience: str | None, files: tuple[Path, ...], *, show: bool) -> None:
     """Look for the register's values in files; exit 1 with the places when any can be recovered."""
     from services.redaction.proof.command import verify_command
+    from services.redaction.register_import import register_json
 
-    text = register.read_text(encoding="utf-8")
+    text = register_json(register.read_bytes(), _sandbox)
     if audience is not None:
         from services.redaction.domain.register import load_register
         from services.redaction.pipeline import proof_register

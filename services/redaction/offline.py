@@ -1,8 +1,8 @@
 """``lockgate redact``: the service's reading, detection, building and proof, for a folder.
 
-Everything proposed is taken, and what a person would be asked to look at is covered. A file is
-released whole or not at all: when it, or any file inside it, cannot be read, built or proved,
-nothing of it is written and its row says why.
+Everything proposed is taken, and what a person would be asked to look at is covered. A file inside
+another that cannot be read holds back only itself, and its row and the editions say so. The rest is
+released whole or not at all: when any of it cannot be built or proved, nothing is written.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ import json
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
@@ -20,16 +20,21 @@ from typing import Any, cast
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.redaction import pipeline
+from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.disputed import DETECT
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION
-from services.redaction.domain.reading import EditionKind, Reading
+from services.redaction.domain.reading import EditionKind, PageSource, Reading
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Detect, Span
 from services.redaction.editions.page_edition import Region
+from services.redaction.editions.text_edition import remarks
 from services.redaction.proof.certificate import Provenance, issue_certificate
 from services.redaction.proof.report import Finding
 from services.redaction.readers.client import RenderedPage, read_document, render_pages
+from services.redaction.readers.completeness import warnings_of
+from services.redaction.readers.warnings import WARNINGS
 from shared.crypto.framing import Json
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
@@ -42,6 +47,19 @@ from shared.ports.source import BytesSource, Source
 MAX_DEPTH = 4
 MAX_PARTS = 200
 _MOST_PLACES = 5
+_PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered"))
+"""Warnings that are printed beside what the editions say of themselves; the report has all."""
+_TABLES = ("csv", "tsv")
+_ENDINGS = frozenset(
+    "7z avi bin bmp csv dat doc docm docx emf eml exe gif heic htm html ics jpeg jpg m4a mov mp3 "
+    "mp4 msg odp ods odt one p7m pdf png ppt pptx pub rar rtf svg tif tiff tsv txt vsd wav webp "
+    "wmf xls xlsb xlsm xlsx xps zip".split()
+)
+"""All that is repeated of a name inside a file: the rest may be a child's."""
+_NOT_READ = (
+    "No machine has read a page of it. Run the command with text recognition, or send the file "
+    "through a review."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,6 +86,21 @@ class Part:
     source: Source
     reading: Reading
     spans: list[Span]
+
+
+@dataclass(frozen=True, slots=True)
+class HeldPart:
+    """A file inside another that is held back: its number, the ending of its name, and why."""
+
+    part: str
+    ending: str
+    reason: str
+    message: str
+
+    def __str__(self) -> str:
+        """As the command prints it."""
+        kind = f" (.{self.ending})" if self.ending else ""
+        return f"Part {self.part}{kind} is held back: {self.message}"
 
 
 class FileSource:
@@ -104,8 +137,8 @@ def redact(run: Run, files: Sequence[Path], told: Callable[[str], None]) -> list
     rows = []
     for number, path in enumerate(files, start=1):
         row, said = _one(run, number, path)
-        why = f" ({row['reason']}) {said}" if row["reason"] else ""
-        told(f"{number} of {len(files)}: {row['status']}{why}")
+        why = f" ({row['reason']})" if row["reason"] else "." if said else ""
+        told(f"{number} of {len(files)}: {row['status']}{why} {said}".rstrip())
         rows.append(row)
     if any(row["certificate"] for row in rows):
         write_whole(run.out / "certificates.pem", [public_key_to_pem(run.key.public_key())])
@@ -116,7 +149,7 @@ def redact(run: Run, files: Sequence[Path], told: Callable[[str], None]) -> list
 
 
 def _one(run: Run, number: int, path: Path) -> tuple[dict[str, Any], str]:
-    """The file's row, and for one that is held back the sentence that says what to do."""
+    """The file's row, and the sentences that say what is held back or left out, and what to do."""
     row: dict[str, Any] = {
         "source": str(path),
         "output": [],
@@ -124,29 +157,53 @@ def _one(run: Run, number: int, path: Path) -> tuple[dict[str, Any], str]:
         "reason": "",
         "spans": [],
         "certificate": [],
+        "held_back": [],
+        "warnings": [],
     }
     try:
         source = FileSource(path)
     except OSError:
         return {**row, "reason": "file-unreadable"}, "The file cannot be opened."
+    held: list[HeldPart] = []
     try:
-        parts = list(_parts(run, source))
+        parts = list(_parts(run, source, path.name, held))
+        row["held_back"] = [asdict(one) for one in held]
+        if not parts:
+            return {**row, "reason": held[0].reason}, " ".join(map(str, held))
+        row["warnings"] = [one for part in parts for one in _warnings(part)]
         row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
         with ExitStack() as stack:
             witnesses = [stack.enter_context(pipeline.Witness()) for _ in parts]
-            made = _made(run, number, parts, witnesses)
+            made = _made(run, number, parts, witnesses, held)
             certificates = _proved(run, parts, made, witnesses)
     except LockgateError as refusal:
         return {**row, "reason": refusal.code}, refusal.message
     finally:
         source.close()
     _release(run.out, (*made, *certificates))
+    said = [*map(str, held), *(remark for part in parts for remark in remarks(part.reading))]
+    said += [one["message"] for one in row["warnings"] if one["code"] in _PRINTED]
     return {
         **row,
         "status": "released",
         "output": [name for name, _ in made],
         "certificate": [name for name, _ in certificates],
-    }, ""
+    }, " ".join(dict.fromkeys(said))
+
+
+def _warnings(part: Part) -> Iterator[dict[str, str]]:
+    """What an officer would be told of a file, and what was covered for want of one."""
+    codes = (*warnings_of(part.reading), *language_warnings(part.reading.text))
+    told = {code: WARNINGS[code] for code in codes}
+    if covered := _covered(part.reading):
+        told["regions-covered"] = covered
+    for code, message in told.items():
+        yield {"part": part.path[1:], "code": code, "message": message}
+
+
+def _covered(reading: Reading) -> str:
+    pages = ", ".join(map(str, sorted({region.page for region in _not_seen(reading)})))
+    return pages and f"Pictures or handwriting are covered, with any words on them (page {pages})."
 
 
 def _release(out: Path, files: Sequence[tuple[str, bytes]]) -> None:
@@ -162,31 +219,59 @@ def _release(out: Path, files: Sequence[tuple[str, bytes]]) -> None:
         raise
 
 
-def _parts(run: Run, source: Source) -> Iterator[Part]:
-    """The file and everything inside it, read. Raises the refusal of any of them."""
-    waiting: list[tuple[str, Source]] = [("", source)]
+def _parts(
+    run: Run, source: Source, name: str = "", held: list[HeldPart] | None = None
+) -> Iterator[Part]:
+    """The file and everything inside it, read; what cannot be is added to ``held``.
+
+    Raises the refusal of the file itself, and without ``held`` of any.
+    """
+    waiting: list[tuple[str, str, Source]] = [("", _ending(name), source)]
     taken = 0
     while waiting:
-        path, current = waiting.pop(0)
+        path, ending, current = waiting.pop(0)
         taken += 1
         if taken > MAX_PARTS or path.count("-") > MAX_DEPTH:
             raise Invalid("too-many-files", "There are too many files inside this one.")
-        result = read_document(run.sandbox, current, ocr=run.ocr)
-        for index, (_, content) in enumerate(result.attachments, start=1):
-            waiting.append((f"{path}-{index:02}", BytesSource(content)))
-        if result.reading.text or result.reading.pages or not result.attachments:
-            spans = run.find(result.reading.text, run.register)
-            yield Part(path, current, result.reading, spans)
+        try:
+            hint = "csv" if ending in _TABLES else ""
+            result = read_document(run.sandbox, current, ocr=run.ocr, hint=hint)
+            for index, (called, content) in enumerate(result.attachments, start=1):
+                waiting.append((f"{path}-{index:02}", _ending(called), BytesSource(content)))
+            if result.reading.text or result.reading.pages or not result.attachments:
+                yield _part(run, path, current, result.reading)
+        except Invalid as refusal:
+            if not path or held is None:
+                raise
+            held.append(HeldPart(path[1:], ending, refusal.code, refusal.message))
+
+
+def _part(run: Run, path: str, source: Source, reading: Reading) -> Part:
+    if path and any(page.source is PageSource.NONE for page in reading.pages):
+        raise Invalid("page-not-read", _NOT_READ)
+    return Part(path, source, reading, run.find(with_cells(reading), run.register))
+
+
+def _ending(untrusted_name: str) -> str:
+    ending = untrusted_name.rpartition(".")[2].casefold()
+    return ending if "." in untrusted_name and ending in _ENDINGS else ""
 
 
 def _made(
-    run: Run, number: int, parts: Sequence[Part], witnesses: Sequence[pipeline.Witness]
+    run: Run,
+    number: int,
+    parts: Sequence[Part],
+    witnesses: Sequence[pipeline.Witness],
+    held: Sequence[HeldPart],
 ) -> list[tuple[str, bytes]]:
     made = []
+    gone = [".".join(step.lstrip("0") for step in one.part.split("-")) for one in held]
     for part, witness in zip(parts, witnesses, strict=True):
         title = f"Document {number}" + (f", part {part.path[1:]}" if part.path else "")
         unseen = _not_seen(part.reading)
-        wanted = pipeline.Wanted(run.audience, run.register, part.spans, title, unseen)
+        wanted = pipeline.Wanted(
+            run.audience, run.register, part.spans, title, unseen, held_back=gone
+        )
 
         def render(source: Source = part.source) -> Iterator[RenderedPage]:
             return render_pages(run.sandbox, source, run.dpi)

@@ -48,6 +48,8 @@ DPI = 150
 _SHEETS = frozenset(("xlsx", "csv"))
 _WORK_ON = frozenset((AudienceKind.REVIEWER, AudienceKind.PARTNER))
 _PAGE_NUMBER = "Page of"  # an edition numbers its pages in the words that a source may use
+_MOST_LISTED = 10
+_HELD_BACK = "Files attached to the original, or packed in it, that could not be read or shared"
 PROOF_SECONDS = 1800.0
 WITNESS_BYTES = 256 * 1024 * 1024
 _LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand memory back
@@ -61,7 +63,8 @@ class Wanted:
     """Everything that decides one edition, besides the reading and the source's pixels.
 
     ``kept`` are ranges that a person decided to leave; ``withheld`` those that this audience does
-    not get, each with the mark that stands for it.
+    not get, each with the mark that stands for it. ``held_back`` are the numbers of the document's
+    parts that could not be read, as in "2.1".
     """
 
     audience: Audience
@@ -72,6 +75,7 @@ class Wanted:
     reviewed: Collection[int] = ()
     kept: Sequence[tuple[int, int]] = ()
     withheld: Sequence[Replacement] = ()
+    held_back: Sequence[str] = ()
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -170,11 +174,11 @@ def build(
         reading = without_blocks(reading, wanted.withheld)
     match edition_type(reading, wanted):
         case "xlsx":
-            return build_xlsx(reading, made, title=wanted.title)
+            return build_xlsx(reading, made, title=wanted.title, notes=_notes(wanted))
         case "csv":
             return build_csv(reading, made)
     if not is_paged(reading, wanted):
-        return build_text_edition(reading, made, title=wanted.title)
+        return build_text_edition(reading, made, title=wanted.title, notes=_notes(wanted))
     # A buffer that grows moves through the heap and leaves half its size behind there.
     with os.fdopen(os.memfd_create("edition", os.MFD_CLOEXEC), "w+b") as out:
         build_page_edition(
@@ -190,6 +194,16 @@ def build(
             give_back()  # what the pages and their chips held
         out.seek(0)
         return out.read()
+
+
+def _notes(wanted: Wanted) -> list[str]:
+    """What a recipient must be told of the files that came with this one."""
+    if not wanted.held_back:
+        return []
+    # Numbers with only commas between them could spell an identifier.
+    listed = ", ".join(f"file {number}" for number in wanted.held_back[:_MOST_LISTED])
+    more = " and others" if len(wanted.held_back) > _MOST_LISTED else ""
+    return [f"{_HELD_BACK}: {listed}{more}."]
 
 
 def kept(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[KeptMention]:
@@ -215,7 +229,9 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
         source=_without(reading.text, labels),
         shown=_without(reading.text, [*labels, *wanted.withheld]),
         labels=" ".join([*marks, _PAGE_NUMBER]),
-        notices=" ".join([wanted.title, *notices(reading), NOTHING_SHOWN, notice()]),
+        notices=" ".join(
+            [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice()]
+        ),
     )
 
 

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from PIL import Image, PngImagePlugin
 
-from tests.builders import files
+from tests.builders import files, mail_files
 from tests.builders.files import picture
 
 Needles = Mapping[str, str]
@@ -77,7 +77,8 @@ def invitation(n: Needles) -> bytes:
 
 def winmail(n: Needles) -> bytes:
     """A message whose content is in Outlook's own wrapping."""
-    wrapped = b"\x78\x9f\x3e\x22" + bytes(8) + f"Seen with {n['eml-winmail']}".encode()
+    seen = f"Seen with {n['eml-winmail']} today."
+    wrapped = mail_files.winmail(seen, {"note.txt": seen.encode()})
     return files.eml("See attached.", attachments={"winmail.dat": wrapped})
 
 

@@ -254,6 +254,7 @@ def wanted_for(
         reviewed=[check.page for check in checks],
         kept=[(p.start, p.end) for p in proposals if p.state is ProposalState.REJECTED],
         withheld=withheld_from(audience, item.id, passages, register, text_of),
+        held_back=[one.path[2:] for one in files.values() if one.state == "quarantined"],
     )
 
 

@@ -13,6 +13,8 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Protocol
 
+from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.decisions import (
     carry_forward,
     places_of,
@@ -48,6 +50,7 @@ from services.redaction.handlers.withholding import carried_passages
 from services.redaction.metrics import measured
 from services.redaction.readers.assemble import MAX_BLOCKS, MAX_TEXT
 from services.redaction.readers.client import Attachment, OnAttachment, Progress, ReadResult
+from services.redaction.readers.completeness import warnings_of
 from shared.contracts.envelope import Event
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.source import Source
@@ -56,8 +59,9 @@ from shared.ports.vault import Actor, ObjectContext, Vault
 
 MAX_DEPTH = 4
 MAX_ITEMS = 200
+TABLE_ENDINGS = (".csv", ".tsv")
 READER = Actor("redaction", "read")
-READERS = 2
+READERS = 3
 """Raised when the readers hand out other files than before, or in another order.
 
 What an attempt has sealed stands for the next one. One of a version before, cut off by an upgrade,
@@ -117,17 +121,19 @@ def on_document_accepted(
     read: ReadFile,
     detect: Detect,
     certain: float = math.inf,
+    read_table: ReadFile | None = None,
 ) -> None:
     """Read a new document or version and propose what to take out.
 
     A proposal starts as it was decided in the version before, else as its value was decided for
     the whole case, else taken out if it matches the register with the confidence ``certain``.
+    ``read_table`` reads the files that are named as tables, which nothing in their text need show.
     """
     review = _begin(event, units)
     if review.state is not ReviewState.WAITING:
         return
     report = _progress_reporter(review, units)
-    found = list(_read_tree(review, vault, read, report))
+    found = list(_read_tree(review, vault, read, report, read_table or read))
     register = _register(event, units, vault)
     secrets = open_register(register, vault, READER)
     added = _added_by_hand(review, units, vault)
@@ -224,7 +230,7 @@ def _progress_reporter(review: Review, units: UnitOfWorkFactory) -> Progress:
 
 
 def _read_tree(
-    review: Review, vault: Vault, read: ReadFile, report: Progress
+    review: Review, vault: Vault, read: ReadFile, report: Progress, read_table: ReadFile
 ) -> Iterator[ReadItem]:
     """Read the document and everything inside it, parts sealed as they come.
 
@@ -233,6 +239,7 @@ def _read_tree(
     """
     original = ObjectContext(review.case, review.id, review.version, "original")
     waiting = [(review.object, original, "0")]
+    tables = {"0"} if review.file_type == "csv" else set()
     room = _Room(MAX_TEXT, MAX_BLOCKS)
     taken = 0
     while waiting:
@@ -247,13 +254,16 @@ def _read_tree(
             inner = f"{path}.{attachment.index + 1}"
             place = ObjectContext(review.case, f"{review.id}.{inner}", review.version, "part")
             part = f"{_item_id(review, inner)}.part{READERS}"
+            if attachment.untrusted_name.casefold().endswith(TABLE_ENDINGS):
+                tables.add(inner)
             sealed = vault.seal(part, place, pieces, READER)
             parts.append((sealed.object, place, inner))  # noqa: B023 - used before the next round
 
         source = vault.open(object_id, context, READER)
         try:
             with measured("read") as read_pages_of:
-                result = read(source, on_progress=report, on_attachment=keep)
+                reader = read_table if path in tables else read
+                result = reader(source, on_progress=report, on_attachment=keep)
                 read_pages_of(result.reading)
         except Invalid as refusal:
             yield ReadItem(_quarantined(review, object_id, context, path, refusal.code), None)
@@ -290,7 +300,7 @@ def _kept(
         file_type=reading.file_type,
         edition=str(reading.edition),
         pages=len(reading.pages),
-        warnings=reading.warnings,
+        warnings=(*warnings_of(reading), *language_warnings(reading.text)),
         unread_pages=tuple(p.number for p in reading.pages if p.source is PageSource.NONE),
         state="read" if reading.text or reading.pages else "container",
         reason="",
@@ -358,7 +368,7 @@ def propose(
     if entry.reading is None:
         return []
     text = entry.reading.text
-    spans = detect(text, secrets.register)
+    spans = detect(with_cells(entry.reading), secrets.register)
     taken = {(span.start, span.end, span.category) for span in spans}
     spans += [
         span

@@ -123,7 +123,7 @@ SMIME = b"From: a@b\r\nTo: c@d\r\nContent-Type: application/pkcs7-mime; smime-ty
 
 
 def test_eml_sealed_envelopes(read):
-    """An encrypted message is refused; a signed envelope is handed out and said to be unread."""
+    """An encrypted message is refused; a damaged envelope is handed out and said to be unread."""
     with pytest.raises(Invalid) as caught:
         read(SMIME % b"enveloped-data")
     assert caught.value.code == "file-encrypted"

@@ -53,7 +53,7 @@ def test_files_are_released_whole_or_not_at_all(tmp_path: Path, run: offline.Run
     """A text and a container come out; what cannot be read or opened is named with its reason."""
     files = [
         given(tmp_path, "Tilly Doyle.txt", b"Tilly lives with Becky Ashworth in Huddersfield."),
-        given(tmp_path, "bad.zip", zip_of({"a.txt": b"Tilly", "b.pdf": b"%PDF-1.7 broken"})),
+        given(tmp_path, "bad.zip", zip_of({"b.pdf": b"%PDF-1.7 broken"})),
         tmp_path / "not-there.txt",
         given(tmp_path, "good.zip", zip_of({"a.txt": b"Tilly again.", "b.txt": b"Kofi too."})),
     ]

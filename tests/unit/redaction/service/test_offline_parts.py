@@ -1,0 +1,179 @@
+"""What the commands say of content that is held back or left out, and where they say it."""
+
+from __future__ import annotations
+
+import io
+import json
+from dataclasses import replace
+
+import pikepdf
+import pypdfium2
+import pytest
+from click.testing import CliRunner
+
+from services.cli import cli
+from services.commands.demo.cast import REGISTER
+from services.redaction.domain.reading import EditionKind
+from services.redaction.handlers import editions
+from services.redaction.handlers.reviews import open_reading
+from services.redaction.readers.client import read_document
+from services.redaction.readers.completeness import warnings_of
+from shared.adapters.sandbox_process import ProcessSandbox
+from shared.domain.audience import Audience
+from shared.ports.source import BytesSource
+from shared.ports.vault import Actor
+from tests.builders import files
+from tests.builders import mail_files as mail
+
+pytestmark = pytest.mark.slow
+
+FILM = b"\0\0\0\x18ftypqt"
+
+
+@pytest.fixture
+def command(tmp_path):
+    """Runs a command with the register on a file of these bytes."""
+    register = tmp_path / "register.json"
+    register.write_text(json.dumps(REGISTER))
+
+    def run(data, name, *more):
+        (tmp_path / "given").write_bytes(data)
+        asked = [name, "--register", str(register), *more, str(tmp_path / "given")]
+        return CliRunner().invoke(cli, asked, catch_exceptions=False)
+
+    return run
+
+
+@pytest.fixture
+def redact(command, tmp_path):
+    """Answers how the command ended, the file's row, and the text of each output."""
+
+    def run(data):
+        out = tmp_path / "out"
+        ended = command(data, "redact", "--audience", "PANEL", "--no-ocr", "--out", str(out))
+        (row,) = json.loads((out / "report.json").read_text())
+        return ended, row, [text_of((out / name).read_bytes()) for name in row["output"]]
+
+    return run
+
+
+def text_of(pdf):
+    """The words of a PDF, with one space between them."""
+    with pypdfium2.PdfDocument(pdf) as document:
+        return " ".join(" ".join(p.get_textpage().get_text_range() for p in document).split())
+
+
+def test_an_unreadable_part_holds_back_only_itself_and_is_named(redact):
+    """By its number and ending: its name may be a child's."""
+    held = {"a.txt": b"All well.", "Tilly.mov": FILM, "scan.Tilly": files.picture_file(["Tilly"])}
+    ended, row, (message, note) = redact(files.eml("Tilly was seen.", attachments=held))
+    assert (ended.exit_code, row["status"]) == (3, "released")
+    assert [(one["part"], one["ending"], one["reason"]) for one in row["held_back"]] == [
+        ("02", "mov", "file-type-unsupported"),
+        ("03", "", "page-not-read"),
+    ]
+    assert "Part 02 (.mov) is held back: This kind of file" in ended.stderr
+    assert "[Child A] was seen." in message
+    assert "could not be read or shared: file 2, file 3." in message
+    assert "All well." in note
+    assert "tilly" not in (ended.stderr + json.dumps(row) + message).lower()
+
+
+def test_an_archive_with_nothing_readable_is_held_back(redact):
+    """The reason is that of its first file."""
+    ended, row, outputs = redact(files.zip_of({"a.mov": FILM}))
+    assert (row["status"], row["reason"], outputs) == ("quarantined", "file-type-unsupported", [])
+    assert "Part 01 (.mov)" in ended.stderr
+
+
+def test_the_service_tells_the_edition_which_parts_are_held_back(room):
+    """A recipient learns it there as from the command."""
+    room.read.inside[b"mail"] = [b"good", b"bad"]
+    room.read.readings[b"bad"] = "file-damaged"
+    room.accept("doc-1", b"mail")
+    item, actor = room.items("doc-1")[0], Actor("redaction", "build-edition")
+    reading = open_reading(item, room.vault, actor)
+    panel = Audience.parse("PANEL")
+    wanted = editions.wanted_for(item, reading, panel, room.units, room.vault, actor)
+    assert wanted.held_back == ["2"]
+
+
+def test_words_that_no_reader_reached_are_said_to_be_missing(redact):
+    """In the edition, in the report and on the console."""
+    drawn = b'<x xmlns:a="urn:a"><a:t>Bruising first noticed</a:t></x>'
+    letter = files.docx(files.paragraph("The visit took place."))
+    ended, row, (text,) = redact(files.with_member(letter, "word/drawings/drawing1.xml", drawn))
+    assert [one["code"] for one in row["warnings"]] == ["text-left-out"]
+    for told in (text, ended.stderr):
+        assert "Some words of the original could not be read" in told
+
+
+def test_a_body_that_was_not_read_is_said_to_be_missing(redact):
+    """Headers alone never pass for the message."""
+    ended, row, (text,) = redact(mail.outlook({}, {0x1009: b"damaged"}))
+    assert [one["code"] for one in row["warnings"]] == ["body-not-read"]
+    for told in (text, ended.stderr):
+        assert "The text of the original message could not be read" in told
+
+
+def warnings(data):
+    """Of the reading of a file."""
+    return read_document(ProcessSandbox(), BytesSource(data), ocr=False).reading.warnings
+
+
+def test_what_a_source_does_not_show_is_not_missed():
+    """Moved text, codes of fields, scripts and comments; and words that are cut into runs."""
+
+    def run(inside):
+        return f"<w:r>{inside}</w:r>"
+
+    begin, parts, end = (
+        run(f'<w:fldChar w:fldCharType="{kind}"/>') for kind in ("begin", "separate", "end")
+    )
+    body = (
+        f"<w:p>{run('<w:t>Safeg</w:t>')}{run('<w:t>uarding</w:t>')}"
+        f"<w:moveFrom>{run('<w:t>moved words gone</w:t>')}</w:moveFrom>"
+        f"{begin}{run('<w:t>merged value asked</w:t>')}{parts}{run('<w:t> she</w:t>')}{end}</w:p>"
+    )
+    assert "text-left-out" not in warnings(files.docx(body))
+    page = b"<html><script>var one, two</script><!-- old words --><p title='a>some tip'>Vis<b>it"
+    assert warnings(page) == ()
+    assert "text-left-out" in warnings(b"<html><p>Dose</p><math><mi>weight times dose rate</mi>")
+
+
+def test_comments_that_a_page_edition_does_not_draw_are_reported():
+    """An edition that is typeset shows them."""
+    out = io.BytesIO()
+    with pikepdf.open(io.BytesIO(files.pdf_text([["The visit took place."]]))) as pdf:
+        note = pikepdf.Dictionary(
+            Subtype=pikepdf.Name.Text, Rect=[0, 0, 9, 9], Contents="Wrong day"
+        )
+        pdf.pages[0].Annots = pdf.make_indirect([note])
+        pdf.save(out)
+    reading = read_document(ProcessSandbox(), BytesSource(out.getvalue()), ocr=False).reading
+    assert "notes-left-out" not in warnings_of(replace(reading, edition=EditionKind.TEXT))
+    assert "notes-left-out" in warnings_of(replace(reading, edition=EditionKind.PAGE))
+
+
+def test_a_label_does_not_run_into_the_next_header(redact):
+    """A name that ends in an initial does not go on with "Subject"."""
+    head = b"From: a@example.org\nTo: Bellwood, Kieran J.\nSubject: Quick question\n\nPlease call."
+    _, _, (text,) = redact(head)
+    assert "Subject Quick question" in text
+    assert "Kieran" not in text
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "cp1252", "utf-16"])
+def test_detect_reads_the_encodings_that_redact_reads(command, encoding):
+    """The offsets are the same in each."""
+    ended = command("£40 for\r\nTilly Doyle’s coat".encode(encoding), "detect", "--json")
+    assert [(one["start"], one["label"]) for one in json.loads(ended.stdout)["spans"]] == [
+        (8, "Child A")
+    ]
+
+
+def test_detect_refuses_what_is_no_text_in_one_line(command):
+    """It says which command reads other files."""
+    ended = command(files.picture_file(["Tilly"]), "detect")
+    assert (ended.exit_code, ended.stderr.count("\n")) == (2, 1)
+    assert "lockgate redact" in ended.stderr
