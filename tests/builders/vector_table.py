@@ -65,7 +65,7 @@ VECTORS: dict[int, Vector] = {
     31: Vector("Boxes, controls, nested tables, charts, diagrams, equations", f"{_READ}; {_BUILT}"),
     32: Vector("Names cut over runs", "runs are joined before anything is looked for"),
     33: Vector("Links, fields, bookmarks, alternative text, variables", f"{_READ} or left behind; {_BUILT}"),
-    34: Vector("Properties, templates, embedded parts, macros", f"{_BUILT}; macros are refused"),
+    34: Vector("Properties, templates, embedded parts, macros", f"{_BUILT}; macros are never run and are left behind"),
     35: Vector("Hidden text, pictures and their metadata", f"{_READ}; a picture in a document becomes a document of its own, whole, or is left out where it is small"),
     36: Vector("Hidden sheets, rows and columns", f"{_READ}; {_BUILT}"),
     37: Vector("Shared strings, numbers and days stored as numbers", f"cells are read as they are shown; {_BUILT}"),
