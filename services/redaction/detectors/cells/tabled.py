@@ -93,6 +93,8 @@ def _row_ends(blocks: Sequence[Block], columns: Columns) -> Iterator[int]:
     for table, its in groupby(blocks, attrgetter("table")):
         rows = list(its)
         if table <= TYPED:
+            if not rows[2:] and not all(map(columns.is_plain, columns.cells(rows[0]))):
+                continue  # two lines may be one row that was wrapped
             width = max(len(row.cells) for row in rows)
             rows = [a for a, b in pairwise(rows) if width in {len(a.cells), len(b.cells)}]
         for row in rows:

@@ -155,8 +155,11 @@ def test_each_of_a_list_of_people_keeps_their_own_label(names: tuple[str, ...]) 
         ("Amelia & Tom were seen.", ["Child A", "Sibling 1"]),
         ("According to Mr Okafor, Tom was late.", ["Father", "Sibling 1"]),
         ("When I saw Sarah Jones, Tom was there.", ["Mother", "Sibling 1"]),
-        ("Amelia\tOkafor\nTom\tOkafor\nSarah\tJones", ["Child A", "Sibling 1", "Mother"]),
-        ("Okafor\tTom\tM\nJones\tSarah\tF", ["Sibling 1", "Mother"]),
+        (
+            "Amelia\tOkafor\nTom\tOkafor\nSarah\tJones",
+            ["Child A", "Child A", "Sibling 1", "Sibling 1", "Mother", "Mother"],
+        ),
+        ("Okafor\tTom\tM\nJones\tSarah\tF", ["Sibling 1", "Sibling 1", "Mother", "Mother"]),
         ("Okafor, Amelia; Okafor, Tom", ["Child A", "Sibling 1"]),
         ("She gave Tom Amelia's bottle.", ["Sibling 1", "Child A"]),
         ("She told Amelia Tom was ill.", ["Child A", "Sibling 1"]),
