@@ -103,8 +103,6 @@ class Settings:
     """Reverse proxies in front whose forwarded headers are believed."""
     detectors: tuple[str, ...]
     """Factories of further detectors, ``module:callable``, in order."""
-    ner_model: str
-    """A model for text without capitals: a name on huggingface.co, or a folder; empty: none."""
     page_dpi: int
     """Dots an inch of rebuilt pages: 150, or 300 where small print matters more than size."""
     pdf_certificate_file: Path | None
@@ -164,6 +162,8 @@ class Settings:
     """Id of Notify's text message template, whose one placeholder is ``((code))``."""
     notify_key_file: Path | None = None
     """API key of the Notify service."""
+    ner_model: str = ""
+    """A model for text without capitals: a name on huggingface.co, or a folder; empty: none."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
