@@ -58,7 +58,7 @@ def _runs(
 
 def _is_value(value: str, heading: Heading | None, over: Sequence[str]) -> bool:
     signs = value.replace(" ", "").upper()
-    if _TICKS.issuperset(filter(str.isalnum, signs)) or not _SAID.search(signs):
+    if all(sign in _TICKS for sign in signs if sign.isalnum()) or not _SAID.search(signs):
         return False
     if heading and heading.holds is Holds.BIRTH:
         return True

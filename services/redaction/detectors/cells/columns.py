@@ -129,8 +129,8 @@ class Columns:
         if len(plain) == len(filled):
             return plain
         worded = [cell for cell in filled.values() if not _FIGURE.search(cell)]
-        said = sum(self.heading(cell) is not None for cell in plain.values())
-        if _TWO * len(plain) <= len(worded) or (len(worded) < len(filled) and said < _TWO):
+        known = sum(self.heading(cell) is not None for cell in plain.values())
+        if _TWO * len(plain) <= len(worded) or (len(worded) < len(filled) and known < _TWO):
             return {}
         return {
             at: cell
