@@ -182,31 +182,37 @@ def saved_as(data: bytes, ending: str, kind: str) -> bytes:
 
 
 def form() -> bytes:
-    """An OpenDocument form: a label, a typed name, a box with a tick and one without."""
+    """A Word form of controls: a label, a typed name, a box with a tick and one without."""
+
+    def field(value: str, caption: str = "") -> bytes:
+        texts = [text.encode("utf-16-le") for text in (value, caption)]
+        head = struct.pack("<QB3x2L8x", 1 << 6 | 1 << 8 | 3 << 22, 1, *map(len, texts))
+        return head + b"".join(text + bytes(-len(text) % 4) for text in texts)
+
     controls = (
-        'fixed-text form:label="Name"',
-        'text form:current-value="Zoë Okafor"',
-        'checkbox form:label="Seen alone" form:current-state="checked"',
-        'checkbox form:label="Consent given"',
+        ("978C9E23", struct.pack("<2L", 1 << 3, 1 << 31 | 4) + b"Name"),
+        ("8BD21D10", field("Zoë Okafor")),
+        ("8BD21D40", field("1", "Seen alone")),
+        ("8BD21D40", field("0", "Consent given")),
     )
-    listed = "".join(f'<form:{one} form:id="c{n}"/>' for n, one in enumerate(controls))
-    drawn = "".join(
-        '<text:p><draw:control text:anchor-type="as-char" svg:width="5cm" svg:height="1cm" '
-        f'draw:control="c{n}"/></text:p>'
-        for n in range(len(controls))
+    space, body, parts = "http://schemas.microsoft.com/office/2006/activeX", "", {}
+    for n, (kind, stored) in enumerate(controls, start=1):
+        contents = struct.pack("<2BH", 0, 2, len(stored)) + stored
+        parts[f"word/{n}.bin"] = files._compound({"contents": contents})
+        parts[f"word/{n}.xml"] = f'<ax:ocx xmlns:ax="{space}" ax:classid="{{{kind}-0000}}"/>'
+        parts[f"word/_rels/{n}.xml.rels"] = _links(("activeXControlBinary", f"{n}.bin"))
+        body += f'<w:p><w:r><w:object><w:control r:id="rId{n}"/></w:object></w:r></w:p>'
+    links = _links(*(("control", f"{n + 1}.xml") for n in range(len(controls))))
+    main = f"<w:document {nsdecls('w', 'r')}><w:body>{body}</w:body></w:document>"
+    return files.zip_of(
+        {
+            "[Content_Types].xml": _types({}),
+            "_rels/.rels": _links(("officeDocument", "word/document.xml")),
+            "word/document.xml": main,
+            "word/_rels/document.xml.rels": links,
+            **parts,
+        }
     )
-    names = {"draw": "drawing", "svg": "svg-compatible"}
-    spaces = " ".join(
-        f'xmlns:{one}="urn:oasis:names:tc:opendocument:xmlns:{names.get(one, one)}:1.0"'
-        for one in ("office", "text", "form", "draw", "svg")
-    )
-    flat = (
-        f'<?xml version="1.0"?><office:document {spaces} office:version="1.2" '
-        'office:mimetype="application/vnd.oasis.opendocument.text"><office:body><office:text>'
-        f'<office:forms><form:form form:name="f">{listed}</form:form></office:forms>{drawn}'
-        "</office:text></office:body></office:document>"
-    )
-    return saved_as(flat.encode(), "fodt", "odt")
 
 
 class _Error(ctypes.Structure):

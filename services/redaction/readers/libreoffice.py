@@ -10,11 +10,11 @@ from __future__ import annotations
 import ctypes
 import io
 import os
-import shutil
 import signal
 from pathlib import Path
-from typing import IO, Any, Never, cast
+from typing import Any, Never, cast
 
+from services.redaction.readers.stored_fields import with_stored_fields
 from shared.domain.office_files import fault_of, has_password_record
 from shared.ports.program import (
     SCRATCH,
@@ -31,6 +31,7 @@ _LOAD, _SAVE_AS, _DOCUMENT_TYPE = 4, 2, 3
 _DONE, _NOT_STARTED, _NOT_LOADED, _NOT_SAVED = 0, 70, 71, 72
 _FROM_OUTSIDE = frozenset({-signal.SIGKILL, -signal.SIGTERM})
 _M_ARENA_MAX = -8
+_MOST_BYTES = 200 << 20
 
 _SETTINGS = (
     ("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
@@ -53,6 +54,7 @@ class Converted:
     def __init__(self, file_type: str, data: bytes) -> None:
         self.file_type = file_type
         self.size = len(data)
+        self.holds_files = b"/media/" in data or b"/embeddings/" in data
         self._data = data
 
     def read_at(self, offset: int, length: int) -> bytes:
@@ -77,11 +79,15 @@ def convert(source: ProgramSource, file_type: str, soffice: str) -> Converted:
         raise ProgramRefusal("libreoffice-unconfined")
     folder = Path(os.environ[SCRATCH])
     given = folder / f"in.{file_type}"
+    if source.size > _MOST_BYTES:
+        raise ProgramRefusal("file-too-large")
+    data = with_stored_fields(source, file_type)
     try:
         with os.fdopen(os.open(given, os.O_WRONLY | os.O_CREAT, 0o600), "wb") as copy:
-            shutil.copyfileobj(cast("IO[bytes]", source.file()), copy)
+            copy.write(data)
     except OSError as error:  # the folder is full
         raise ProgramRefusal("file-too-large") from error
+    del data
     child = os.fork()
     if not child:
         _in_child(Path(soffice).parent, given)

@@ -80,6 +80,8 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
             if converted:
                 assembly.warn("converted")
             reader.read(source, assembly, ocr=bool(request.get("ocr")))
+            if converted and not assembly.length and not made.holds_files:
+                raise ProgramRefusal("file-not-converted")  # what it makes of some damaged files
             assembly.finish()
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 import zipfile
 
 import pytest
@@ -130,13 +131,42 @@ def test_a_link_to_another_file_is_not_followed(tmp_path):
     assert read(rf"{{\rtf1 {field}\par}}".encode()).text == "Stored"
 
 
-@pytest.mark.slow
 def test_a_form_keeps_its_answers():
     """Labels, typed text and ticks stand where their controls stood; no file is handed out."""
-    program("soffice")
     result = read_document(SANDBOX, BytesSource(formats.form()), ocr=False)
     assert " ".join(result.reading.text.split()) == "Name Zoë Okafor ☒ Seen alone ☐ Consent given"
     assert result.attachments == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["rtf", "doc", "odt"])
+def test_a_letter_keeps_its_date(kind):
+    """A field for today's date shows the day on which the file was saved."""
+    program("soffice")
+    data = rb'{\rtf1 Dated {\field{\*\fldinst {\b DATE \\@ "yyyy"}}{\fldrslt 1999}}.\par}'
+    if kind == "doc":  # saving has brought the field up to date
+        data, count = re.subn(
+            rb"\x14\0(?:\d\0){4}",
+            "\x141999".encode("utf-16-le"),
+            formats.saved_as(data, "rtf", kind),
+        )
+        assert count == 1
+    elif kind == "odt":
+        with zipfile.ZipFile(io.BytesIO(formats.saved_as(data, "rtf", kind))) as package:
+            parts = {name: package.read(name) for name in package.namelist()}
+        parts["content.xml"], count = re.subn(
+            rb"\d{4}(?=</text:date>)", b"1999", parts["content.xml"]
+        )
+        assert count == 1
+        data = files.zip_of(parts)
+    assert read(data).text == "Dated 1999."
+
+
+@pytest.mark.slow
+def test_a_conversion_without_content_is_held():
+    """Damaged files come out so, and would be released blank."""
+    program("soffice")
+    assert refusal(rb"{\rtf1 }").code == "file-not-converted"
 
 
 def test_a_control_that_cannot_be_read_is_said_to_be_left_out():
