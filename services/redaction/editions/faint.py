@@ -14,7 +14,14 @@ from typing import cast
 from PIL import Image, ImageChops
 
 from services.redaction.domain.reading import Page, Spot
-from services.redaction.editions.pixels import DARK_GROUND, above, ground_of, grown, opened
+from services.redaction.editions.pixels import (
+    DARK_GROUND,
+    above,
+    dark_on_light,
+    ground_of,
+    grown,
+    opened,
+)
 
 _FAINT, _MOST = 0.45, 80  # of the contrast of the page's words, and in shades at most
 _GRAIN = 1.5  # points; five of them are wider than any stroke
@@ -25,6 +32,14 @@ _SEEN = 12  # shades
 
 def without_faint(image: Image.Image, dpi: float, page: Page, spots: Iterable[Spot]) -> Image.Image:
     """A recognised page with only its ink, its rules and its ``spots``, which a person decides."""
+    printed = dark_on_light(image)
+    clean = _without_faint(printed, dpi, page, spots)
+    return clean if printed is image else ImageChops.invert(clean)
+
+
+def _without_faint(
+    image: Image.Image, dpi: float, page: Page, spots: Iterable[Spot]
+) -> Image.Image:
     scale = dpi / 72
     ground = _ground(image, max(round(_GRAIN * scale), 1))
     depth = ImageChops.difference(ground.convert("L"), image.convert("L"))

@@ -14,6 +14,8 @@ from shared.domain.errors import Invalid
 DARK_GROUND = 100
 """The shade below which a ground carries light letters."""
 _GROUND = 2.0  # points around a word in which its ground shows
+_LIGHT, _A_SHEET = 128, 0.1  # a shade; of a dark page: so much that is light and wide is paper
+_GLANCE, _STROKES, _FURTHEST = 4, 300, 100  # pixels to one; strokes along a page; pixels
 _SLACK_PX = 2
 _WHITE = 254  # what rounding may leave of it
 _TINT = 12  # channel difference below which a scan counts as grey
@@ -67,6 +69,19 @@ def ground_of(image: Image.Image, box: tuple[int, int, int, int], scale: float) 
     """The shade that a word stands on; its box in pixels, of which ``scale`` make a point."""
     around = shades_around(image, box, _GROUND * scale)
     return ImageStat.Stat(around).median[0] if any(around) else 255
+
+
+def dark_on_light(page: Image.Image) -> Image.Image:
+    """The page itself, or the negative of one in light letters, as a screen in its dark mode.
+
+    A sheet photographed on a dark table is dark too, but what is light in it is wider than letters.
+    """
+    if ImageStat.Stat(page.reduce(_GLANCE).convert("L")).median[0] >= DARK_GROUND:
+        return page
+    light = above(page.convert("L"), _LIGHT)
+    reach = min(max(max(page.size) // _STROKES, 1), _FURTHEST)
+    wide = opened(light, (reach, reach)).histogram()[255]
+    return page if wide > _A_SHEET * page.width * page.height else ImageChops.invert(page)
 
 
 def shades_around(

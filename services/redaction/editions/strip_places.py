@@ -12,6 +12,7 @@
 
 from __future__ import annotations
 
+import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -36,6 +37,7 @@ _REACH = 0.8  # of the font size: how far a strip reaches around the middle of i
 _LEAST_REACH = {PageSource.TEXT: 0.55, PageSource.OCR: 0.62, PageSource.NONE: 0.55}
 """The same between lines set close: from ascenders to descenders, and on scans to accents, which
 recognition leaves out of its boxes."""
+_INDENT = 1.5  # of the font size: what begins so near the start of a line does not follow it
 _GRAZED = 0.15  # of the lower height: from here on a mask would take something of a neighbour
 _DESCENDING = frozenset("gjpqyçş,;()[]{}|@/_\u201a\u201e")
 _HIGH = frozenset("'\"`^*\u2018\u2019\u201c\u201d\u00b0")
@@ -177,6 +179,7 @@ class Surroundings:
         self._ends = Stops([s.x1 for _, _, s in self._placed if s.items is None], _SAME_END)
         self._least = _LEAST_REACH[source]
         self._exact = source is PageSource.TEXT
+        self._source = source
 
     def _between(self, top: float, bottom: float) -> Sequence[tuple[float, float, Segment]]:
         """Whatever may reach into a height, with its top and bottom."""
@@ -229,8 +232,28 @@ class Surroundings:
         above = max((y1 + 1.0 for _, y1 in across if y1 + 1.0 < top), default=0.0)
         return above, min((y0 - 1.0 for y0, _ in across if y0 - 1.0 > bottom), default=height)
 
-    def room(self, line_at: Setting) -> Setting:
-        """The same with a strip that spares the untouched lines above and below, set close."""
+    def size_at(self, line: Sequence[Segment], em: float, text: str) -> float:
+        """The size for a line of which nothing survives: that of small print that stands close.
+
+        In the page's usual size its strip would reach into that.
+        """
+        if any(map(_kept, line)):
+            return em
+        middle = round(median((w.y0 + w.y1) / 2 for segment in line for w in segment.words))
+        top, bottom = middle - _REACH * em, middle + _REACH * em
+        close = [
+            segment
+            for y0, y1, segment in self._between(top, bottom)
+            if y1 > top and not y0 <= middle <= y1 and segment.items is None
+            if self._is_in_column(segment) or segment.x0 < line[0].x0 + _INDENT * em
+        ]
+        return min(em, usual_size(close, em / _SIZE[self._source], self._source, text))
+
+    def room(self, line_at: Setting, start: float = -math.inf) -> Setting:
+        """The same with a strip that spares the untouched lines above and below, set close.
+
+        ``start`` is where the line begins.
+        """
         middle, least = line_at.middle, self._least * line_at.size
         if line_at.slope:  # the level boxes of sloping lines do not say how close they are
             return replace(line_at, reach=least)
@@ -238,7 +261,8 @@ class Surroundings:
             y0 - middle if y0 > middle else middle - y1
             for y0, y1, segment in self._between(middle - line_at.reach, middle + line_at.reach)
             if segment.items is None and not y0 <= middle <= y1
-            if self._is_in_column(segment)  # else it may follow what is hidden
+            # Else it may follow what is hidden.
+            if self._is_in_column(segment) or segment.x0 < start + _INDENT * line_at.size
         ]
         near = max(min(gaps, default=line_at.reach), least)
         return replace(line_at, reach=min(near, line_at.reach))

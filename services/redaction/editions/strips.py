@@ -99,8 +99,8 @@ class PagePainter:
         for line in lines:
             if all(segment.items is None for segment in line):
                 continue
-            line_at = setting(line, em, self.page.source, text)
-            row, line_at = beside.of(line, line_at), beside.room(line_at)
+            line_at = setting(line, beside.size_at(line, em, text), self.page.source, text)
+            row, line_at = beside.of(line, line_at), beside.room(line_at, line[0].x0)
             strips += [
                 strip
                 for strip in strips_of(row, stops, usual, self.page.width, line_at)
@@ -201,7 +201,8 @@ class PagePainter:
         cut = source.crop(box).convert("L")
         ground = ground_of(source, box, self._scale)
         shades = cut.tobytes()
-        far = max(shades, default=0) if ground < DARK_GROUND else min(shades, default=0)
+        light = ground < DARK_GROUND or (ground < _LIGHT and sum(shades) > ground * len(shades))
+        far = max(shades, default=0) if light else min(shades, default=0)
         return Chip(Image.frombytes("L", cut.size, shades.translate(_ink_between(ground, far))))
 
     def _lay(self, strip: Strip, pictures: Sequence[Chip]) -> None:

@@ -7,6 +7,9 @@ keeps their ground from being taken for a picture.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import reduce
+from itertools import islice
+from operator import sub
 from typing import cast
 
 from PIL import Image, ImageChops, ImageFilter, ImageStat
@@ -33,8 +36,11 @@ _SAME, _MOSTLY = 12, 0.6
 _PALE = 50  # saturation, of 255: skin has more
 _TINTED, _BLEACHED = 25, 190  # shades below the paper; the shade that becomes white
 _CARRIES_LIGHT = 160  # a ground darker than this may have light letters on it
+_LETTERED = 0.01  # of such a ground: so much that is light is letters
 _THIN = 2  # points: no rule is thicker
 _ROW = 24  # points that a cell's shade reaches above and below its words
+_EXACT, _RINGING = 8, 48  # levels by which compression moves a flat colour, and one near an edge
+_MOST_PANELS = 12  # colours on a page
 _OFF = 1.5  # points around a word in which its ground shows
 
 
@@ -77,10 +83,34 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     shaded = _either_way(_bands, below(small, paper - _TINTED))
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
     dark = grown(_either_way(_dark_bands, below(small, DARK_GROUND)), (1, 1))
+    page = _with_dark_letters(page, small, dark)
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():
             mask = where.resize(page.size, Image.Resampling.NEAREST)
             page = Image.composite(change(page), page, mask)
+    return page
+
+
+def _with_dark_letters(page: Image.Image, small: Image.Image, dark: Image.Image) -> Image.Image:
+    """The page with black on white for white on a middle shade, as in a blue speech bubble."""
+    flat = ImageChops.darker(below(small, _CARRIES_LIGHT), above(small, DARK_GROUND - 1))
+    runs = opened(flat, (_RUN, 1))
+    if runs.getbbox() is None:
+        return page
+    whole = opened(closed(flat, (_LEAST_BAND, _LEAST_BAND)), (_LEAST_BAND, _LEAST_BAND))
+    whole = ImageChops.darker(whole, grown(runs, (_RUN, _ROW)))
+    shades = small.histogram(whole)
+    light, black = sum(shades[_BLEACHED:]), sum(shades[: DARK_GROUND // 2])
+    middle = ImageStat.Stat(shades).median[0] if any(shades) else 0
+    if light <= max(black, _LETTERED * sum(shades)) or not _is_flat(shades, middle):
+        return page
+    # Without its soft edge, which would be read as letters.
+    inner = ImageChops.invert(grown(ImageChops.invert(whole), (1, 1)))
+    letters = page.point(lambda level: (255 - level) * 255 // max(255 - middle - _SAME, 1))
+    page = page.copy()
+    for where, shown in ((grown(whole, (2, 2)), Image.new("L", page.size, 255)), (inner, letters)):
+        mask = ImageChops.subtract(where, dark).resize(page.size, Image.Resampling.NEAREST)
+        page.paste(shown, mask=mask)
     return page
 
 
@@ -129,6 +159,73 @@ def as_plain_paper(page: Image.Image, read: Sequence[RawWord]) -> Image.Image | 
     plain = _unshaded(lit, read, paper)
     colour = ImageStat.Stat(page.crop(text).convert("HSV")).median[1]
     return plain if _is_flat(plain.crop(text).histogram(), paper) and colour <= _PALE else None
+
+
+def without_panels(
+    page: Image.Image, read: Sequence[RawWord], skin: Callable[[Image.Image], Image.Image]
+) -> Image.Image:
+    """A page in colour, one pixel to the point, in grey with paper for the panels under words.
+
+    A panel is a wide area of exactly one dark or strong colour, as programs draw it: a title page,
+    a speech bubble, a screen in its dark mode. Whatever else lies on it is ink, however light.
+    What ``skin`` finds is none, nor is a place in a picture whose shades run into each other.
+    """
+    plain = page.convert("L")
+    paper = paper_of(plain)
+    flats = [one for one in _flats(page, read, paper) if _is_drawn(one)]
+    if not flats:
+        return plain
+    nearest = reduce(ImageChops.darker, flats)
+    nearest.paste(255, mask=opened(skin(page), (1, 1)))
+    wide = _either_way(_bands, below(nearest, _EXACT))
+    panels = ImageChops.darker(below(nearest, _RINGING), grown(wide, (_LETTERS, _LETTERS)))
+    plain.paste(0, mask=closed(panels, (_LETTERS, _LETTERS)))
+    plain.paste(paper, mask=panels)
+    for one in flats:  # the soft edge of each
+        own = ImageChops.darker(below(one, _RINGING), panels)
+        whole = closed(opened(own, (1, 1)), (_LEAST_BAND, _LEAST_BAND))
+        outside = ImageChops.invert(whole)
+        plain.paste(paper, mask=ImageChops.darker(grown(whole, (1, 1)), grown(outside, (1, 1))))
+    return plain
+
+
+def _flats(page: Image.Image, read: Sequence[RawWord], paper: int) -> list[Image.Image]:
+    """For each colour that words stand on, how far the page is from it; 0 on those words."""
+    grey = page.convert("L")
+    found: dict[tuple[int, ...], list[tuple[int, int, int, int]]] = {}
+    bands: tuple[Image.Image, ...] = ()
+    for word in read:
+        box = (word.x0, word.y0, word.x1, word.y1)
+        shades = shades_around(grey, box, _OFF)
+        if not any(shades) or ImageStat.Stat(shades).median[0] >= paper - _TINTED:
+            continue
+        bands = bands or page.split()
+        rings = [shades_around(band, box, _OFF) for band in bands]
+        colour = tuple(ImageStat.Stat(ring).median[0] for ring in rings)
+        if all(map(_is_flat, rings, colour)):
+            alike = (one for one in found if max(map(abs, map(sub, one, colour))) <= _EXACT // 2)
+            pixels = (int(word.x0), int(word.y0), int(word.x1) + 1, int(word.y1) + 1)
+            found.setdefault(next(alike, colour), []).append(pixels)
+    if found and ImageStat.Stat(grey).median[0] < DARK_GROUND:  # it shows between the bubbles
+        found.setdefault(tuple(_commonest(band) for band in bands), [])
+    flats = []
+    for colour, boxes in islice(found.items(), _MOST_PANELS):
+        apart = ImageChops.difference(page, Image.new(page.mode, page.size, colour)).split()
+        flats.append(reduce(ImageChops.lighter, apart))
+        for pixels in boxes:
+            flats[-1].paste(0, pixels)
+    return flats
+
+
+def _is_drawn(apart: Image.Image) -> bool:
+    """Whether most of what is near a colour has that very colour."""
+    counts = apart.histogram()
+    return sum(counts[: _EXACT // 2]) >= _MOSTLY * sum(counts[: 2 * _EXACT])
+
+
+def _commonest(band: Image.Image) -> int:
+    counts = band.histogram()
+    return counts.index(max(counts))
 
 
 def _is_flat(shades: list[int], shade: int) -> bool:

@@ -14,7 +14,8 @@ from statistics import median
 
 from services.redaction.readers.right_to_left import as_read, kind_of, runs_leftward
 
-BULLET = re.compile(r"(?:[•◦▪‣·●○■□*\u2013-]|\(?(?:\d{1,3}|[a-z]|[ivx]{1,5})[.)])\Z")
+_SHAPES = "\u25a0-\u25ff\u2b1b-\u2b2a\u2756\u274d\u2794\u27a2-\u27a4\u2043\u2219\u2666"
+BULLET = re.compile(rf"(?:[•‣·{_SHAPES}*\u2013-]|\(?(?:\d{{1,3}}|[a-z]|[ivx]{{1,5}})[.)])\Z")
 _COLUMN_GAP = 0.65
 _SPACED_RUN = 4
 _FRAGMENT, _MOSTLY, _BESIDE = 2, 0.6, 2
@@ -31,7 +32,8 @@ class RawWord:
 
     ``items`` are the addresses of the text objects that draw it, where there are any. ``sure`` is
     how sure text recognition was, of a hundred. ``cell`` is the table, row and column it stands in,
-    where drawn lines tell. A ``turned`` word was read upside down or on its side.
+    where drawn lines tell. A ``turned`` word was read upside down or on its side. A ``spaced`` one
+    ends a line with a space drawn after it. A ``boxed`` one is written one character to a box.
     """
 
     text: str
@@ -46,6 +48,8 @@ class RawWord:
     sure: float = 100.0
     cell: tuple[int, int, int] | None = None
     turned: bool = False
+    spaced: bool = False
+    boxed: bool = False
 
 
 class Line:
@@ -141,7 +145,8 @@ def around(boxes: Iterable[Sequence[float]]) -> Box:
 def _parted(words: list[RawWord], places: Sequence[float]) -> list[list[RawWord]]:
     parts = [[words[0]]]
     for before, word in pairwise(words):
-        if any(before.x1 - _TOUCHING < x < word.x0 + _TOUCHING for x in places):
+        walled = any(before.x1 - _TOUCHING < x < word.x0 + _TOUCHING for x in places)
+        if walled and not (before.boxed and word.boxed):
             parts.append([])
         parts[-1].append(word)
     return parts

@@ -13,6 +13,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise, takewhile
 
+from services.redaction.readers.cut_words import is_cut_date
 from services.redaction.readers.lines import Box, Line, RawWord
 
 _ROW_PITCH = 3.0
@@ -331,7 +332,10 @@ def _by_lines(lines: Sequence[Line], at: int) -> Table | None:
         held.append((line, [place for place in places if place is not None]))
     starts = _parted_by_room(held) or [places[0] == 0 for _, places in held]
     table = Table()
-    for (line, taken), anew in zip(held, starts, strict=True):
+    for (line, taken), begins in zip(held, starts, strict=True):
+        above = table.rows[-1].cells[0] if table.rows else []
+        cut = above and taken[0] == 0 and is_cut_date(above[-1][-1].text, line.words[0].text)
+        anew = begins and not cut
         if anew and taken == [0]:  # text at the margin: the table is over
             break
         table.add(line, taken, len(columns), anew=anew)

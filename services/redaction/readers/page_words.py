@@ -6,15 +6,16 @@ is composed from the words themselves.
 
 from __future__ import annotations
 
-import re
+import math
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from statistics import median
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly
+from services.redaction.readers.cut_words import Column, CutWords, column_of
 from services.redaction.readers.hyphens import Hyphens
-from services.redaction.readers.lines import BULLET, Line, RawWord
+from services.redaction.readers.lines import BULLET, Box, Line, RawWord
 from services.redaction.readers.page_tables import Row, Table, Tables
 
 Placed = tuple[int, int, float, float, float, float, int]
@@ -25,16 +26,14 @@ _HEADING_WORDS = 14
 _PITCH = 1.45
 _NEIGHBOURS = 4
 _SPACE = 0.5
-_ADDRESS = re.compile(r"[\w.+'-]+@[\w-]+(?:\.[\w-]+)+")
-_LONGEST_ADDRESS = 254
 
 
-def place(assembly: Assembly, lines: Sequence[Line]) -> list[Placed]:
+def place(assembly: Assembly, lines: Sequence[Line], walls: Sequence[Box] = ()) -> list[Placed]:
     """Append the lines as blocks; answers the words with their places in the canonical text."""
     if not lines:
         return []
     body = median(line.size for line in lines)
-    writer = _Writer(assembly, body, Hyphens(lines))
+    writer = _Writer(assembly, body, Hyphens(lines), CutWords(lines, walls))
     for group in _groups(lines):
         writer.write(group)
     return writer.placed
@@ -43,9 +42,10 @@ def place(assembly: Assembly, lines: Sequence[Line]) -> list[Placed]:
 class _Writer:
     """Turns groups of lines into blocks and remembers where each word went."""
 
-    def __init__(self, assembly: Assembly, body: float, hyphens: Hyphens) -> None:
+    def __init__(self, assembly: Assembly, body: float, hyphens: Hyphens, cut: CutWords) -> None:
         self._assembly = assembly
         self._hyphens = hyphens
+        self._cut = cut
         self._body = body
         self._line = 0
         self._table = -1
@@ -54,14 +54,14 @@ class _Writer:
     def write(self, group: list[Line] | Table) -> None:
         """Append one paragraph, heading, list item or table."""
         if isinstance(group, Table):
-            number = self._assembly.new_table()
+            number, columns = self._assembly.new_table(), _columns(group)
             for row in group.rows:
-                self._row(row, number)
+                self._row(row, number, columns)
         else:
             self._block(group)
 
-    def _row(self, row: Row, table: int) -> None:
-        texts = [self._flowing(cell) for cell in row.cells]
+    def _row(self, row: Row, table: int, columns: Sequence[Column]) -> None:
+        texts = list(map(self._flowing, row.cells, columns))
         span = self._assembly.row(["".join(text) for text in texts], table, header=row.bold)
         at = self._assembly.length if span is None else span[0]
         for cell, text in zip(row.cells, texts, strict=True):
@@ -73,7 +73,8 @@ class _Writer:
             rest = lines[0].words[1:]  # the list itself says "bullet"
             lines = [Line(rest), *lines[1:]] if rest else lines[1:]
         words = [line.words for line in lines]
-        text = self._flowing(words)
+        ends = [line.segments()[-1] for line in lines]  # of a row that made no table
+        text = self._flowing(words, column_of(ends), ends)
         self._note(words, text, self._assembly.add_exact(kind, "".join(text), level))
 
     def _kind(self, lines: Sequence[Line]) -> tuple[BlockKind, int]:
@@ -87,16 +88,24 @@ class _Writer:
             return BlockKind.HEADING, 3
         return BlockKind.PARAGRAPH, 0
 
-    def _flowing(self, lines: Sequence[Sequence[RawWord]]) -> list[str]:
-        """Lines as one text, in pieces: each line with what parts it from the next."""
+    def _flowing(
+        self,
+        lines: Sequence[Sequence[RawWord]],
+        column: Column,
+        ends: Sequence[Sequence[RawWord]] = (),
+    ) -> list[str]:
+        """Lines as one text, in pieces: each line with what parts it from the next.
+
+        ``ends`` are what stands behind the last wide gap of each, where there may be such gaps.
+        """
         texts = [" ".join([word.text for word in words]) for words in lines]
-        if all(len(words) == 1 for words in lines) and _is_cut_address(texts):
-            return texts
+        cut = self._cut.gaps(ends or lines, column)
         for at, (words, following) in enumerate(pairwise(lines)):
             last = words[-1].text
             ending, gap = self._hyphens.end(last, following[0].text)
-            if gap == " " and _may_be_cut(words, following[0], lines):
-                gap = "\n"
+            whole = not ends or ends[at + 1][0] is following[0]
+            if whole and (gap == " " or cut.get(at) == ""):
+                ending, gap = last, cut.get(at, gap)
             texts[at] = texts[at][: -len(last)] + ending + gap
         return texts
 
@@ -114,28 +123,13 @@ class _Writer:
         return at
 
 
-def _is_cut_address(pieces: Sequence[str]) -> bool:
-    """Whether pieces are one e-mail address, which none of them is alone."""
-    whole = "".join(pieces)
-    if len(whole) > _LONGEST_ADDRESS or not _ADDRESS.fullmatch(whole):
-        return False
-    return not any(map(_ADDRESS.fullmatch, pieces))
-
-
-def _may_be_cut(
-    line: Sequence[RawWord], after: RawWord, lines: Sequence[Sequence[RawWord]]
-) -> bool:
-    """Whether a word may go on in the next line, without a hyphen, as it does in a narrow cell.
-
-    It then fills a line alone. The break is kept: across one, the halves of a name are found.
-    Days and numbers are found across a space, and not always across a break.
-    """
-    word = line[0]
-    if not (word.text[-1].isalpha() and after.text[0].isalpha()):
-        return False
-    if len(line) > 1 or (after.text[0].isupper() and word.text[-1].islower()):
-        return False
-    return all(other[-1].x1 - other[0].x0 < word.x1 - word.x0 + word.size for other in lines)
+def _columns(table: Table) -> list[Column]:
+    lines = [
+        [line for cell in cells for line in cell]
+        for cells in zip(*(row.cells for row in table.rows), strict=True)
+    ]
+    lefts = [min([line[0].x0 for line in column], default=math.inf) for column in lines]
+    return list(map(column_of, lines, [*lefts[1:], math.inf]))
 
 
 def _groups(lines: Sequence[Line]) -> list[list[Line] | Table]:

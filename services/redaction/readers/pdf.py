@@ -18,6 +18,7 @@ from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
 from services.redaction.readers import ocr as recognition
 from services.redaction.readers import sight, spots
 from services.redaction.readers.assemble import Assembly, Found
+from services.redaction.readers.combs import Comb, with_combs
 from services.redaction.readers.lines import Line, RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_order import (
@@ -27,6 +28,7 @@ from services.redaction.readers.page_order import (
     sorted_down,
 )
 from services.redaction.readers.page_words import place
+from services.redaction.readers.pdf_answers import Answer
 from services.redaction.readers.pdf_extras import Extras
 from services.redaction.readers.pdf_file import (
     Box,
@@ -99,7 +101,7 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     for index in range(total):
         fields = fields_on(document, index)
         page = open_page(document, index)
-        warnings |= _PageReader(page, index, shared, fields).read()
+        warnings |= _PageReader(page, index, shared, fields, extras.answers(index)).read()
         if page not in shared.open_pages:
             page.close()
         assembly.progress(index + 1, total)
@@ -123,13 +125,16 @@ def _add_aside(shared: _Shared) -> None:
 class _PageReader:
     """One page: decide where its words come from, then place them."""
 
-    def __init__(self, page: Any, index: int, shared: _Shared, fields: list[Box]) -> None:
+    def __init__(
+        self, page: Any, index: int, shared: _Shared, fields: list[Box], answers: list[Answer]
+    ) -> None:
         self._page = page
         self._index = index
         self._shared = shared
         self._assembly = shared.assembly
         self._view = ViewMatrix(page)
         self._fields = fields
+        self._answers = answers
         self._quarters = 0
         self._drawn = Drawn()
         self._source = PageSource.TEXT
@@ -140,15 +145,21 @@ class _PageReader:
         """Place the page's words and send the page; answers its warnings."""
         text = self._upright()
         self._fields = [self._view.box(*field) for field in self._fields]
+        self._answers = [one._replace(box=self._view.box(*one.box)) for one in self._answers]
         if not self._is_plain(text):
             self._set_unseen_apart(text)
         self._warnings |= text.warnings
         self._compare(text)
+        lacking = any(not _is_shown(one, text) for one in self._answers)
         lines = self._lines(text)
         self._keep_fonts(text)
         found = self._spots([word for line in lines for word in line.words])
+        if lacking:
+            self._warnings.add("answers-not-shown")
+            self._unread()
         start = self._assembly.next_start
-        placed = place(self._assembly, lines)
+        walls = self._drawn.walls if self._source is PageSource.TEXT else ()
+        placed = place(self._assembly, lines, walls)
         if not placed:
             start = self._assembly.length
         span = (start, self._assembly.length)
@@ -256,7 +267,9 @@ class _PageReader:
         if ticked := with_ticks(text.words, self._drawn.shapes.small):
             self._warnings.add("drawn-tick-boxes")
             text.words = ticked
-        lines = margins_in_place(answered(lines_of(text.words), self._fields))
+        combs = [Comb(a.box, (a.box[2] - a.box[0]) / a.boxes) for a in self._answers if a.boxes]
+        words = with_combs(text.words, combs, self._drawn.walls)
+        lines = margins_in_place(answered(lines_of(words), self._fields))
         walls = self._drawn.walls + text.walls
         for line in lines if walls else ():
             line.part_at(walls)
@@ -340,6 +353,15 @@ class _PageReader:
     def _drawn_to_read(self) -> tuple[GreyImage, float]:
         dpi = usable_dpi(self._view.width, self._view.height, recognition.DPI)
         return draw_grey(self._page, dpi), dpi
+
+
+def _is_shown(answer: Answer, text: PageText) -> bool:
+    """Whether an answer without a stored drawing stands in its field, letter for letter."""
+    if answer.stored:
+        return True
+    there = [word for word in (*text.words, *text.hidden) if _touches(word, [answer.box])]
+    shown = Counter("".join(_letters(there)))
+    return Counter("".join(filter(str.isalnum, answer.text)).casefold()) <= shown
 
 
 def _as_text(words: list[RawWord]) -> list[str]:

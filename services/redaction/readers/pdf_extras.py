@@ -9,6 +9,7 @@ import pikepdf
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.assemble import Assembly, pieces_of
+from services.redaction.readers.pdf_answers import Answer, answers_on
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _MAX_ITEMS = 20_000
@@ -35,6 +36,12 @@ class Extras:
         self._items: Items = []
         self._files: list[tuple[str, Any]] = []
         self._collect()
+
+    def answers(self, index: int) -> list[Answer]:
+        """What was typed or chosen in the fields of a page."""
+        pages = self._pdf.pages
+        is_form = "/AcroForm" in self._pdf.Root
+        return answers_on(pages[index]) if is_form and index < len(pages) else []
 
     def _collect(self) -> None:
         root = self._pdf.Root

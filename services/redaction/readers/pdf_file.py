@@ -6,13 +6,14 @@ import ctypes
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
-from typing import Any
+from typing import Any, BinaryIO, cast
 
 import pypdfium2
 import pypdfium2.raw as pdfium
 from PIL import Image
 
 from services.redaction.readers.ocr import GreyImage
+from services.redaction.readers.pdf_answers import MOST_FIELDS, with_answers_drawn
 from services.redaction.readers.pdf_shapes import Shapes, ToView
 from shared.ports.program import ProgramRefusal, ProgramSource
 
@@ -25,7 +26,6 @@ _BOX, _ROUND_BOX = 5, 17  # points of a box, and of one with round corners; a di
 _DETOUR, _FILLS = 1.01, 0.88  # of the way round a box, and of its area; a disc has 0.79
 _BULLET = 6.0  # points
 _LEAST_WALL, _MOST_WALLS = 6.0, 2_000
-_MOST_FIELDS = 500  # on a page; no form has so many
 _DEEPEST = 8  # forms in forms; what lies deeper counts as a picture, to be safe
 
 Box = tuple[float, float, float, float]
@@ -43,7 +43,10 @@ def open_pdf(source: ProgramSource) -> Any:
         raise ProgramRefusal("file-damaged")
     if len(document) > MAX_PAGES:
         raise ProgramRefusal("file-too-large")
-    return document
+    if pdfium.FPDF_GetFormType(document) == pdfium.FORMTYPE_NONE:
+        return document
+    drawn = with_answers_drawn(cast("BinaryIO", source.file()))
+    return document if drawn is None else pypdfium2.PdfDocument(drawn)
 
 
 def open_page(document: Any, index: int) -> Any:
@@ -84,7 +87,7 @@ def fields_on(document: Any, index: int) -> list[Box]:
     if pdfium.FPDF_GetFormType(document) == pdfium.FORMTYPE_NONE:
         return []
     page, found, rect = document[index], [], pdfium.FS_RECTF()
-    for at in range(min(pdfium.FPDFPage_GetAnnotCount(page), _MOST_FIELDS)):
+    for at in range(min(pdfium.FPDFPage_GetAnnotCount(page), MOST_FIELDS)):
         note = pdfium.FPDFPage_GetAnnot(page, at)
         if pdfium.FPDFAnnot_GetSubtype(note) == pdfium.FPDF_ANNOT_WIDGET:
             pdfium.FPDFAnnot_GetRect(note, ctypes.byref(rect))

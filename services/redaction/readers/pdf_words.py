@@ -22,8 +22,9 @@ from services.redaction.readers.lines import RawWord
 from services.redaction.readers.pdf_calls import bare
 from services.redaction.readers.pdf_clips import SLACK, Clips, part_cells
 from services.redaction.readers.pdf_file import text_boxes
+from services.redaction.readers.pdf_signs import signs_in_pdf, with_powers
 from services.redaction.readers.right_to_left import runs_leftward, spelled
-from services.redaction.readers.signs import signs_of
+from services.redaction.readers.signs import settled
 from services.redaction.readers.slanted import (
     Crumb,
     quarters_askew,
@@ -45,6 +46,7 @@ _SCALE = 100
 _HYPHEN = "\x02"
 _MACRON_O = "\u014c"  # in Calibri the joined letters "ft", unless it is itself
 _WORD = re.compile("[^\\s\0\x02]+\x02?|\x02")
+_TEN_APART = re.compile(r"10\s*[-\u2212\u2013]?\d")
 _LINE = re.compile("[^\r\n]+")
 _SURROGATE = re.compile("[\ud800-\udfff]")
 _WIDEST_LETTER = 1.5
@@ -253,16 +255,21 @@ class _Reader:
         for line in zip(*lines, strict=True):
             last = bisect_left(words.starts, line[1] + len(line[0]), first)
             inside = words.between(first, last)
-            self._both_ways = runs_leftward(line[0])
+            self._both_ways, before = runs_leftward(line[0]), len(self._found.words)
             if unclean or self._both_ways or not self._line(line, inside):
                 for word in zip(*inside, strict=True):
                     self._take(word, unclean=unclean or self._both_ways)
+            if line[0][-1] == " " and len(self._found.words) > before:
+                end = line[1] + len(line[0]) - 1
+                self._found.words[-1].spaced = not pdfium.FPDFText_IsGenerated(self._page, end)
             first = last
         found = self._found
         if self._crumbs:
             self._crumbs = with_doubles(self._crumbs, text_boxes(page, self._view.box))
         found.askew = quarters_askew(found.words, self._crumbs)
         found.words = with_slanted(found.words, self._crumbs)
+        if _TEN_APART.search(letters):
+            found.words = with_powers(found.words)
         found.hidden = with_slanted(found.hidden, self._hidden_crumbs)
         if self._view.upright and len({style.edge for style in self._styles.values()}) > 1:
             scale, _, shift = self._view.across
@@ -427,8 +434,8 @@ class _Reader:
         if unknown > 1 or within:  # a single one is a bullet from a symbol font
             self._found.warnings.add("letters-without-meaning")
         if self._both_ways and not self._style(first).way:
-            return spelled(shown, [self._middle(first + at) for at in range(len(shown))])
-        return "".join(shown)
+            return settled(spelled(shown, [self._middle(first + at) for at in range(len(shown))]))
+        return settled("".join(shown))
 
     def _middle(self, index: int) -> float:
         _char_box(self._handle, index, *self._edge_places)
@@ -523,7 +530,7 @@ class _Reader:
             if font:
                 known = ctypes.cast(handle, pdfium.FPDF_FONT)
                 pdfium.FPDFFont_GetBaseFontName(known, name, _LONGEST_NAME)
-            self._signs[font] = signs_of(name.value.decode("latin-1"))
+            self._signs[font] = signs_in_pdf(name.value.decode("latin-1"))
         return self._signs[font]
 
     def _reach(self, index: int, size: float) -> tuple[float, float]:

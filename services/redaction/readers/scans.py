@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from PIL import Image
 
-from services.redaction.editions.pixels import below
+from services.redaction.editions.pixels import below, dark_on_light
 from services.redaction.readers import ocr
 from services.redaction.readers.background import evenly_lit, on_white, without_specks
 from services.redaction.readers.lines import RawWord
@@ -26,7 +26,7 @@ def read_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, Turn]
     """
     if ocr.engine() is None:
         return None, Turn()
-    page = without_specks(evenly_lit(image.picture(), dpi), dpi)
+    page = without_specks(evenly_lit(dark_on_light(image.picture()), dpi), dpi)
     turn = Turn(tilt=tilt_of(page))
     level = GreyImage.of(on_white(turn.image(page), dpi))
     words, quarters = ocr.recognise_upright(level, dpi)

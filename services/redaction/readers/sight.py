@@ -20,6 +20,7 @@ DPI = 72
 _LEAST_CONTRAST = 10
 _MARGIN_ACROSS, _MARGIN_DOWN = 0.1, 0.3
 _MOST_LAYERS = 4
+_NARROW = 2  # letters: "ll" is higher than wide, and has no ink in its middle
 
 Rows = list[tuple[int, int]]
 """Where the middle of a word's box lies among the pixels; none where it is too small to tell."""
@@ -48,7 +49,7 @@ def split_by_sight(
 def _rows(word: RawWord, drawn: GreyImage, scale: float) -> Rows:
     """The rows of the middle of the word's box, from where its ink mostly is."""
     across, down = word.x1 - word.x0, word.y1 - word.y0
-    if across < down:  # rotated: the middle lies along the other side
+    if across < down and len(word.text) > _NARROW:  # rotated: the middle lies along the other side
         left, right = word.x0 + _MARGIN_DOWN * across, word.x1 - _MARGIN_DOWN * across
         top, bottom = word.y0 + _MARGIN_ACROSS * down, word.y1 - _MARGIN_ACROSS * down
     else:

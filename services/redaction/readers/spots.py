@@ -17,9 +17,14 @@ from typing import cast
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import SpotKind
-from services.redaction.editions.pixels import above, below, grown, opened
+from services.redaction.editions.pixels import above, below, dark_on_light, grown, opened
 from services.redaction.readers.assemble import Found
-from services.redaction.readers.background import A_TEXT, as_plain_paper, paper_of
+from services.redaction.readers.background import (
+    A_TEXT,
+    as_plain_paper,
+    paper_of,
+    without_panels,
+)
 from services.redaction.readers.lines import Line, RawWord, around
 
 Box = tuple[float, float, float, float]
@@ -76,7 +81,7 @@ def find_spots(
     found += [(box, SpotKind.TEXT) for box in _turned(words) if not _within(box, pictures)]
     read = [word for word in words if word.sure >= _SURE and len(word.text) >= _LEAST_LETTERS]
     plain = as_plain_paper(page, read)
-    ink = _loose_ink(plain or page.convert("L"), words, pictures)
+    ink = _loose_ink(plain or without_panels(page, read, _skin), words, pictures)
     patches, frames = _unframed(ink, read) if plain else (_patches(ink), [])
     found += [(box, SpotKind.PICTURE) for box in frames]
     for patch in patches:
@@ -110,7 +115,7 @@ def drawn_by_pen(
 
 def has_faint_marks(page: Image.Image, found: Iterable[Found], words: Sequence[RawWord]) -> bool:
     """Whether a page holds something like writing that is too pale to be read or offered."""
-    grey = page.convert("L")
+    grey = dark_on_light(page.convert("L"))
     ground = grey.filter(ImageFilter.BoxBlur(_CELL))
     depth = ImageChops.subtract(ground, grey)
     ink = grown(above(depth, _INK), (_CELL, _CELL))

@@ -68,7 +68,7 @@ def test_pdf_table_drawn_cell_by_cell_keeps_its_rows(read):
     assert rows(read(files.pdf_cells(table)).reading) == told
 
 
-def test_pdf_word_cut_by_a_narrow_cell_keeps_its_break(read):
+def test_pdf_word_cut_by_a_narrow_cell_is_whole_again(read):
     """With a space in it, "Theres a" is no name to detection and stops the edition."""
     table = [
         [["Born"], ["Who"], ["What"]],
@@ -76,7 +76,7 @@ def test_pdf_word_cut_by_a_narrow_cell_keeps_its_break(read):
         [["amy"], ["amy.o", "k@exam", "ple.org"], ["Amy", "a@b.example"]],
     ]
     assert rows(read(files.pdf_cells(table)).reading)[1:] == [
-        ["04/05/2 017", "Theres\na", "a long visit"],
+        ["04/05/2017", "Theresa", "a long visit"],
         ["amy", "amy.ok@example.org", "Amy a@b.example"],
     ]
 

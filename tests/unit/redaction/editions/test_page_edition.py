@@ -686,3 +686,19 @@ def test_text_layer_is_tagged_in_reading_order():
     assert extract_text(io.BytesIO(made)).split() == [
         "One", "[Child", "A]", "two", "three", "[Child", "A]", "last", "four",
     ]  # fmt: skip
+
+
+def test_a_label_for_a_whole_line_of_small_print_spares_the_line_above():
+    """Its strip is as high as the print beside it, not as the page's usual lines."""
+    page = canvas.Canvas(made := io.BytesIO(), invariant=1)
+    for at in range(5):
+        page.drawString(50, 760 - 16 * at, "The notes of the call are kept on the file.")
+    page.setFontSize(6)
+    page.drawString(54, 600, "The bruise was not seen by a doctor, and no photograph was taken.")
+    page.drawString(50, 592.5, "Quartermaine")
+    page.save()
+    pdf = made.getvalue()
+    box = (280, 650, 700, 675)  # the small line down to its descenders, beside the label
+    before, after = pixels(pdf, 200), pixels(edition(pdf, {"Quartermaine": "A"}, dpi=200), 200)
+    assert before.crop(box).getextrema()[0] < 100
+    assert ImageChops.difference(before.crop(box), after.crop(box)).getextrema()[1] < 90
