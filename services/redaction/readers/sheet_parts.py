@@ -29,7 +29,7 @@ def batches(package: Package, part: str) -> Iterator[bytes]:
         row_end = b"</%brow>" % prefix
         if head and (cut := waiting.rfind(row_end)) > len(head):
             cut += len(row_end)
-            yield b"%b%b</%bsheetData></%bworksheet>" % (head, waiting[:cut], prefix, prefix)
+            yield head + waiting[:cut] + b"</%bsheetData></%bworksheet>" % (prefix, prefix)
             del waiting[:cut]
         waiting += piece
         if len(waiting) > MAX_XML:
