@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import lru_cache
 
@@ -33,9 +34,17 @@ def signs_in_pdf(font: str) -> dict[int, str]:
         first, second = (wingdings, symbol) if code in _OF_WINGDINGS else (symbol, wingdings)
         if sign := first.get(_PRIVATE + code) or second.get(_PRIVATE + code):
             both[_PRIVATE + code] = sign
-            if (chr(code).isalpha() or not chr(code).isascii()) and code not in _ITS_OWN:
+            letter = chr(code).isalpha() and code not in _OF_WINGDINGS  # else it is as typed
+            if letter if chr(code).isascii() else code not in _ITS_OWN:
                 both[code] = sign
     return both
+
+
+def is_typed_word(letters: str, signs: Iterable[Mapping[int, str]]) -> bool:
+    """Whether letters, given with the signs of each, are a word in Symbol: it stays as typed."""
+    micro = in_font("m", "Symbol")
+    is_word = letters.isascii() and sum(map(str.isalpha, letters)) > 1
+    return is_word and all(one.get(ord("m")) == micro for one in signs)
 
 
 def with_powers(words: list[RawWord]) -> list[RawWord]:

@@ -22,7 +22,7 @@ from services.redaction.readers.lines import RawWord
 from services.redaction.readers.pdf_calls import bare
 from services.redaction.readers.pdf_clips import SLACK, Clips, part_cells
 from services.redaction.readers.pdf_file import text_boxes
-from services.redaction.readers.pdf_signs import signs_in_pdf, with_powers
+from services.redaction.readers.pdf_signs import is_typed_word, signs_in_pdf, with_powers
 from services.redaction.readers.right_to_left import runs_leftward, spelled
 from services.redaction.readers.signs import settled
 from services.redaction.readers.slanted import (
@@ -420,6 +420,9 @@ class _Reader:
 
     def _shown(self, letters: str, first: int) -> str:
         """What the letters show; a person is told of those that nobody can make sense of."""
+        styles = map(self._style, range(first, first + len(letters)))
+        if self._style(first).signs and is_typed_word(letters, (one.signs for one in styles)):
+            return letters
         shown, unknown, within = [], 0, False
         for at, letter in enumerate(letters):
             style = self._style(first + at)

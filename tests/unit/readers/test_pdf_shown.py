@@ -18,6 +18,7 @@ from services.redaction.readers.pdf_signs import signs_in_pdf
 from services.redaction.readers.signs import settled
 from services.redaction.readers.spots import find_spots
 from shared.ports.source import BytesSource
+from tests.builders import files
 from tests.builders.typeset import typeset
 from tests.unit.readers.parts import texts
 
@@ -109,6 +110,12 @@ def test_the_font_that_stands_in_for_symbol_and_wingdings_shows_the_signs_of_bot
     signs = signs_in_pdf("CAAAAA+OpenSymbol")
     shown = settled("m \uf06d \uf0b3 \uf0b0 \uf0af \uf0fc \uf0a7 \u00d7".translate(signs))
     assert shown == "\u00b5 \u00b5 \u2265 \u00b0 \u2193 \u2713 \u25aa \u00d7"
+
+
+def test_a_name_in_the_font_that_stands_in_for_symbol_stays_a_name(read):
+    """Half in Greek it could be read, and would not be found."""
+    data = files.pdf_meaning(["Jim"], {ord(one): ord(one) for one in "Jim"}, "OpenSymbol")
+    assert read(data).reading.text == "Jim"
 
 
 def test_any_square_begins_an_item_of_a_list(read):
