@@ -339,7 +339,7 @@ class BodyReader:
         text = "".join(self._pieces(run, hidden))
         properties = run.find(f"{WORD}rPr")
         if (fonts := self._setting(properties, "rFonts")) is not None:
-            text = in_font(text, fonts.get(f"{WORD}ascii") or fonts.get(f"{WORD}hAnsi", ""))
+            text = in_font(text, fonts.get(f"{WORD}ascii") or fonts.get(f"{WORD}hAnsi") or "")
         if properties is not None and self._is_hidden(properties):
             hidden.append(text)
             return
