@@ -20,6 +20,7 @@ MAY_READ_ENVIRONMENT = {
     "shared/adapters/sandbox_child.py",
     "services/redaction/pipeline.py",
     "services/redaction/readers/program.py",
+    "services/redaction/readers/libreoffice.py",
     "services/redaction/proof/ocr.py",
     "services/redaction/readers/ocr.py",
     "services/commands/demo/command.py",
