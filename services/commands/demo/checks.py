@@ -111,7 +111,10 @@ def scan(paths: Iterable[Path], needles: Iterable[bytes]) -> Iterator[tuple[Path
     """Every needle found in a file, whatever stands between its letters."""
     wanted = list(needles)
     for path in paths:
-        content = _fold(path.read_bytes())
+        try:
+            content = _fold(path.read_bytes())
+        except FileNotFoundError:  # Lockgate runs meanwhile, and replaces the log's partial tiles
+            continue
         utf16 = _fold(path.read_bytes().replace(b"\0", b""))
         for needle in wanted:
             if needle in content or needle in utf16:
