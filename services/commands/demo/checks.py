@@ -112,10 +112,10 @@ def scan(paths: Iterable[Path], needles: Iterable[bytes]) -> Iterator[tuple[Path
     wanted = list(needles)
     for path in paths:
         try:
-            content = _fold(path.read_bytes())
+            data = path.read_bytes()
         except FileNotFoundError:  # Lockgate runs meanwhile, and replaces the log's partial tiles
             continue
-        utf16 = _fold(path.read_bytes().replace(b"\0", b""))
+        content, utf16 = _fold(data), _fold(data.replace(b"\0", b""))
         for needle in wanted:
             if needle in content or needle in utf16:
                 yield path, needle
