@@ -123,8 +123,10 @@ lint: dev
 	@$(BIN)/ruff check .
 	@$(BIN)/ruff format --check --quiet .
 
-# Node.js is the machine's, or the one that `make assets` put into the virtual environment.
+# Node.js is the machine's, or else one in the virtual environment.
 lint-js: $(AXE)
+	@command -v node >/dev/null || [ -x $(BIN)/node ] || \
+	  $(PIP) install --require-hashes -r requirements/assets.txt
 	@PATH="$$PATH:$(abspath $(BIN))" tests/browser/node_modules/.bin/eslint --max-warnings 0 \
 	  --config tests/browser/eslint.config.mjs shared tests/browser
 
