@@ -25,7 +25,7 @@ from services.redaction.domain.records import (
 from services.redaction.handlers.case_reading import allows_names
 from services.redaction.handlers.editions import edition_context
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
-from services.redaction.handlers.withholding import withheld_hash
+from services.redaction.handlers.withholding import is_withheld
 from services.redaction.readers.client import render_pages
 from shared.domain.audience import AudienceKind
 from shared.domain.errors import Invalid
@@ -91,7 +91,7 @@ def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
     Raises Invalid ``item-missing`` for a file that is not a readable one of this document.
     """
     review = next(iter(uow.find(Review, id=document)), None)
-    withheld = review is not None and bool(withheld_hash(review, _AUDIENCES[View.PARTNERS], uow))
+    withheld = review is not None and is_withheld(review, _AUDIENCES[View.PARTNERS], uow)
     names = allows_names(case_of(document, uow), uow) and not withheld
     view = View.PARTNERS if view is View.NAMES and not names else view
     title = titles_of([document], uow)[document]

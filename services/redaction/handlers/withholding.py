@@ -129,6 +129,11 @@ def passages_of(review: Review, uow: UnitOfWork) -> list[Passage]:
     return sorted(found, key=lambda one: (not one.whole, one.item, one.start, one.id))
 
 
+def is_withheld(review: Review, audience: str, uow: UnitOfWork) -> bool:
+    """Whether anything in the version under review is withheld from an audience."""
+    return any(_names(one, audience) for one in passages_of(review, uow))
+
+
 def withheld_hash(review: Review, audience: str, uow: UnitOfWork) -> tuple[str, ...]:
     """What to add to the hash of decisions for one audience: nothing if nothing is withheld."""
     body = sorted(
