@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import shutil
 import statistics
 import subprocess
 import sys
@@ -21,19 +22,22 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from benchmarks.speed import release
 from benchmarks.speed.cost import spent
 from benchmarks.speed.jobs import Job, jobs
-from benchmarks.speed.report import page, rows, table
+from benchmarks.speed.report import not_measured, page, rows, table
 
 PROJECT = Path(__file__).resolve().parents[1]
 PAGE = PROJECT / "docs" / "benchmarks.md"
 _SECONDS = 900
-_ENDS = {"scan": "pdf"}
+_ENDS = {"scan": "pdf", "letters": "zip"}
 
 
 def run(job: Job, folder: Path) -> dict[str, Any]:
     """The median of every figure of a job's runs. Raises RuntimeError when a run fails."""
     options = job.options | {key: _file(*wanted, folder) for key, wanted in job.files.items()}
+    if job.released:
+        options["tree"] = release.unpacked(folder)
     given = [_once(job.measure, options) for _ in range(job.runs)]
     return {
         key: statistics.median(one[key] for one in given) if isinstance(value, float) else value
@@ -60,6 +64,13 @@ def _once(measure: str, options: dict[str, Any]) -> dict[str, Any]:
     return given
 
 
+def lacks(job: Job) -> str:
+    """Why a job cannot be measured on this machine; empty when it can."""
+    if job.engine and shutil.which("tesseract") is None:
+        return "tesseract is not installed"
+    return release.lacks() if job.released else ""
+
+
 def measured(chosen: Iterable[Job], folder: Path) -> tuple[dict[str, dict[str, Any]], list[str]]:
     """The results of all jobs, and the names of those that failed."""
     results: dict[str, dict[str, Any]] = {}
@@ -67,6 +78,9 @@ def measured(chosen: Iterable[Job], folder: Path) -> tuple[dict[str, dict[str, A
     began = time.monotonic()
     for job in chosen:
         print(f"{time.monotonic() - began:6.0f} s  {job.name}", file=sys.stderr, flush=True)
+        if why := lacks(job):
+            results[job.name] = {"lacks": why}
+            continue
         try:
             results[job.name] = run(job, folder)
         except (RuntimeError, subprocess.TimeoutExpired) as error:
@@ -81,15 +95,18 @@ def main() -> int:
     parser.add_argument("--quick", action="store_true", help="one run each, smaller material")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     parser.add_argument("--only", default="", help="jobs whose name begins so; writes no page")
+    parser.add_argument("--alone", action="store_true", help="without release 0.1.0 beside it")
     options = parser.parse_args()
     tab = os.environ.get("LOCKGATE_BENCH_TAB", "")
     chosen = [
-        job for job in jobs(quick=options.quick, tab=tab) if job.name.startswith(options.only)
+        job
+        for job in jobs(quick=options.quick, tab=tab)
+        if job.name.startswith(options.only) and not (options.alone and job.released)
     ]
     began = time.monotonic()
     with tempfile.TemporaryDirectory() as folder:
         results, failed = measured(chosen, Path(folder))
-    print(table(rows(results)))
+    print(table(rows(results)), *not_measured(results), sep="\n")
     if failed:
         print(f"no page is written: {', '.join(failed)} failed", file=sys.stderr)
     elif not options.only:

@@ -1,6 +1,7 @@
 """One measurement in a process of its own, held to one core: ``child NAME {options}``.
 
-Prints what the measurement gave as one JSON object.
+Prints what the measurement gave as one JSON object. The option ``tree`` is the folder of other
+source of Lockgate, which is measured in place of this.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ MEASURES = {
     "quality": "detection", "judgments": "detection",
     "born_digital": "documents", "scanned": "documents", "command": "documents",
     "extraction": "limits", "rendering": "limits", "bare": "limits",
+    "letters": "casework", "recipients": "casework", "scans": "casework", "workbook": "casework",
     "profile": "profiles", "made": "files",
 }  # fmt: skip
 
@@ -23,6 +25,9 @@ def main() -> int:
     """Pins, measures, prints."""
     name, options = sys.argv[1], json.loads(sys.argv[2])
     os.sched_setaffinity(0, {max(os.sched_getaffinity(0))})
+    if tree := options.pop("tree", None):
+        sys.path.insert(0, tree)
+        os.chdir(tree)
     module = importlib.import_module(f"benchmarks.speed.{MEASURES[name]}")
     print(json.dumps(getattr(module, name)(**options)))
     return 0

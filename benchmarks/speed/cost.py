@@ -28,13 +28,18 @@ def spent() -> float:
 
 
 def _running() -> Iterator[float]:
-    """What each living child has spent, with what it waited for itself."""
-    ticks, own = os.sysconf("SC_CLK_TCK"), str(os.getpid())
+    """What each living descendant has spent, with what it waited for itself."""
+    children: dict[str, list[tuple[str, int]]] = {}
     for file in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError):  # it has just ended
             fields = file.read_text().rsplit(")", 1)[1].split()
-            if fields[1] == own:
-                yield sum(map(int, fields[11:15])) / ticks
+            ticks = sum(map(int, fields[11:15]))
+            children.setdefault(fields[1], []).append((file.parent.name, ticks))
+    parents = [str(os.getpid())]
+    while parents:
+        for child, ticks in children.pop(parents.pop(), ()):
+            parents.append(child)
+            yield ticks / os.sysconf("SC_CLK_TCK")
 
 
 @contextmanager

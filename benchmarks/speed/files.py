@@ -3,23 +3,33 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Callable
+import zipfile
+from collections.abc import Callable, Iterator
+from datetime import date, timedelta
 from email.message import EmailMessage
+from itertools import chain
 from pathlib import Path
+from random import Random
 
 import docx
+import openpyxl
 import pypdfium2
 from reportlab.lib.pagesizes import A4
 from reportlab.pdfgen.canvas import Canvas
 
-from benchmarks.speed.material import SEED, lines, notes
+from benchmarks.speed.material import SEED, lines, notes, register
+from services.redaction.domain.register import dump_register
 
 _PAGE_LINES = 46
 
 
 def pdf(pages: int, seed: int = SEED) -> bytes:
     """A born-digital PDF of A4 pages full of text."""
-    out, source = io.BytesIO(), lines(seed)
+    return _typeset(pages, lines(seed))
+
+
+def _typeset(pages: int, source: Iterator[str]) -> bytes:
+    out = io.BytesIO()
     canvas = Canvas(out, pagesize=A4)
     for _ in range(pages):
         canvas.setFont("Helvetica", 10)
@@ -28,6 +38,33 @@ def pdf(pages: int, seed: int = SEED) -> bytes:
             canvas.drawString(50, 790 - row * 16, printable)
         canvas.showPage()
     canvas.save()
+    return out.getvalue()
+
+
+def letters(count: int, seed: int = SEED) -> bytes:
+    """A ZIP of different two-page PDF letters, each about somebody in the register."""
+    out, people = io.BytesIO(), [one for one in register(count + 8).entries if one.names]
+    with zipfile.ZipFile(out, "w") as archive:
+        for number in range(count):
+            head = ("Private and confidential", "", f"About {people[number].names[0]}", "")
+            archive.writestr(f"{number}.pdf", _typeset(2, chain(head, lines(seed + number))))
+    return out.getvalue()
+
+
+def workbook(rows: int, seed: int = SEED) -> bytes:
+    """An XLSX log of contacts: six columns, with a date, two names and a line of notes."""
+    rng, source = Random(f"workbook/{seed}"), lines(seed)
+    names = [one.names[0] for one in register(16).entries if one.names]
+    said = [line for line in (next(source) for _ in range(80)) if line]
+    book = openpyxl.Workbook(write_only=True)
+    sheet = book.create_sheet("Contacts")
+    sheet.append(("Date", "Name", "Worker", "Contact", "Minutes", "Note"))
+    for row in range(rows):
+        day = date(2025, 1, 1) + timedelta(days=row * 365 // rows)
+        kind = rng.choice(("Home visit", "Telephone", "Meeting", "Letter"))
+        sheet.append((day, *rng.sample(names, 2), kind, rng.randint(5, 90), rng.choice(said)))
+    out = io.BytesIO()
+    book.save(out)
     return out.getvalue()
 
 
@@ -77,7 +114,8 @@ def mail(attachments: int, seed: int = SEED) -> bytes:
 
 
 MAKERS: dict[str, Callable[[int], bytes]] = {
-    "pdf": pdf, "scan": scan, "docx": word_document, "eml": mail,
+    "pdf": pdf, "scan": scan, "docx": word_document, "eml": mail, "letters": letters,
+    "xlsx": workbook, "json": lambda entries: dump_register(register(entries)).encode(),
 }  # fmt: skip
 
 

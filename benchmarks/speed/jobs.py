@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
+RELEASE = "0.1.0"
+AUDIENCES = {"REVIEWER": "a workbook", "PANEL": "a PDF"}
 KINDS = ("prose", "notes")
 STAGES = ("read", "detect", "build", "verify")
 
@@ -15,6 +17,7 @@ class Job:
     """One measurement: its name in the results, what is called with what, and how often.
 
     ``files`` are the options that are paths, each with the kind and size of the file it wants.
+    ``released`` measures release 0.1.0 in place of this source; ``engine`` needs tesseract.
     """
 
     name: str
@@ -22,6 +25,8 @@ class Job:
     options: dict[str, Any] = field(default_factory=dict)
     runs: int = 1
     files: dict[str, tuple[str, int]] = field(default_factory=dict)
+    released: bool = False
+    engine: bool = False
 
 
 def jobs(*, quick: bool, tab: str = "") -> Iterator[Job]:
@@ -35,7 +40,28 @@ def jobs(*, quick: bool, tab: str = "") -> Iterator[Job]:
     if tab:
         yield Job("quality tab", "judgments", {"file": tab})
     yield from _documents(runs, quick=quick)
+    for job in _casework(runs, quick=quick):
+        yield job
+        if job.measure != "bare":
+            yield replace(job, name=f"{job.name} {RELEASE}", runs=1, released=True)
     yield from _limits(runs, quick=quick)
+
+
+def _casework(runs: int, *, quick: bool) -> Iterator[Job]:
+    register = {"register": ("json", 16)}
+    files = {**register, "file": ("letters", 4 if quick else 6)}
+    yield Job("case letter", "letters", {}, runs, files, engine=True)
+    yield Job("case recipient", "recipients", {}, runs, files, engine=True)
+    pages = 2 if quick else 4
+    file = {"file": ("scan", pages)}
+    yield Job("case scan bare", "bare", {"pages": pages}, 1, file, engine=True)
+    files = {**register, **file, "warm": ("pdf", 2)}
+    yield Job("case scan", "scans", {"pages": pages}, 1, files, engine=True)
+    rows = 6_000 if quick else 60_000
+    for audience in AUDIENCES:
+        options = {"rows": rows, "audience": audience}
+        files = {**register, "file": ("xlsx", rows)}
+        yield Job(f"case workbook {audience}", "workbook", options, 1, files, engine=True)
 
 
 def _limits(runs: int, *, quick: bool) -> Iterator[Job]:
@@ -78,12 +104,12 @@ def _documents(runs: int, *, quick: bool) -> Iterator[Job]:
         yield _pdf("pdf page long", 3 * pages, "page")
     pages = 1 if quick else 4
     file = {"file": ("scan", pages)}
-    yield Job("bare", "bare", {"pages": pages}, min(2, runs), file)
-    yield Job("scan", "scanned", {"pages": pages}, min(2, runs), file)
+    yield Job("bare", "bare", {"pages": pages}, min(2, runs), file, engine=True)
+    yield Job("scan", "scanned", {"pages": pages}, min(2, runs), file, engine=True)
     for kind, size in (("docx", 20 if quick else 100), ("eml", 10)):
         yield Job(kind, "command", {"size": size}, runs, {"file": (kind, size)})
 
 
 def _pdf(name: str, pages: int, edition: str, runs: int = 1, *, engine: bool = False) -> Job:
     options = {"pages": pages, "edition": edition, "engine": engine}
-    return Job(name, "born_digital", options, runs, {"file": ("pdf", pages)})
+    return Job(name, "born_digital", options, runs, {"file": ("pdf", pages)}, engine=engine)

@@ -12,7 +12,7 @@ from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
-from benchmarks.speed.jobs import KINDS, STAGES
+from benchmarks.speed.jobs import AUDIENCES, KINDS, RELEASE, STAGES
 
 Results = dict[str, dict[str, Any]]
 _HEADS = ("what", "Lockgate", "compared with", "ratio", "aim")
@@ -38,6 +38,14 @@ everything it has, with a register. A PDF goes through reading in the sandbox, d
 and the verifier's own process; a page edition draws every page. Rows without an OCR engine hide it
 from Lockgate and the verifier alike.
 
+Rows beside 0.1.0 run the same code on that release (commit 2006008, from `git archive`), with
+tesseract and a register of 16 entries: `python -m benchmarks.bench --only case`. A further letter
+is the mean of different PDFs after the first, each from its bytes to its certificate. A further
+recipient is one more audience's edition of a letter that has been read, built and proved as the
+service does it. The scan is a whole file after a first one, divided by its pages; bare tesseract
+reads the same pages once, at 300 dpi. The workbook has six columns; its memory is the peak of the
+largest process.
+
 {rest}
 """
 _RELEASE = Path("/etc/os-release")
@@ -60,8 +68,19 @@ class Row:
 
 def rows(results: Results) -> list[Row]:
     """Every line that the results allow; what was not measured is left out."""
-    parts = (_detection, _growth, _quality, _documents, _pages, _limits, _memory)
-    return [row for part in parts for row in part(results)]
+    parts = (_detection, _growth, _quality, _documents, _pages, _casework, _limits, _memory)
+    return [row for part in parts for row in part(_given(results))]
+
+
+def not_measured(results: Results) -> Iterator[str]:
+    """A sentence for each thing that the machine lacked, with the jobs that needed it."""
+    for why in dict.fromkeys(one["lacks"] for one in results.values() if "lacks" in one):
+        names = ", ".join(name for name, one in results.items() if one.get("lacks") == why)
+        yield f"Not measured, because {why}: {names}."
+
+
+def _given(results: Results) -> Results:
+    return {name: one for name, one in results.items() if "lacks" not in one}
 
 
 def table(lines: list[Row]) -> str:
@@ -163,13 +182,39 @@ def _pages(results: Results) -> Iterator[Row]:
             f"{each['bare'] / each['read']:.2f}",
             "0.85 or more",
         )
-        whole = each["read"] + each["build"] + each["verify"]
-        yield Row(
-            "scan, to verified page edition",
-            f"{whole:.2f} s a page",
-            f"bare tesseract: {each['bare']:.2f}",
-            f"{each['bare'] / whole:.2f}",
-        )
+
+
+def _casework(results: Results) -> Iterator[Row]:
+    for name, what, aim in (
+        ("case letter", "a further two-page letter", "0.33 or less"),
+        ("case recipient", "a further recipient of that letter", "0.20 or less"),
+        ("case scan", "a scanned page, proved", ""),
+    ):
+        if one := results.get(name):
+            old = results.get(f"{name} {RELEASE}")
+            beside = ("", "")
+            if old:
+                beside = f"{RELEASE}: {old['each']:.2f} s", _times(one["each"], old["each"])
+            yield Row(what, f"{one['each']:.2f} s", *beside, aim)
+    one, bare = results.get("case scan"), results.get("case scan bare")
+    if one and bare:
+        each = bare["bare"] / bare["pages"]
+        other = f"bare tesseract: {each:.2f} s"
+        yield Row("the same page", "", other, _times(one["each"], each), "2 or less")
+    for audience, made in AUDIENCES.items():
+        if one := results.get(f"case workbook {audience}"):
+            old = results.get(f"case workbook {audience} {RELEASE}")
+            other = f"{RELEASE}: {_fate(old)}" if old else ""
+            what = f"a workbook of {one['rows']:,.0f} rows to {made}"
+            yield Row(what, _fate(one), other, aim="below 600 MB")
+
+
+def _times(own: float, other: float) -> str:
+    return f"{own / other:.2f} times the cost"
+
+
+def _fate(one: dict[str, Any]) -> str:
+    return f"{one['state']}, {one['peak'] / 1e6:,.0f} MB, {one['seconds']:.0f} s"
 
 
 def _limits(results: Results) -> Iterator[Row]:
@@ -200,8 +245,8 @@ def page(results: Results, *, quick: bool) -> str:
         command="make bench" + (" QUICK=1" if quick else ""),
         machine=machine(),
         libraries=libraries(),
-        table=table(rows(results)),
-        rest="\n".join([*_shares(results), *_profiles(results)]).rstrip(),
+        table="\n\n".join([table(rows(results)), *not_measured(results)]),
+        rest="\n".join([*_shares(_given(results)), *_profiles(results)]).rstrip(),
     )
 
 

@@ -14,7 +14,7 @@ import pytest
 from docx import Document
 
 from benchmarks import bench
-from benchmarks.speed import child, cost, files, jobs, material, report
+from benchmarks.speed import child, cost, files, jobs, material, release, report
 
 RESULTS = {
     "lockgate notes": {"rate": 900.0},
@@ -30,6 +30,11 @@ RESULTS = {
     },
     "bare": {"pages": 4.0, "bare": 8.0},
     "scan": {"pages": 2.0, "read": 5.0, "build": 1.0, "verify": 2.0, "peak": 1048576.0},
+    "case letter": {"each": 1.0},
+    "case letter 0.1.0": {"each": 4.0},
+    "case scan": {"each": 3.0},
+    "case scan bare": {"pages": 4.0, "bare": 8.0},
+    "case workbook PANEL": {"rows": 60000.0, "state": "released", "peak": 5e8, "seconds": 9.0},
     "profile read": {"modules": [["pdf.py", 0.75]], "rows": [["pdf.py read", 0.5, 1200]]},
 }  # fmt: skip
 
@@ -59,7 +64,9 @@ def test_the_table_compares_what_was_measured() -> None:
     assert lines["a register of 1,000 entries made ready, once a process"].own == "0.25 s"
     assert lines["one text of 0.0 million characters"].ratio.startswith("2.00")
     assert lines["scan, read with OCR"].ratio == "0.80"
-    assert lines["scan, to verified page edition"].ratio == "0.50"
+    assert lines["a further two-page letter"].ratio == "0.25 times the cost"
+    assert lines["the same page"].ratio == "1.50 times the cost"
+    assert lines["a workbook of 60,000 rows to a PDF"].own == "released, 500 MB, 9 s"
     assert lines["peak memory, text edition, 10 pages"].own == "100 MiB"
     assert lines["UK case files, sealed half: must-keep phrases kept"].own == "0.9700"
     assert not [what for what in lines if "prose" in what or "open half" in what]
@@ -131,6 +138,19 @@ def test_a_measurement_that_fails_is_not_left_out_in_silence(
     assert bench.main() == 1
     assert not out.exists()
     assert "no page is written" in capsys.readouterr().err
+
+
+def test_what_the_machine_lacks_is_said(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """Without the release's commit or tesseract there is a sentence, and no figure."""
+    monkeypatch.setattr(release, "COMMIT", "0000000")
+    assert "history lacks commit 0000000" in bench.lacks(jobs.Job("n", "letters", released=True))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    chosen = [job for job in jobs.jobs(quick=True) if job.name.startswith("case letter")]
+    results, failed = bench.measured(chosen, tmp_path)
+    assert not failed
+    assert not report.rows(results)
+    said = "Not measured, because tesseract is not installed: case letter, case letter 0.1.0."
+    assert said in report.page(results, quick=True)
 
 
 def test_a_file_is_made_once_and_handed_over(tmp_path: Path) -> None:
