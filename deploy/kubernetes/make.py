@@ -255,6 +255,9 @@ def deployment(service: str, place: str) -> Manifest:
     if place == "api":
         container["lifecycle"] = LEAVING
     volumes, mounts = _log(service)
+    if name == "redaction-worker":  # LibreOffice's scratch folder; a pod's own has 64 MB
+        volumes.append({"name": "shm", "emptyDir": {"medium": "Memory", "sizeLimit": "512Mi"}})
+        mounts.append({"name": "shm", "mountPath": "/dev/shm"})  # noqa: S108 - the pod's own
     template = pod(
         name,
         f"lockgate-{service}",

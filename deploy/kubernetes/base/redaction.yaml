@@ -241,6 +241,8 @@ spec:
           mountPath: /data
         - name: tmp
           mountPath: /tmp
+        - name: shm
+          mountPath: /dev/shm
         ports:
         - name: manage
           containerPort: 8081
@@ -277,6 +279,10 @@ spec:
         secret:
           secretName: lockgate-redaction-keys
           defaultMode: 288
+      - name: shm
+        emptyDir:
+          medium: Memory
+          sizeLimit: 512Mi
       terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
       - maxSkew: 1
