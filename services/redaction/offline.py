@@ -40,6 +40,7 @@ from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid, LockgateError
+from shared.domain.refusals import REFUSALS
 from shared.durable import write_whole
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource, Source
@@ -231,8 +232,8 @@ def _parts(
     while waiting:
         path, ending, current = waiting.pop(0)
         taken += 1
-        if taken > MAX_PARTS or path.count("-") > MAX_DEPTH:
-            raise Invalid("too-many-files", "There are too many files inside this one.")
+        if taken + len(waiting) > MAX_PARTS or path.count("-") > MAX_DEPTH:
+            raise Invalid("too-many-files", REFUSALS["too-many-files"])
         try:
             hint = "csv" if ending in _TABLES else ""
             result = read_document(run.sandbox, current, ocr=run.ocr, hint=hint)

@@ -21,8 +21,10 @@ REFUSALS = MappingProxyType(
         "save or forward it without encryption.",
         "file-bomb": "The file unpacks to far more than its size, or is built to exhaust the "
         "computer that opens it. Ask the sender for a plain copy.",
-        "file-too-large": "The file holds more than can be checked in one piece. Split it into "
-        "smaller files and upload those.",
+        "file-too-large": "The file holds more than can be checked in one piece, such as a PDF of "
+        "over 5,000 pages or a TIFF of over 2,000. Split it into smaller files and upload those.",
+        "too-many-files": "Lockgate reads up to 200 files in one upload, nested up to 4 deep. Take "
+        "the inner files out and upload them separately.",
         "table-too-large": "The file holds more than 200,000 rows, 3 million cells or 20 million "
         "characters. Split it into smaller files, or leave out rows and columns that the review "
         "does not need.",

@@ -165,8 +165,10 @@ def _check_tiff(size: int, read_at: ReadAt) -> None:
     magic, place = struct.unpack(f"{order}HL", head[2:8])
     seen: set[int] = set()
     while magic == 42 and place:  # noqa: PLR2004 - the classic format's number
-        if place in seen or len(seen) >= MAX_FRAMES:
+        if place in seen:
             raise ProgramRefusal("file-bomb")
+        if len(seen) >= MAX_FRAMES:
+            raise ProgramRefusal("file-too-large")
         seen.add(place)
         count = struct.unpack(f"{order}H", _exactly(read_at, place, 2))[0]
         place = struct.unpack(f"{order}L", _exactly(read_at, place + 2 + 12 * count, 4))[0]

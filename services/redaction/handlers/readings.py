@@ -245,7 +245,7 @@ def _read_tree(
     while waiting:
         object_id, context, path = waiting.pop(0)
         taken += 1
-        if taken > MAX_ITEMS or path.count(".") >= MAX_DEPTH:
+        if taken > MAX_ITEMS or path.count(".") > MAX_DEPTH:
             yield ReadItem(_quarantined(review, object_id, context, path, "too-many-files"), None)
             continue
         parts: list[tuple[str, ObjectContext, str]] = []

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import importlib
+import io
 
 import pytest
+from PIL import Image
 
 from services.intake.inspection.client import Inspection, inspect
+from services.intake.inspection.documents import MAX_FRAMES, MAX_PAGES
 from services.intake.inspection.program import AHEAD
 from services.intake.inspection.reasons import REASONS, Severity
 from shared.domain.errors import Corrupt
@@ -225,3 +228,17 @@ def test_every_refusal_says_what_to_do():
 def test_what_is_loaded_ahead_is_there(name):
     """A name that cannot be loaded would silently cost every upload the loading."""
     assert importlib.import_module(name)
+
+
+def test_a_tiff_of_too_many_pages_is_told_the_limit(look):
+    """It is too large, not hostile, and the sentence names the limits."""
+    out, dot = io.BytesIO(), Image.new("1", (1, 1))
+    dot.save(out, "TIFF")
+    single = out.getvalue()
+    first = int.from_bytes(single[4:8], "little")
+    entries = single[first : first + 2 + 12 * int.from_bytes(single[first : first + 2], "little")]
+    data = bytearray(single[:4] + len(single).to_bytes(4, "little") + single[8:])
+    for more in reversed(range(MAX_FRAMES + 1)):
+        data += entries + (len(data) + len(entries) + 4 if more else 0).to_bytes(4, "little")
+    assert [one.code for one in look(bytes(data), "fax.tif").refusals] == ["file-too-large"]
+    assert all(f"{most:,}" in REFUSALS["file-too-large"] for most in (MAX_FRAMES, MAX_PAGES))

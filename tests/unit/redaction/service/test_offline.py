@@ -162,3 +162,15 @@ def test_what_no_machine_can_read_is_covered(tmp_path: Path, run: offline.Run):
     inside = made.crop(tuple(round(edge * shown) for edge in (440, 560, 800, 760)))
     darkest, lightest = inside.getextrema()
     assert darkest == lightest
+
+
+def test_too_many_files_are_refused_before_any_is_read(tmp_path: Path, run: offline.Run):
+    """The archive is held with the limit in words, and nothing of it is looked at."""
+    looked_at = []
+    counting = replace(run, find=lambda text, _: looked_at.append(text) or [])
+    members = {f"{number}.txt": b"Tilly." for number in range(offline.MAX_PARTS)}
+    told: list[str] = []
+    (row,) = offline.redact(counting, [given(tmp_path, "many.zip", zip_of(members))], told.append)
+    assert (row["status"], row["reason"]) == ("quarantined", "too-many-files")
+    assert f"up to {offline.MAX_PARTS} files" in told[0]
+    assert "Tilly" not in str(looked_at)

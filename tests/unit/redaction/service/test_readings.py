@@ -135,15 +135,15 @@ def test_a_container_with_nothing_readable_is_quarantined(room: Room, parts: lis
 
 def test_files_too_deep_do_not_hide_their_neighbours(room: Room):
     """What lies too deep is held back by itself; everything else is read."""
-    chain = [b"zip", b"l1", b"l2", b"l3", b"l4 Amelia"]
+    chain = [b"zip", b"l1", b"l2", b"l3", b"l4", b"l5 Amelia"]
     for outer, inner in itertools.pairwise(chain):
         room.read.inside[outer] = [inner]
     room.read.inside[b"zip"] = [b"l1", b"neighbour Amelia"]
     room.read.inside[b"l1"] = [b"l2", b"other Becky"]
     room.accept("doc-1", b"zip")
     found = {one.path: one.state for one in room.items("doc-1")}
-    assert found["0.1.1.1.1"] == "quarantined"
-    assert found["0.2"] == found["0.1.2"] == found["0.1.1.1"] == "read"
+    assert found["0.1.1.1.1.1"] == "quarantined"
+    assert found["0.2"] == found["0.1.2"] == found["0.1.1.1.1"] == "read"
     assert len(room.proposals("doc-1")) == 2
 
 
