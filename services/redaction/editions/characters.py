@@ -22,7 +22,7 @@ def drawable(text: str, longest: int = 60) -> tuple[str, frozenset[str]]:
     """The text as it can be typeset, and the scripts that had to be replaced by a remark.
 
     Line breaks are kept, other white space becomes one space, a word may break
-    after every ``longest`` characters.
+    within every ``longest`` characters: after a mark where there is one.
     """
     if _EASY.fullmatch(text):
         plain = _SPACES.sub(" ", text) if _SEVERAL.search(text) else text
@@ -43,12 +43,14 @@ def drawable(text: str, longest: int = 60) -> tuple[str, frozenset[str]]:
 def _breakable(text: str, longest: int) -> str:
     if len(text) <= longest:
         return text
-    return _long_word(longest).sub(lambda hit: hit.group() + "\u200b", text)
+    long_word, piece = _breaks(longest)
+    return long_word.sub(lambda hit: "\u200b".join(piece.findall(hit.group())), text)
 
 
 @cache
-def _long_word(longest: int) -> re.Pattern[str]:
-    return re.compile(rf"\S{{{longest}}}(?=\S)")
+def _breaks(longest: int) -> tuple[re.Pattern[str], re.Pattern[str]]:
+    piece = rf".{{1,{longest}}}\Z|.{{1,{longest - 1}}}[\W_](?=\w)|.{{{longest}}}"
+    return re.compile(rf"\S{{{longest + 1},}}"), re.compile(piece)
 
 
 def _visible(text: str) -> str:

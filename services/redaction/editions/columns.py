@@ -7,9 +7,12 @@ room, and no column becomes narrower than its longest word (up to a limit, from 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, TypeVar
+
+_Row = TypeVar("_Row")
 
 _PER_LETTER = 1.75  # millimetres, of an average letter at the size tables are set in
+_PER_CAPITAL = 2.4
 _PADDING = 4.0
 _NARROWEST, _WORD_LIMIT = 9.0, 14
 _COMFORT = 60.0  # a column of sentences reads well from here on
@@ -19,10 +22,19 @@ _SAMPLE = 400  # rows looked at
 PORTRAIT = 0
 
 
+def sample_of(rows: Sequence[_Row]) -> Sequence[_Row]:
+    """The rows that columns are measured by."""
+    return rows[:: max(1, len(rows) // _SAMPLE)]
+
+
+def longest_word(width: float) -> int:
+    """How many characters stand unbroken in a column of so many millimetres."""
+    return max(_WORD_LIMIT, int((width - _PADDING) / _PER_CAPITAL))
+
+
 def sheet_of(rows: Sequence[Sequence[Any]], columns: int) -> tuple[int, list[float]]:
     """The width of the paper in millimetres (0 for the usual portrait page) and column weights."""
-    step = max(1, len(rows) // _SAMPLE)
-    needs = [_need([row[at] for row in rows[::step] if at < len(row)]) for at in range(columns)]
+    needs = [_need([row[at] for row in rows if at < len(row)]) for at in range(columns)]
     least = sum(narrow for narrow, _ in needs)
     total = next((w for w in (_PORTRAIT, _LANDSCAPE, _A3) if least <= w), int(least) + 1)
     spare = total - least

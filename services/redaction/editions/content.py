@@ -16,7 +16,7 @@ from typing import Any
 from services.redaction.domain.reading import BlockKind
 from services.redaction.editions.apply import EditedBlock, Piece
 from services.redaction.editions.characters import drawable
-from services.redaction.editions.columns import sheet_of
+from services.redaction.editions.columns import longest_word, sample_of, sheet_of
 
 Node = dict[str, Any]
 Cell = list[Any] | str
@@ -28,7 +28,7 @@ _LONGEST = 50_000  # characters of one paragraph
 _MOST_ENTRIES = 400
 _DEEPEST = 6
 _DEEPEST_QUOTE = 8
-_TEXT_BREAK, _CELL_BREAK = 60, 14
+_TEXT_BREAK = 60
 _SENTENCE = 24  # characters that stand badly in one of several columns
 _BULLET = re.compile(r"^\s*[•‣▪◦·*\-\u2013\u2014]\s+")
 _NUMBER = re.compile(
@@ -100,9 +100,10 @@ class Content:
         heads = 0
         while heads < len(rows) - 1 and rows[heads].header:
             heads += 1
-        shown = [[self._cell(cell, _CELL_BREAK) for cell in row.cells] for row in rows]
-        usual = [row for row in shown if not _stands_across(row)]
-        sheet, columns = sheet_of(usual or shown, width)
+        sample = [[self._cell(cell) for cell in row.cells] for row in sample_of(rows)]
+        sheet, columns = sheet_of([r for r in sample if not _stands_across(r)] or sample, width)
+        breaks = [longest_word(column) for column in columns]
+        shown = [list(map(self._cell, row.cells, breaks)) for row in rows]
         padded = [row if _stands_across(row) else row + [""] * (width - len(row)) for row in shown]
         for batch, cost in _batches(padded[heads:], SECTION // 2):
             yield {

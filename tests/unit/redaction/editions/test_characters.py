@@ -60,6 +60,11 @@ def test_drawable_lets_long_words_break():
     assert drawable("x" * 10, 4)[0] == "xxxx\u200bxxxx\u200bxx"
 
 
+def test_drawable_breaks_after_a_mark_before_it_breaks_a_word():
+    """The words of a long compound stay whole, so that a search finds them."""
+    assert drawable("parent/carer/guardian", 10)[0] == "parent/\u200bcarer/\u200bguardian"
+
+
 def test_drawable_says_symbols_for_what_has_no_script():
     """Pictures among the letters are called symbols."""
     assert drawable("ok \U0001f600")[0] == "ok <symbols, 1 not shown>"

@@ -13,6 +13,7 @@ from pypdf import PdfReader
 from services.redaction.domain.reading import BlockKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions import content, text_edition, typesetter
+from services.redaction.editions.apply import apply_replacements
 from services.redaction.editions.columns import PORTRAIT, sheet_of
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.editions.text_template import TEXT_TEMPLATE
@@ -280,6 +281,19 @@ def test_edition_gives_room_to_columns_by_need():
     paper, (dates, words) = sheet_of(rows, 2)
     assert paper == PORTRAIT
     assert words > 3 * dates
+
+
+def test_a_word_that_fits_its_column_is_not_broken():
+    """A long word stays whole in a wide cell; in a narrow one it may still break."""
+
+    def first_cell(columns):
+        builder = ReadingBuilder()
+        builder.row(*["responsibilities"] * columns)
+        (table,) = content.Content().nodes(apply_replacements(builder.done(), []))
+        return table["rows"][0][0]
+
+    assert first_cell(2) == "responsibilities"
+    assert "\u200b" in first_cell(9)
 
 
 def long_edition(monkeypatch, name: str) -> bytes:
