@@ -78,6 +78,15 @@ _HTML = re.compile(
     r"\A\s*(?:<!--.*?-->\s*|<\?xml[^>]*>\s*)*<(?:!doctype\s+html|html|head|body)\b",
     re.IGNORECASE | re.DOTALL,
 )
+_ELEMENT = (
+    "a|article|b|blockquote|br|center|div|font|form|h[1-6]|header|i|img|li|link|main|meta|ol|p|pre|"
+    "section|span|strong|style|table|td|title|tr|ul"
+)
+# Part of a page, as systems export a note or a table. "<Li> hello" in a chat log closes nothing.
+_HTML_FRAGMENT = re.compile(
+    rf"\A\s*+(?><!--.*?-->\s*)*+<(?:{_ELEMENT})[\s/>].*?</(?:{_ELEMENT})\s*>",
+    re.IGNORECASE | re.DOTALL,
+)
 _SVG = re.compile(
     r"\A\s*(?:<\?xml[^>]*>|<!--.*?-->|<!doctype[^>]*>|\s)*<svg\b", re.IGNORECASE | re.DOTALL
 )
@@ -91,7 +100,7 @@ _MAX_CONTROL_SHARE = 0.002
 def identify(size: int, read_at: ReadAt, hint: str = "") -> str:
     """The file's type: one of ``READABLE``, another name, ``empty`` or ``unknown``.
 
-    ``hint`` ("csv" or "txt") only decides between those two, which nothing inside tells apart.
+    ``hint`` ("csv" or "txt") only decides where nothing inside says what a text is.
     """
     head = read_at(0, min(_HEAD, size))
     if not head.strip(b"\x00 \t\r\n"):
@@ -280,7 +289,11 @@ def _text_type(sample: bytes, hint: str) -> str:
             return kind
     if _is_mail(text):
         return "eml"
-    return hint if hint in {"csv", "txt"} else "csv" if csv_delimiter(text, records=2) else "txt"
+    if hint in {"csv", "txt"}:
+        return hint
+    if _HTML_FRAGMENT.match(text):
+        return "html"
+    return "csv" if csv_delimiter(text, records=2) else "txt"
 
 
 def _is_mail(text: str) -> bool:
