@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import resource
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -59,5 +60,8 @@ def cost_of(work: Callable[[], _T]) -> tuple[_T, float]:
 
 def peak_bytes() -> int:
     """The most memory that this process, or any one it waited for, has held."""
+    # The verifier's fork server, which 0.1.0 lacks, counts with its forks only once it has ended.
+    if verifier := sys.modules.get("services.redaction.verifier_process"):
+        verifier.close()
     usages = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
     return max(usage.ru_maxrss for usage in usages) * _KIB

@@ -9,16 +9,14 @@ from __future__ import annotations
 import json
 import os
 import shutil
-import subprocess
-import sys
 import zlib
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
-from pathlib import Path
 from typing import Any, Self
 
 from PIL import Image
 
+from services.redaction import verifier_process
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay, replacements
@@ -328,6 +326,7 @@ def prove_all(
     handles = [_in_memory(content) for _, content in files]
     seen = {at: one for at, one in enumerate(witnesses) if one is not None and one.pages}
     try:
+        given = [*handles, *(one.handle() for one in seen.values())]
         request = {
             "register": proof_register(register, audience),
             "audience": str(audience),
@@ -335,21 +334,23 @@ def prove_all(
             "kept": [asdict(mention) for mention in kept],
             **({"withheld": asdict(withheld)} if withheld else {}),
             "files": [
-                {"name": name, "fd": handle, **_evidence(seen.get(at))}
-                for at, ((name, _), handle) in enumerate(zip(files, handles, strict=True))
+                {"name": name, "fd": at, **_evidence(seen.get(at), given)}
+                for at, (name, _) in enumerate(files)
             ],
         }
-        given = [*handles, *(one.handle() for one in seen.values())]
-        return _report(_ask(json.dumps(request), given))
+        typeset = any(
+            content.startswith(b"%PDF") and at not in seen for at, (_, content) in enumerate(files)
+        )
+        return _report(_ask(json.dumps(request), given, typeset=typeset))
     finally:
         for handle in handles:
             os.close(handle)
 
 
-def _evidence(witness: Witness | None) -> dict[str, Any]:
+def _evidence(witness: Witness | None, given: list[int]) -> dict[str, Any]:
     if witness is None:
         return {}
-    return {"evidence": {"fd": witness.handle(), "pages": witness.pages}}
+    return {"evidence": {"fd": given.index(witness.handle()), "pages": witness.pages}}
 
 
 def _in_memory(content: bytes) -> int:
@@ -361,36 +362,24 @@ def _in_memory(content: bytes) -> int:
     return handle
 
 
-def _ask(request: str, handles: Sequence[int]) -> dict[str, Any]:
-    project = Path(__file__).resolve().parents[2]
+def _ask(request: str, handles: Sequence[int], *, typeset: bool) -> dict[str, Any]:
     try:
-        answer = subprocess.run(
-            [sys.executable, "-m", "services.redaction.proof"],
-            input=request.encode(),
-            stdout=subprocess.PIPE,
-            stderr=subprocess.DEVNULL,
-            cwd=project,
-            env={"PATH": os.environ.get("PATH", os.defpath), "PYTHONUTF8": "1"},
-            pass_fds=tuple(handles),
-            timeout=PROOF_SECONDS,
-            check=False,
-            start_new_session=True,  # Ctrl-C is for the service, which lets its work come to an end
-        )
-    except subprocess.TimeoutExpired as error:
+        status, answer = verifier_process.run(request.encode(), handles, PROOF_SECONDS, pdf=typeset)
+    except TimeoutError as error:
         raise Unavailable("verifier-timeout", "The verifier took too long.") from error
     except OSError as error:
         raise _stopped() from error
-    if answer.returncode < 0:
+    if status < 0:
         raise _stopped()
     try:
-        found = json.loads(answer.stdout)
+        found = json.loads(answer)
     except ValueError as error:
-        raise _failed(answer.returncode) from error
+        raise _failed(status) from error
     if not isinstance(found, dict):
-        raise _failed(answer.returncode)
+        raise _failed(status)
     if "error" in found:
         later = found["error"]["family"] == Unavailable.family
-        raise _stopped() if later else _failed(answer.returncode)
+        raise _stopped() if later else _failed(status)
     return found
 
 

@@ -18,7 +18,7 @@ MAY_READ_ENVIRONMENT = {
     "shared/settings.py",
     "shared/adapters/sandbox_process.py",
     "shared/adapters/sandbox_child.py",
-    "services/redaction/pipeline.py",
+    "services/redaction/verifier_process.py",
     "services/redaction/readers/program.py",
     "services/redaction/readers/libreoffice.py",
     "services/redaction/proof/ocr.py",

@@ -14,6 +14,7 @@ import json
 import mmap
 import os
 import sys
+from collections.abc import Hashable, Sequence
 from pathlib import Path
 from typing import Any, BinaryIO, TextIO
 
@@ -25,14 +26,27 @@ from shared.domain.errors import Corrupt, Invalid, LockgateError
 
 _OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show", "withheld"})
 _CLEAN, _FOUND, _UNUSABLE, _BROKEN = range(4)
-_NEW_OBJECTS = 50_000  # between two searches for rubbish
+NEW_OBJECTS = 50_000  # between two searches for rubbish
 
 
-def main(requests: TextIO, answers: TextIO) -> int:
-    """Answers one request and returns the exit status."""
+def main(
+    requests: TextIO,
+    answers: TextIO,
+    *,
+    handles: Sequence[int] | None = None,
+    known: frozenset[Hashable] = frozenset(),
+) -> int:
+    """Answers one request and returns the exit status.
+
+    With ``handles``, an ``fd`` is a position among them. ``known`` is for ``verify_files``.
+    """
+
+    def with_handle(item: dict[str, Any]) -> dict[str, Any]:
+        return item if handles is None or "fd" not in item else {**item, "fd": handles[item["fd"]]}
+
     try:
-        register, files, options = _request(json.load(requests))
-        report = verify_files(register, files, **options)
+        register, files, options = _request(json.load(requests, object_hook=with_handle))
+        report = verify_files(register, files, known=known, **options)
     except LockgateError as error:
         failure = {"family": error.family, "code": error.code, "facts": error.facts}
         json.dump({"error": failure}, answers)
@@ -102,5 +116,5 @@ def _unreadable() -> Invalid:
 if __name__ == "__main__":
     # Modules stay to the end, and a page leaves thousands of objects without a cycle among them.
     gc.freeze()
-    gc.set_threshold(_NEW_OBJECTS)
+    gc.set_threshold(NEW_OBJECTS)
     sys.exit(main(sys.stdin, sys.stdout))

@@ -1,7 +1,7 @@
 """The positive control: plants a made-up value everywhere the verifier claims to look.
 
 Runs inside every verification, through the same code. If one kind of place stays silent, the
-verifier is broken and no report is given.
+verifier is broken and no report is given. The OCR engine is tested by whoever used it.
 """
 
 from __future__ import annotations

@@ -163,13 +163,20 @@ def ocr_views(data: bytes, kind: str, engine: str) -> Iterator[Found]:
         yield Unreadable("file/ocr", "cannot-render")
 
 
-def specimen_views(data: bytes, engine: str) -> Iterator[Found]:
+def unread_typefaces(data: bytes, known: frozenset[Hashable]) -> list[list[Line]]:
+    """A file's specimen by typeface, without those of which every glyph is known."""
+    by_font: dict[Hashable, list[Line]] = {}
+    for line in own_reader(pdf_bytes(data)).specimen.lines():
+        by_font.setdefault(line.piece.font.glyphs.family, []).append(line)
+    return [lines for lines in by_font.values() if not all(one.glyphs() <= known for one in lines)]
+
+
+def specimen_views(
+    data: bytes, engine: str, known: frozenset[Hashable] = frozenset()
+) -> Iterator[Found]:
     """What the engine reads of a specimen, or of every page when it is not what the text says."""
     file = pdf_bytes(data)
-    by_font: dict[Hashable, list[Line]] = {}
-    for line in own_reader(file).specimen.lines():
-        by_font.setdefault(line.piece.font.glyphs.family, []).append(line)
-    groups = list(by_font.values())
+    groups = unread_typefaces(data, known)
     try:
         sheets = _sheets(file, groups)
         found = list(read_all(iter(sheets), engine, _SPECIMEN_DPI))

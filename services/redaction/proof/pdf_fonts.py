@@ -16,6 +16,7 @@ from services.redaction.proof.pdf_values import Name, Ref
 
 _WIDE = 2  # bytes of a code in a composite font
 _USUAL_WIDTH = 500.0
+_OTHER_PROGRAMS = frozenset({b"FontFile", b"FontFile2"})  # which a viewer may draw with instead
 _PUNCTUATION = {
     "space": " ", "hyphen": "-", "comma": ",", "period": ".", "colon": ":", "semicolon": ";",
     "quotesingle": "'", "quoteright": "\u2019", "quoteleft": "\u2018", "quotedblleft": "\u201c",
@@ -137,7 +138,12 @@ def _outlines(file: PdfBytes, made: dict[bytes, Any]) -> Outlines | None:
     item = file.by_number.get(reference.number) if isinstance(reference, Ref) else None
     if item is None or item.stream is None or made.get(b"Encoding") != b"Identity-H":
         return None
-    if file.entry(reference, b"Subtype") != b"CIDFontType0C":
+    if (
+        file.entry(reference, b"Subtype") != b"CIDFontType0C"
+        or file.entry(below[0], b"Subtype") != b"CIDFontType0"
+        or file.entry(below[0], b"CIDToGIDMap") not in (None, b"Identity")
+        or not _OTHER_PROGRAMS.isdisjoint(descriptor or ())
+    ):
         return None
     try:
         return outlines(file.content(item).data)

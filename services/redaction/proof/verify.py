@@ -12,7 +12,7 @@ Guarantees:
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -52,6 +52,7 @@ def verify_files(
     ocr: bool = True,
     show: bool = False,
     withheld: Withheld | None = None,
+    known: frozenset[Hashable] = frozenset(),
 ) -> Report:
     """Looks for every value the audience may not see.
 
@@ -60,6 +61,7 @@ def verify_files(
     ``evidence`` is what the sources of files, by position, looked like and said: it spares reading
     what is proven to be the same, and is believed no further.
     ``edition`` adds the rules for rebuilt files; ``withheld`` the words of withheld passages.
+    ``known`` are glyphs that this verifier has read already (``reference_glyphs``).
 
     Raises:
         Invalid: ``register-unreadable``.
@@ -69,7 +71,7 @@ def verify_files(
     engine = eyes.available() if ocr else None
     reports: list[FileReport] = []
     findings: set[Finding] = set()
-    looked = _Looked(withheld=Runs(withheld) if withheld else None)
+    looked = _Looked(withheld=Runs(withheld) if withheld else None, known=known)
     for index, (name, content) in enumerate(files):
         data = content if isinstance(content, bytes) else content.read_bytes()
         kind = sniff(data)
@@ -95,7 +97,8 @@ def verify_files(
     }  # fmt: skip
     astray = shared or any(report.pages_read for report in reports)
     kinds = {report.kind for report in reports}
-    run_control(kinds, engine, others=looked.others, shared=shared, astray=astray)
+    used = engine if looked.engine_used else None
+    run_control(kinds, used, others=looked.others, shared=shared, astray=astray)
     return Report(
         VERIFIER,
         audience or "",
@@ -120,8 +123,13 @@ def views(
     yield from look(name, data)
     if engine is None or kind not in {"pdf", "image"}:
         return
-    if eyes.how_to_read(data, kind) == eyes.BY_SPECIMEN:
-        yield from looked.reading(eyes.specimen_views(data, engine))
+    by_specimen = eyes.how_to_read(data, kind) == eyes.BY_SPECIMEN
+    if by_specimen and not eyes.unread_typefaces(data, looked.known):
+        looked.specimen = True
+        return
+    looked.engine_used = True
+    if by_specimen:
+        yield from looked.reading(eyes.specimen_views(data, engine, looked.known))
     elif kind == "pdf" and evidence is not None and evidence.pages:
         yield from shared_views(data, engine, evidence, looked.key, looked.account)
     else:
@@ -139,6 +147,8 @@ class _Looked:
     account: Account = field(default_factory=Account)
     key: bytes = b""
     withheld: Runs | None = None
+    known: frozenset[Hashable] = frozenset()
+    engine_used: bool = False
 
     def begin(self, secret: str) -> None:
         """Forgets the file before; the secret is what whoever made the source cannot know."""
