@@ -32,6 +32,7 @@ from services.redaction.proof.pdf_pages import own_reader
 from services.redaction.proof.pdf_raw import names
 from services.redaction.proof.rotated_and_faint import cuts_astray
 from services.redaction.proof.search import View
+from services.redaction.proof.signature import signature_of
 from services.redaction.proof.specimen import Line, reads_alike
 from services.redaction.proof.views import Found, Unreadable
 from shared.domain.errors import Unavailable
@@ -145,7 +146,9 @@ def how_to_read(data: bytes, kind: str) -> str:
         return DONE
     file = pdf_bytes(data)
     found = own_reader(file).specimen
-    used: set[bytes] = set().union(*(names(item.body) for item in file.bodies))
+    signature = signature_of(data, file.objects)  # in its one form it draws nothing
+    bodies = (signature.apart(item) if signature else item.body for item in file.bodies)
+    used: set[bytes] = set().union(*map(names, bodies))
     return BY_SPECIMEN if found.enough and found.lines() and not used & _OTHER_INK else DONE
 
 

@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pikepdf
@@ -23,6 +24,7 @@ from shared.domain.errors import Corrupt, Unavailable
 from tests.builders.files import picture_file
 from tests.unit.redaction.proof.test_eyes import engine
 from tests.unit.redaction.proof.test_outlines import changed, page, program
+from tests.unit.redaction.service.room import SIGN_PDF
 
 pytestmark = pytest.mark.slow
 
@@ -142,6 +144,15 @@ def test_known_glyphs_are_not_read_again(starts):
     report = proved(page("Dear Amelia Okafor, QUICK: 1234567890."))
     assert (report.ocr, starts()) == ("by-specimen", before)
     assert values(report) >= {"file/pdf-text-1", "file/pdf-text-2"}
+
+
+def test_a_signature_is_no_ink_in_its_one_form_only(starts):
+    """The service signs before it proves; a field that could show something has the pages read."""
+    signed = SIGN_PDF(page(LETTER), datetime(2026, 3, 2, tzinfo=UTC))
+    proved(page(LETTER))
+    before = starts()
+    assert (proved(signed).ocr, starts()) == ("by-specimen", before)
+    assert proved(signed.replace(b"/Rect[0 0 0 0]", b"/Rect[0 0 9 9]")).ocr == "done"
 
 
 def with_entry(data: bytes, beside: str, key: str, value) -> bytes:
