@@ -15,10 +15,11 @@ from typing import Any
 from PIL import Image
 
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
+from services.redaction.readers import font_sample, sight, spots
 from services.redaction.readers import ocr as recognition
-from services.redaction.readers import sight, spots
 from services.redaction.readers.assemble import Assembly, Found
 from services.redaction.readers.combs import Comb, with_combs
+from services.redaction.readers.drawn_regions import recognise_around
 from services.redaction.readers.lines import Line, RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_order import (
@@ -284,18 +285,25 @@ class _PageReader:
     def _is_contradicted(self, text: PageText) -> bool:
         """Whether fonts of this document show other letters than they say they do.
 
-        Asked of the pixels for the first page of every new font; once caught, the document's text
-        is not believed on any page.
+        Asked of the pixels for the first page of every new font: of a sample, and in doubt of the
+        whole page. Once caught, the document's text is not believed on any page.
         """
         shared = self._shared
         fresh = text.fonts - shared.fonts
         if shared.distrusted or not fresh or shared.samples >= _MOST_SAMPLES:
             return shared.distrusted
-        if len(text.words) < _LEAST_WORDS or (found := self._recognise()) is None:
+        if len(text.words) < _LEAST_WORDS or not shared.ocr or recognition.engine() is None:
             return False
+        long = [word for word in text.words if _is_long(font_sample.letters_of(word))]
+        said = set(_letters(long))
+        if len(said) >= _LEAST_WORDS // 2 and not font_sample.confirms(
+            long, text.font_of, *self._drawn_to_read(font_sample.DPI)
+        ):
+            if (found := recognition.recognise(*self._drawn_to_read())) is None:
+                return False
+            shared.distrusted = len(said & set(_letters(found))) < _LEAST_READ * len(said)
         shared.fonts |= fresh
         shared.samples += 1
-        shared.distrusted = _is_unlike(text.words, found)
         return shared.distrusted
 
     def _scanned(self, text: PageText) -> list[Line]:
@@ -341,17 +349,14 @@ class _PageReader:
             return None
         images, outlines = self._drawn.images, self._drawn.outlines
         page = self._drawn_to_read()
-        if (found := recognition.recognise(*page)) is None:
+        if (found := recognise_around(images, outlines, written, *page)) is None:
             return None
         drawn = [word for word in found if _inside(word, images) or _touches(word, outlines)]
         read = with_turned([word for word in drawn if not _on_any(word, written)], *page)
         return read and [word for word in read if not _on_any(word, written)]
 
-    def _recognise(self) -> list[RawWord] | None:
-        return recognition.recognise(*self._drawn_to_read()) if self._shared.ocr else None
-
-    def _drawn_to_read(self) -> tuple[GreyImage, float]:
-        dpi = usable_dpi(self._view.width, self._view.height, recognition.DPI)
+    def _drawn_to_read(self, dpi: float = recognition.DPI) -> tuple[GreyImage, float]:
+        dpi = usable_dpi(self._view.width, self._view.height, dpi)
         return draw_grey(self._page, dpi), dpi
 
 
@@ -395,12 +400,8 @@ def _on_any(word: RawWord, words: list[RawWord]) -> bool:
     return any(w.x0 <= x <= w.x1 and w.y0 <= y <= w.y1 for w in words)
 
 
-def _is_unlike(layer: list[RawWord], found: list[RawWord]) -> bool:
-    """Whether hardly any longer word of the layer can be read from the pixels."""
-    said = {word for word in _letters(layer) if len(word) >= _LONG_WORD and word.isalpha()}
-    if len(said) < _LEAST_WORDS // 2:
-        return False
-    return len(said & set(_letters(found))) < _LEAST_READ * len(said)
+def _is_long(letters: str) -> bool:
+    return len(letters) >= _LONG_WORD and letters.isalpha()
 
 
 def _differ(layer: list[RawWord], found: list[RawWord]) -> bool:
@@ -412,4 +413,4 @@ def _differ(layer: list[RawWord], found: list[RawWord]) -> bool:
 
 
 def _letters(words: list[RawWord]) -> list[str]:
-    return ["".join(filter(str.isalnum, word.text)).casefold() for word in words]
+    return list(map(font_sample.letters_of, words))

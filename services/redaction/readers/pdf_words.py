@@ -42,6 +42,7 @@ _TINY = 2.5
 _TALL = 4.0
 _SHORT, _BELOW, _ABOVE = 0.85, 0.22, 0.75
 _BOLD = 600
+_BOLD_NAME = re.compile("bold|[-,](?:black|heavy)", re.IGNORECASE)  # where no weight is told
 _SCALE = 100
 _HYPHEN = "\x02"
 _MACRON_O = "\u014c"  # in Calibri the joined letters "ft", unless it is itself
@@ -68,7 +69,8 @@ class PageText:
     A font is known by its address, which is its own as long as a page that uses it is open.
     ``plain``: all text is solid, dark and whole, so that only something above it can hide it.
     ``askew``: the quarter turns that would set most of it upright. ``translucent``: the paper shows
-    through some of it. ``walls`` stand between cells that cut their text off.
+    through some of it. ``walls`` stand between cells that cut their text off. ``font_of`` gives
+    the font of each text object.
     """
 
     words: list[RawWord] = field(default_factory=list)
@@ -79,6 +81,7 @@ class PageText:
     askew: int = 0
     translucent: bool = False
     walls: list[Box] = field(default_factory=list)
+    font_of: dict[int, int] = field(default_factory=dict)
 
 
 class _Style(NamedTuple):
@@ -233,7 +236,7 @@ class _Reader:
         self._known: dict[int, set[str]] = {}
         self._clips = Clips()
         self._unknown: set[tuple[int, str]] = set()
-        self._signs: dict[int, Mapping[int, str]] = {}
+        self._by_name: dict[int, tuple[bool, Mapping[int, str]]] = {}
         self._edges = (ctypes.c_double * 4)()
         self._edge_places = [ctypes.byref(self._edges, 8 * at) for at in range(4)]
         self._loose = pdfium.FS_RECTF()
@@ -492,6 +495,7 @@ class _Reader:
         item = ctypes.c_void_p(address)
         font = _font_of(item) or 0
         self._found.fonts.add(font)
+        self._found.font_of[address] = font
         edge = self._clips.edge(item)
         if edge is not None or _has_transparency(item):
             self._found.plain = False
@@ -499,7 +503,8 @@ class _Reader:
         way = self._view.way(size * self._matrix.a, size * self._matrix.b)
         moved = self._moved(index, item)
         low, high = (0.0, 0.0) if way or moved else self._reach(index, size)
-        hidden, signs = self._hides(item), self._signs_of(font)
+        named_bold, signs = self._told_by_name(font)
+        hidden, bold = self._hides(item), bold or named_bold
         items, edge = frozenset((address,)), math.inf if edge is None else edge
         return _Style(items, font, hidden, size, bold, low, high, signs, way, moved, edge)
 
@@ -527,14 +532,16 @@ class _Reader:
         up = [there.b * x + there.d * y + there.f for x, y in inner]
         return min(across), min(up), max(across), max(up)
 
-    def _signs_of(self, font: int) -> Mapping[int, str]:
-        if font not in self._signs:
+    def _told_by_name(self, font: int) -> tuple[bool, Mapping[int, str]]:
+        """Whether a font is called bold, and the signs that it has in place of letters."""
+        if font not in self._by_name:
             name, handle = (ctypes.c_char * _LONGEST_NAME)(), ctypes.c_void_p(font)
             if font:
                 known = ctypes.cast(handle, pdfium.FPDF_FONT)
                 pdfium.FPDFFont_GetBaseFontName(known, name, _LONGEST_NAME)
-            self._signs[font] = signs_in_pdf(name.value.decode("latin-1"))
-        return self._signs[font]
+            called = name.value.decode("latin-1")
+            self._by_name[font] = bool(_BOLD_NAME.search(called)), signs_in_pdf(called)
+        return self._by_name[font]
 
     def _reach(self, index: int, size: float) -> tuple[float, float]:
         """How far down and up a level line reaches by its font; (0, 0) where that says nothing."""
