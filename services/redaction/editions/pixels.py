@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from dataclasses import dataclass
+from itertools import accumulate
+from operator import sub
 from typing import cast
 
 from PIL import Image, ImageChops, ImageFilter, ImageStat
@@ -67,8 +70,8 @@ def _most(band: Image.Image) -> int:
 
 def ground_of(image: Image.Image, box: tuple[int, int, int, int], scale: float) -> int:
     """The shade that a word stands on; its box in pixels, of which ``scale`` make a point."""
-    around = shades_around(image, box, _GROUND * scale)
-    return ImageStat.Stat(around).median[0] if any(around) else 255
+    darker = list(accumulate(shades_around(image, box, _GROUND * scale)))
+    return bisect_right(darker, darker[-1] // 2) if darker[-1] else 255  # the median
 
 
 def dark_on_light(page: Image.Image) -> Image.Image:
@@ -97,7 +100,7 @@ def shades_around(
         cut = image.crop((left, top, max(right, left), max(bottom, top)))
         return cut.convert("L").histogram()
 
-    return [outer - inner for outer, inner in zip(within(reach), within(0.0), strict=True)]
+    return list(map(sub, within(reach), within(0.0)))
 
 
 def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:

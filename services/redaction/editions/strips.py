@@ -17,6 +17,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
+from functools import lru_cache
 from operator import attrgetter
 from statistics import median
 
@@ -238,6 +239,7 @@ class PagePainter:
         self._placed.append(Placed(text, left / s, top, (left + wide) / s, bottom, item.at))
 
 
+@lru_cache(maxsize=1024)
 def _ink_between(ground: int, far: int) -> bytes:
     """Which shades are a word's ink: also on a pale copy, in a shadow or in a dark heading."""
     span = math.copysign(max(abs(far - ground), _LEAST_CONTRAST), far - ground)
