@@ -16,6 +16,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+from services.redaction.readers.hyphens import SOFT
 from services.redaction.readers.lines import Box, Line, RawWord
 
 _MONTH = r"(?:[01]?\d|[A-Za-z]{3,9})"
@@ -84,12 +85,14 @@ class CutWords:
 
         Nothing where a word goes on. Where it only may, the break is kept: across one, the halves
         of a known name are found. Days and numbers are not always, and are across a space.
+        A soft hyphen where it may be a surname: the register is asked about both readings.
         """
         gaps: dict[int, str] = {}
         at, head = 0, ""
         while at + 1 < len(lines):
             word, after = lines[at][-1], lines[at + 1][0]
-            head = (head if gaps.get(at - 1) == "" and len(lines[at]) == 1 else "") + word.text
+            goes_on = gaps.get(at - 1) in {"", SOFT} and len(lines[at]) == 1
+            head = (head if goes_on else "") + word.text
             if word.spaced or len(head) > _LONGEST:
                 at += 1
             elif joined := self._value(head, lines[at : at + _MOST_PIECES], column):
@@ -132,8 +135,11 @@ class CutWords:
             return " "
         sure = likely and self._room(word, column) >= _SPACE * word.size
         signs = _Signs(bool(tight), likely, sure)
-        if self._fills(word, after, column) and _is_cut_word(head, tail, signs):
-            return ""
+        if self._fills(word, after, column):
+            if _is_cut_word(head, tail, signs):
+                return ""
+            if _may_be_surname(head, tail, spaces_drawn=self._draws_spaces):
+                return SOFT
         return "\n" if tight or column.widest < word.x1 - word.x0 + word.size else " "
 
     def _fills(self, word: RawWord, after: RawWord, column: Column) -> bool:
@@ -191,8 +197,7 @@ def _is_cut_reference(head: str, tail: str) -> bool:
 
 def _is_cut_word(head: str, tail: str, signs: _Signs) -> bool:
     """Whether letters on both sides of a break are one word."""
-    before, after = _LAST_LETTERS.search(head), _FIRST_LETTERS.match(tail)
-    first, second = before[0] if before else "", after[0] if after else ""
+    first, second = _at_break(head, tail)
     capitals = second[:1].isupper()
     if not first or not second or (capitals and not (first + second).isupper()):
         return False
@@ -206,6 +211,23 @@ def _is_cut_word(head: str, tail: str, signs: _Signs) -> bool:
     if capitals:
         return signs.tight and not known[0] and len(second) <= _STUB
     return len(second) <= _STUB or (not known[0] and (signs.tight or len(second) <= _SYLLABLE))
+
+
+def _may_be_surname(head: str, tail: str, *, spaces_drawn: bool) -> bool:
+    """Whether a word that is a name too may end the one before it: "Hutchin" and "son".
+
+    After another word, as in "Moor" and "head", only a missing space speaks for it.
+    """
+    first, second = _at_break(head, tail)
+    if not ((first + second).istitle() or (first + second).isupper()):
+        return False
+    is_name = len(second) > _STUB and second.lower() in _surname_words()
+    return is_name and bool(first) and (spaces_drawn or not _is_word(first))
+
+
+def _at_break(head: str, tail: str) -> tuple[str, str]:
+    before, after = _LAST_LETTERS.search(head), _FIRST_LETTERS.match(tail)
+    return before[0] if before else "", after[0] if after else ""
 
 
 def _bare(piece: str) -> str:
@@ -229,8 +251,21 @@ def _is_word(letters: str) -> bool:
 
 @cache
 def _listed(lists: Sequence[str]) -> frozenset[str]:
-    """Detection's lists, read as files: to import them would load every detector."""
+    return _words_in("\n".join(map(_list, lists)))
+
+
+@cache
+def _surname_words() -> frozenset[str]:
+    names, carry_on = _list("word_names").split("[carry_on]")
+    return _words_in(names) - _words_in(carry_on)
+
+
+def _list(name: str) -> str:
+    """One of detection's lists, read as a file: to import it would load every detector."""
     folder = Path(__file__).parents[1] / "detectors" / "tables" / "data"
-    texts = [(folder / f"{name}.txt").read_text("utf-8").lower() for name in lists]
-    lines = (line for text in texts for line in text.splitlines() if line[:1] not in "#[")
+    return (folder / f"{name}.txt").read_text("utf-8").lower()
+
+
+def _words_in(text: str) -> frozenset[str]:
+    lines = (line for line in text.splitlines() if line[:1] not in "#[")
     return frozenset(" ".join(lines).split())

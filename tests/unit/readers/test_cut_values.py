@@ -8,6 +8,9 @@ import pytest
 from reportlab.pdfbase.pdfmetrics import stringWidth
 from reportlab.pdfgen import canvas
 
+from services.redaction.detectors import detect
+from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.domain.register import load_register
 from tests.unit.readers.parts import rows
 
 pytestmark = pytest.mark.slow
@@ -70,6 +73,23 @@ def test_two_values_in_a_full_cell_stay_two(read):
     )
     found = [row[1].split() for row in rows(read(narrow(cases)).reading)[1::2]]
     assert found == [" ".join(lines).split() for lines, _ in cases]
+
+
+@pytest.mark.parametrize("ruled", [True, False])
+def test_a_surname_that_ends_in_a_word_goes_whole(read, ruled):
+    """No piece is left beside the label, and a registered name is known."""
+    cells = (
+        ["Mrs ", "Hutchin", "son"],
+        ["Hollings", "head"],
+        ["WHITE", "HOUSE"],
+        ["Mr ", "Moor", "head"],
+    )
+    reading = read(narrow([(lines, 1.0) for lines in cells], ruled=ruled)).reading
+    entry = '{"label": "Mother", "kind": "person", "names": ["Ada Hutchinson"]}'
+    spans = detect(with_cells(reading), load_register(f'{{"entries": [{entry}]}}'))
+    taken = " ".join(reading.text[span.start : span.end] for span in spans).replace("\u00ad", "")
+    assert {"Hutchinson", "Hollingshead", "WHITEHOUSE", "Moorhead"} <= set(taken.split())
+    assert "Mother" in {span.label for span in spans}
 
 
 def boxes(answers, headings=()):

@@ -17,7 +17,7 @@ from services.redaction.detectors.tables.kin_words import KIN_WORDS
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
 from services.redaction.detectors.tables.things import THINGS
 from services.redaction.detectors.tables.trade_names import MEDICINES
-from services.redaction.detectors.tables.word_names import SURNAMES, WORD_NAMES
+from services.redaction.detectors.tables.word_names import CARRY_ON, SURNAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.dates import MONTHS
 
@@ -98,16 +98,7 @@ _MIXED = re.compile(r"(?!.*Mc|(?:D[aei]|L[aeo]|St)[A-Z]{3})[A-Z]+(?:[a-cf-uw-z][
 _EDITION = re.compile(r"([A-Z]{3,8})-(?:UK|[IVX]{1,4}|SF|[0-9]{1,2})")
 # everyday words run together are a service or a program: "ChatHealth"; "DeWinter" is a person
 _RUN_TOGETHER = re.compile(r"([A-Z][a-z]{3,})([A-Z][a-z]{3,})")
-# Among the names that are words, these stand after a first name far more often as words.
-_CARRY_ON = words(
-    """all also and any are been both but call can care case come dad day did does each early even
-    ever fell fine for from get given had has have help her here him his how into its just know let
-    like look made many may maybe money more morning most much mum must name nan nana new night not
-    now off old one only our out over own put ran ready said same saw she some still such take than
-    that the them then they this time too two upon very want was way well were what when who why
-    will with work year yes you your monday tuesday wednesday thursday friday saturday sunday"""
-)
-_SURNAME_WORDS = (WORD_NAMES | SURNAMES) - _CARRY_ON
+_SURNAME_WORDS = (WORD_NAMES | SURNAMES) - CARRY_ON
 _VOWELS = frozenset("AEIOUY")
 _PET_NAMES = words("AJ BJ CJ DJ EJ JJ KJ LJ MJ PJ RJ SJ TJ VJ JB JC JD JT KC KD KT TC")
 

@@ -11,3 +11,6 @@ FORENAMES = _FILE.words("forenames")
 
 SURNAMES = _FILE.words("surnames")
 """Surnames that look like a form of some word and are none."""
+
+CARRY_ON = _FILE.words("carry_on")
+"""Those that stand after a first name far more often as words."""
