@@ -53,7 +53,8 @@ def _rows(word: RawWord, drawn: GreyImage, scale: float) -> Rows:
         left, right = word.x0 + _MARGIN_DOWN * across, word.x1 - _MARGIN_DOWN * across
         top, bottom = word.y0 + _MARGIN_ACROSS * down, word.y1 - _MARGIN_ACROSS * down
     else:
-        left, right = word.x0 + _MARGIN_ACROSS * across, word.x1 - _MARGIN_ACROSS * across
+        margin = _MARGIN_ACROSS * across if len(word.text) > 1 else 0  # the stem of "L" is its edge
+        left, right = word.x0 + margin, word.x1 - margin
         top, bottom = word.y0 + _MARGIN_DOWN * down, word.y1 - _MARGIN_DOWN * down
     x0, x1 = max(int(left * scale), 0), min(int(right * scale) + 1, drawn.width)
     y0, y1 = max(int(top * scale), 0), min(int(bottom * scale) + 1, drawn.height)

@@ -72,7 +72,7 @@ def test_an_answer_that_cannot_be_drawn_holds_the_page(read):
     assert "answers-not-shown" in reading.warnings
 
 
-@pytest.mark.parametrize("answer", ["9990000026", "LS6 2RT", "0417"])
+@pytest.mark.parametrize("answer", ["9990000026", "LS6 2RT", "0417", "L" * 14, "HALLIWELL"])
 def test_a_comb_field_is_read_as_it_was_typed(read, answer):
     """One character to a box, and an empty box for a space."""
     assert on_page(read(form(answer, None, boxes=14)).reading) == f"Answer {answer}"
@@ -164,3 +164,16 @@ def test_a_panel_is_no_picture_but_what_was_not_read_on_it_is_offered():
     pen.line([(300 + 8 * at, 500 + 20 * (at % 2)) for at in range(12)], "white", 2)
     ((box, _),) = find_spots(page, words)
     assert box == pytest.approx((296, 496, 392, 524), abs=4)
+
+
+@pytest.mark.parametrize("font", ["Helvetica-Bold", "Times-BoldItalic", "Times-Roman"])
+def test_a_heading_in_a_standard_bold_font_stands_out(read, font):
+    """Such a font says that it is bold by its name alone."""
+    page = canvas.Canvas(out := io.BytesIO(), invariant=1)
+    for down in range(3):
+        page.drawString(60, 700 - 14 * down, "The family was seen at home and all was well.")
+    page.setFont(font, 12)
+    page.drawString(60, 730, "Background")
+    page.save()
+    headings = texts(read(out.getvalue()).reading, BlockKind.HEADING)
+    assert headings == (["Background"] if "Bold" in font else [])
