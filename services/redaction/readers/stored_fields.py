@@ -11,6 +11,7 @@ import re
 import struct
 import zipfile
 
+from services.redaction.readers.hidden_sections import with_hidden_marked
 from services.redaction.readers.package import Package
 from shared.ports.program import ProgramSource
 
@@ -43,8 +44,9 @@ def _opendocument(package: Package) -> bytes:
     with zipfile.ZipFile(out, "w") as new:
         for name in package.names:
             part = package.read(name)
-            is_text = name in {"content.xml", "styles.xml"}
-            new.writestr(name, _OPENDOCUMENT.sub(b"", part) if is_text else part)
+            if name in {"content.xml", "styles.xml"}:
+                part = with_hidden_marked(_OPENDOCUMENT.sub(b"", part))
+            new.writestr(name, part)
     return out.getvalue()
 
 

@@ -343,6 +343,8 @@ class BodyReader:
         if properties is not None and self._is_hidden(properties):
             hidden.append(text)
             return
+        if hidden and hidden[-1] != " " and text.strip("\x13\x14\x15"):
+            hidden.append(" ")  # or two hidden names would become one word that nobody knows
         if text.strip("\x13\x14\x15").strip():
             self._seen.append((_is_on(self._setting(properties, "b")), self._turns.taken()))
         # The signs of a field stay outside: what lies between them may be left out.

@@ -131,6 +131,30 @@ def test_a_link_to_another_file_is_not_followed(tmp_path):
     assert read(rf"{{\rtf1 {field}\par}}".encode()).text == "Stored"
 
 
+@pytest.mark.slow
+def test_what_an_odt_hides_stands_apart():
+    """Sections, also within sections, paragraphs and fields; a condition may hide nothing."""
+    program("soffice")
+    hides = 'text:condition="ooow:1" text:is-hidden="true"'
+    body = (
+        '<text:section text:name="a" text:display="none"><text:section text:name="b">'
+        "<text:p>One</text:p><text:p/></text:section><text:h>Two</text:h></text:section>"
+        f'<text:section text:name="c" text:display="condition" {hides}>'
+        "<text:p>Three</text:p></text:section>"
+        '<text:section text:name="d" text:display="condition" text:condition="ooow:0">'
+        "<text:p>Seen</text:p></text:section>"
+        f"<text:p>Four<text:hidden-paragraph {hides}/></text:p>"
+        f'<text:p>at<text:hidden-text {hides} text:string-value="Five"/> home'
+        f'<text:hidden-text {hides} text:string-value="Six"/></text:p>'
+    )
+    with zipfile.ZipFile(io.BytesIO(formats.saved_as(RTF, "rtf", "odt"))) as package:
+        parts = {name: package.read(name) for name in package.namelist()}
+    parts["content.xml"] = re.sub(rb"<text:p .*</text:p>", body.encode(), parts["content.xml"])
+    shown, hidden = read(files.zip_of(parts)).text.split("Hidden text")
+    assert shown.split() == ["Seen", "at", "home"]
+    assert hidden.split() == ["One", "Two", "Three", "Four", "Five", "Six"]
+
+
 def test_a_form_keeps_its_answers():
     """Labels, typed text and ticks stand where their controls stood; no file is handed out."""
     result = read_document(SANDBOX, BytesSource(formats.form()), ocr=False)
