@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from services.redaction.readers.assemble import Assembly
 from services.redaction.readers.package import Package
-from shared.ports.program import ProgramSource
+from shared.ports.program import ProgramRefusal, ProgramSource
 
 _SYSTEM_FILES = ("__macosx/", ".ds_store", "thumbs.db", "desktop.ini")
+_BROKEN = b"PK\x03\x04"
+"""Stands for a file that cannot be unpacked: it is refused in its turn, by number, and alone."""
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # noqa: ARG001
@@ -18,5 +20,20 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
         if name.casefold().startswith(_SYSTEM_FILES) or plain.casefold() in _SYSTEM_FILES:
             assembly.warn("system-files-skipped")
             continue
-        assembly.attachment(plain, package.size(name), package.pieces(name))
+        if _is_whole(package, name):
+            assembly.attachment(plain, package.size(name), package.pieces(name))
+        else:
+            assembly.attachment(plain, len(_BROKEN), iter([_BROKEN]))
         assembly.progress(at, total)
+
+
+def _is_whole(package: Package, name: str) -> bool:
+    """Unpacks a file once for nothing: what was handed out cannot be taken back."""
+    try:
+        for _ in package.pieces(name):
+            pass
+    except ProgramRefusal as refusal:
+        if refusal.code != "file-damaged":
+            raise
+        return False
+    return True

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import zipfile
 from dataclasses import replace
 
 import pikepdf
@@ -84,6 +85,17 @@ def test_an_archive_with_nothing_readable_is_held_back(redact):
     ended, row, outputs = redact(files.zip_of({"a.mov": FILM}))
     assert (row["status"], row["reason"], outputs) == ("quarantined", "file-type-unsupported", [])
     assert "Part 01 (.mov)" in ended.stderr
+
+
+def test_a_corrupt_file_in_an_archive_holds_back_only_itself(redact):
+    """Nothing of it is read, though it unpacks: its checksum is wrong."""
+    with zipfile.ZipFile(packed := io.BytesIO(), "w") as archive:
+        archive.writestr("a.txt", "No bruise seen.")
+        archive.writestr("b.txt", "All well.")
+    ended, row, (note,) = redact(packed.getvalue().replace(b"No bruise", b"A  bruise"))
+    assert (ended.exit_code, row["status"]) == (3, "released")
+    assert [(one["part"], one["reason"]) for one in row["held_back"]] == [("01", "file-truncated")]
+    assert "All well." in note
 
 
 def test_the_service_tells_the_edition_which_parts_are_held_back(room):
