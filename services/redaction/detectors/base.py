@@ -30,6 +30,8 @@ from services.redaction.detectors.registered.lists import parted
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.note_marks import across_note_marks, without_note_marks
 from services.redaction.detectors.registered.soft_hyphens import torn
+from services.redaction.detectors.scoring.guidance_pages import is_guidance_page
+from services.redaction.detectors.scoring.placeholders import is_placeholder
 from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
@@ -108,6 +110,10 @@ def _in_lines(text: str, register: Register, detectors: Sequence[Detector]) -> l
     found = lines.mapped(found + stamped("register.line_breaks", cut))
     found += stamped("register.soft_hyphens", torn(bare, register))
     found += stamped("register.note_marks", across_note_marks(text, bare, register))
+    if "}" in text or ">>" in text or "\u00bb" in text:
+        found = [s for s in found if not is_placeholder(s, text)]
+    if ".uk" in text:
+        found = [s for s in found if not is_guidance_page(s, text)]
     if "#" in text:
         found = [s for s in found if s.entry or not _is_error(s, text)]
     return [_tidy(s, text) if s.category in _TIDIED else s for s in found]

@@ -11,6 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
+from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.cells import headings
@@ -27,6 +28,7 @@ _NAMES = frozenset((Holds.NAME, Holds.PART_OF_NAME))
 _BY_FIGURES = frozenset((Holds.BIRTH, Holds.NUMBER))
 _HIDDEN = "\nHidden rows\n"
 _MARGINS = 400  # characters that stand at the foot of a page and the head of the next
+_SIDE = 40  # rows of a table that has its headings down the side
 _TWO = 2
 
 
@@ -50,6 +52,7 @@ class Columns:
     def __init__(self, text: str) -> None:
         self._text = text
         self.heading = lru_cache(maxsize=4096)(headings.heading)
+        self.of_people = lru_cache(maxsize=4096)(headings.of_people)
         self.is_plain = lru_cache(maxsize=4096)(headings.is_plain)
 
     def cells(self, block: Block) -> list[str]:
@@ -78,6 +81,25 @@ class Columns:
             else:
                 last = Row(block, last.speaking, last.over, last.titles)
                 yield last
+
+    def side_headings(self, blocks: Sequence[Block]) -> Iterator[Range]:
+        """The first cells of a short table where nearly all are everyday words for no person."""
+        # Rows on end are one table here, though a reader parts them where cells are merged.
+        gaps = (at for at, (a, b) in enumerate(pairwise(blocks), 1) if b.start > a.end + 1)
+        for first, stop in pairwise([0, *gaps, len(blocks)]):
+            if stop - first > _SIDE:
+                continue
+            rows = blocks[first:stop]
+            firsts = {row.cells[0]: self.cells(row)[0] for row in rows if row.cells[1:]}
+            if any(self.of_people(cell) or self.heading(cell) for cell in firsts.values()):
+                continue
+            plain = [
+                place
+                for place, cell in firsts.items()
+                if self.is_plain(cell) and not headings.may_be_a_name(cell)
+            ]
+            if len(plain) > _TWO and 4 * len(plain) >= 3 * len(firsts):
+                yield from plain
 
     def _goes_on(self, last: Block, block: Block) -> bool:
         """Whether a table may be the one before it, on the next page or as its hidden rows."""
@@ -122,6 +144,7 @@ class Columns:
             at: cell
             for at, cell in filled.items()
             if self.is_plain(cell)
+            or headings.is_field(cell)
             or ((people or headings.of_a_program(cell)) and self.is_plain(cell, _ALSO_HEADINGS))
         }
         if len(filled) < _TWO or self._is_form(filled, below):
@@ -137,6 +160,7 @@ class Columns:
             for at, cell in plain.items()
             if self.heading(cell)
             or headings.of_a_program(cell)
+            or headings.is_field(cell)
             or (self.is_plain(cell) and not headings.may_be_a_name(cell))
         }
 

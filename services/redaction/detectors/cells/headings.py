@@ -25,6 +25,8 @@ DAY_OF_BIRTH = "Day of birth"
 _WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 _REMARK = re.compile(r"(?<=\S) ?\([^()]*\)|'s\b")
 _OF_A_PROGRAM = re.compile(r"[A-Za-z][a-z]+(?:[A-Z][A-Za-z0-9]*)+|[A-Za-z0-9]+(?:_[A-Za-z0-9]+)+")
+_FIELD = re.compile(rf"{_OF_A_PROGRAM.pattern}|[A-Z]{{3,}}[a-z][A-Za-z0-9]+")
+_PARTICLE = 3  # letters: "De", "Van"
 _BIRTH = re.compile(
     r"\b(?:dobs?|d o b|d of b|(?:dates?|day|dt) ?(?:of ?)?birth|birth ?(?:date|day|dt)s?)\b"
     r"|\bborn(?: on)?$|^birth$|dyddiad geni"
@@ -67,6 +69,21 @@ def words_of(cell: str) -> list[str]:
 def of_a_program(cell: str) -> bool:
     """Whether a cell is written as a database names its fields."""
     return _OF_A_PROGRAM.fullmatch(cell) is not None
+
+
+def is_field(cell: str) -> bool:
+    """Whether a cell is a database's name for a field, of no word that is only a name.
+
+    "TrustSchoolFlag (code)" and "PreviousLA" are; "McDonald", "DeWinter" and "AmyKing" are not.
+    """
+    bare = _REMARK.sub("", cell)
+    if not _FIELD.fullmatch(bare) or not is_plain(cell[len(bare) :].strip(" (") or "x"):
+        return False
+    said = [word.lower() for word in _WORD.findall(bare) if not word.isupper()]
+    letters = [word.lower() for word in _WORD.findall(bare) if word.isupper()]
+    if not GIVEN_NAMES.isdisjoint(said + letters) or not all(map(ordinary, said)):
+        return False
+    return any(len(word) > _PARTICLE and word not in WORD_NAMES for word in said)
 
 
 def heading(cell: str) -> Heading | None:

@@ -19,7 +19,9 @@ from services.redaction.detectors.cells import headings
 from services.redaction.detectors.cells.boxes import Boxed, boxed
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.headings import Heading, Holds
+from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
 from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
+from services.redaction.detectors.scoring.allow_list import is_whole_name
 from services.redaction.detectors.structured.illegible import covered
 from services.redaction.domain.dates import parse_date
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, moved
@@ -83,6 +85,7 @@ def tabled(text: str, register: Register, read: Read) -> list[Span]:
             table.excused[start, end] = frozenset(_C)
         elif columns.is_plain(text[start:end]) and not headings.may_be_a_name(text[start:end]):
             table.excused[start, end] = PEOPLE
+    table.excused |= dict.fromkeys(columns.side_headings(blocks), PEOPLE)
     for row in columns.read(blocks):
         table.look(row)
     return table.mended(_cut(text, found, blocks), read)
@@ -164,8 +167,14 @@ class _Table:
         columns, places = self._columns, row.block.cells
         cells = columns.cells(row.block)
         for place in row.own:
-            coded = headings.of_a_program(self._text[place[0] : place[1]])
+            title = self._text[place[0] : place[1]]
+            coded = headings.of_a_program(title) or headings.is_field(title)
             self.excused[place] = frozenset(_C) if coded else _NO_HEADING
+        if not PIVOT_CAPTIONS.isdisjoint(cells):
+            captions = (
+                at for at, cell in zip(places, cells, strict=True) if cell in PIVOT_CAPTIONS
+            )
+            self.excused |= dict.fromkeys(captions, frozenset(_C))
         self._boxes += boxed(row, cells, columns.heading)
         for at, said in (*row.speaking.items(), *self._beside(row, cells)):
             if at < len(cells) and cells[at]:
@@ -174,6 +183,12 @@ class _Table:
             named = at < len(cells) and cells[at] and self._people[places[at][0]]
             if named and self._is_word(cells[at], title):
                 self.excused[places[at]] = PEOPLE
+            elif not named and at < len(cells) and self._is_namesake(cells[at], title):
+                self._under(Heading(Holds.NAME, "Name"), places[at][0], cells[at])
+
+    def _is_namesake(self, cell: str, title: str) -> bool:
+        """Whether a whole name stands under "Mother" or "Seen by", be it one everybody knows."""
+        return self._columns.of_people(title) and is_whole_name(cell.lower())
 
     def _beside(self, row: Row, cells: Sequence[str]) -> Iterator[tuple[int, Heading]]:
         """The cells that the first of a row speaks for: up to the next label."""

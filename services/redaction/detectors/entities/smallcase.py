@@ -8,7 +8,7 @@ from collections.abc import Container, Iterable, Iterator
 
 from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.context import OWNS, VERBS
-from services.redaction.detectors.scoring.vocabulary import listed, ordinary
+from services.redaction.detectors.scoring.vocabulary import listed, ordinary, surname_word
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -51,6 +51,7 @@ _CLIPPED = words(  # short names that are also a word cut short
 _LAST = re.compile(r" ([a-z]{3,})(?![a-z])")
 _GIVEN_AFTER = re.compile(r", ([A-Z][a-z]+)(?![a-z])")
 _CELL = frozenset(("", *"\t|\n"))  # what parts the cells of a table
+_ITEM_ENDS = re.compile(r"(?: [A-Z]\.?){0,2}(?: \([^()\n]{1,60}\))?(?: ?[;<\t\n]|\Z)")
 _SURNAME_BEFORE = re.compile(r"(?<![A-Za-z])([A-Z]{2,}(?:[-'][A-Z]+)*|[A-Z][a-z]+)$")
 _NOT_SURNAMES = GIVEN_NAMES | TOWNS | CITIES | PEOPLES | FAITHS | HOME_PEOPLES
 _NICKNAME = re.compile(r" \((?<=[a-z] .)[\"']([A-Z][a-z]{2,})[\"']\)")
@@ -72,7 +73,8 @@ def turned(text: str) -> Iterator[Span]:
         in_cell = (
             text[surname.start() - 1] in _CELL and text[match.end() : match.end() + 1] in _CELL
         )
-        if in_cell or (not ordinary(given) and _may_be_surname(surname.group())):
+        item = surname_word(surname.group().lower()) and _is_item(text, surname, match.end())
+        if in_cell or item or (not ordinary(given) and _may_be_surname(surname.group())):
             yield _person((surname.start(), match.end()), 0.8)
     for match in _NICKNAME.finditer(text):
         yield _person(match.span(1), 0.6)
@@ -81,6 +83,14 @@ def turned(text: str) -> Iterator[Span]:
         named = given.lower() in GIVEN_NAMES and first not in ACRONYMS
         if named and not ordinary(first.lower()):
             yield _person((match.start(1), match.end()), 0.8)
+
+
+def _is_item(text: str, surname: re.Match[str], end: int) -> bool:
+    """Whether a name is one of a list that semicolons part: "Hart, Michelle L; Crow, Ann"."""
+    closed = _ITEM_ENDS.match(text, end)
+    if text.endswith("; ", 0, surname.start()):
+        return closed is not None
+    return closed is not None and closed.group().endswith((";", "<"))
 
 
 def _post(text: str, word: re.Match[str]) -> bool:

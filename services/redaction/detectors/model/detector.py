@@ -82,6 +82,7 @@ _BY_SHAPE = (
     ({"CODE"}, _ORDINAL, _SHOWN["DATETIME"]),  # "out by 31st"
 )
 _STOPPED = re.compile(r"(?:[ ,]{1,2}[\w'-]+){0,24}[.!?](?!\S)")
+_NTH = re.compile(rf"{_ORDINAL.pattern} ([A-Za-z][a-z]{{3,}})")
 _COUNTED = re.compile(r" (?:attendance|admission|presentation|referral|episode|to .{3,9} centile)")
 _UNITS = words("day days week weeks hour hours month months working")
 _LIMITED = words("within every per")
@@ -135,12 +136,22 @@ def _is_word(text: str, span: Span) -> bool:
         )
     if _ORDINAL.fullmatch(word):
         return _COUNTED.match(text, span.end) is not None
+    if span.category is Category.CASE_NUMBER and (nth := _NTH.fullmatch(word)):
+        return _is_one_of_a_series(text, span, nth[1])
     if span.category is not Category.PERSON or word not in WORD_NAMES:
         return False
     previous, marks = before(text, span.start)
     if marks != " " or (previous.lower() not in ARTICLES and not _is_prose(text, span)):
         return False
     return judge(text, span.start, span.end, word, FIRM, wordy=True) == 0
+
+
+def _is_one_of_a_series(text: str, span: Span, counted: str) -> bool:
+    """Whether a neighbour counts the same: "1st Term", "2nd Term", not "2nd Floor" alone."""
+    left, right = text[max(0, span.start - 40) : span.start], text[span.end : span.end + 40]
+    beside = _NTH.match(right, 1) if right.startswith("\t") else None
+    series = left.endswith(f" {counted}\t") or (beside is not None and beside[1] == counted)
+    return series and ordinary(counted.lower())
 
 
 def _is_prose(text: str, span: Span) -> bool:

@@ -151,11 +151,13 @@ _REPORTED = re.compile(r"r(?<=[^'s] r)eport(?:ed)? (?:on|into|that)")
 _REVIEWED = re.compile(r"(?:'s)?[a-z ,]{0,20} reviews?(?![a-z])")  # "the Munro and Casey reviews"
 _CITED = re.compile(r"'?s?,? \(?(?:1[89]|20)\d\d[a-c]?\)?|,? et al\b| and colleagues\b")
 _BEFORE = re.compile(r"([A-Za-z'-]+)\.? $")
+_LABEL = re.compile(r"([A-Za-z-]+)(?: ?\d| ?\([^()\n]*\))?(?: ?: ?\t?| ?\t| \| )\Z")
 _POLITE = cues.PLAIN_TITLES  # before a registered surname they mean that person
 _FIRST_NAME = re.compile(
     r"(?<![\w.'-])(?:(?P<word>[A-Z][a-z]{2,})|(?<![a-z] )(?P<initial>[A-Z]\.)) \Z"
 )
 _LED = TITLES | GIVEN_NAMES | cues.RELATIONS | frozenset(heads.ROLES)
+_OF_SOMEBODY = heads.FIELDS | heads.ROLE_NOUNS | cues.RELATIONS
 _GIVEN_OR_WORDS = GIVEN_NAMES | WORD_NAMES
 _ALSO_GIVEN = frozenset(
     name for name in PUBLIC | TRADE if name.removesuffix("'s") in _GIVEN_OR_WORDS
@@ -212,6 +214,7 @@ def public_ranges(text: str) -> Ranges:
         elif kind == "household" or text[start:end] != low[start:end]:
             found[start] = max(end, found.get(start, 0))
     _drop_people(text, low, found)
+    _drop_namesakes(low, found)
     _drop_titled(low, found)
     _drop_places(text, found)
     _add_thinkers(text, low, thinkers, found)
@@ -232,6 +235,22 @@ def _drop_people(text: str, low: str, found: dict[int, int]) -> None:
     for start, end in list(found.items()):
         if start - 1 not in ends and _ends_a_name(text, start, end):
             del found[start]
+
+
+def _drop_namesakes(low: str, found: dict[int, int]) -> None:
+    """Takes out a whole name, wherever it stands, that a form gives as somebody's: "Name: Jane Doe"."""
+    whole = [(s, e) for s, e in found.items() if is_whole_name(low[s:e])]
+    labels = ((_LABEL.search(low, max(0, s - _BESIDE), s), low[s:e]) for s, e in whole)
+    here = {name for label, name in labels if label and label[1] in _OF_SOMEBODY}
+    for start, end in whole:
+        if low[start:end] in here:
+            del found[start]
+
+
+def is_whole_name(low: str) -> bool:
+    """Whether words in small letters are a given name and one more."""
+    given, _, rest = low.partition(" ")
+    return given in GIVEN_NAMES and rest.isalpha()
 
 
 def _ends_a_name(text: str, start: int, end: int) -> bool:

@@ -16,9 +16,10 @@ from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary, surname_word
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.function_words import WELSH
+from services.redaction.detectors.tables.function_words import POLITE_YOU, WELSH
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import SURNAMES, WORD_NAMES
+from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.overlap import PEOPLE, moved
 from services.redaction.domain.spans import Category, Span
 
@@ -43,17 +44,28 @@ _INITIALS = 3  # letters at most
 _LONGEST = 24  # letters of a compound
 _HALF = 4  # letters of each word of a compound
 _PIECE = re.compile(r"\S*\d\S*|[^\W\d_]+(?:['-][^\W\d_]+)*")
+_CYRILLIC = re.compile(r"[\u0400-\u04ff]")
+_CYRILLIC_REST = re.compile(rf"(?<=[A-Za-z]){_CYRILLIC.pattern}[^\W\d_]*")
+_POLITE_YOU = frozenset(fold(word.title()).text for word in POLITE_YOU)
 _LEADS = re.compile(r"([^\W\d_]+)[ ]\Z")
 
 
 def without_false_names(text: str, spans: Iterable[Span]) -> list[Span]:
     """The guesses that may name somebody, each cut to its names where it is not in English."""
+    if not text.isascii():
+        spans = [_whole(text, span) for span in spans]
     left = [span for span in spans if not (span.category in PEOPLE and _is_nobody(text, span))]
     foreign = foreign_sentences(text) if left else []
     if not foreign:
         return left
     language = _Foreign(text, foreign)
     return [piece for span in left for piece in language.names_in(span)]
+
+
+def _whole(text: str, span: Span) -> Span:
+    """A name to the end of its word: folding makes only some Cyrillic letters Latin ones."""
+    rest = _CYRILLIC_REST.match(text, span.end) if span.category in PEOPLE else None
+    return moved(span, span.start, rest.end()) if rest else span
 
 
 def _is_nobody(text: str, span: Span) -> bool:  # noqa: PLR0911 - one line a reading
@@ -162,6 +174,8 @@ class _Foreign:
         if at < 0 or piece.start() >= self.sentences[at][1]:
             return True
         word, first = piece.group(), self.starts[at]
+        if word in _POLITE_YOU and _CYRILLIC.search(self.text, first, self.sentences[at][1]):
+            return False
         if any(map(str.isdigit, word)) or not (word[0].isupper() or word.islower()):
             return True
         if word.islower():

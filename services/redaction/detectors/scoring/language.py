@@ -17,6 +17,8 @@ from services.redaction.detectors.text.folding import fold
 NOT_ENGLISH = "not-english"
 _SENTENCE = re.compile(r"[^\W\d_](?:[^\n\t|.!?:;]|\.(?=\w))+")
 WORD = re.compile(r"(?<![\w@/.'-])[^\W\d_]+(?:['-][^\W\d_]+)*(?![\w@/]|\.\w)")
+_BREAK = re.compile(r"\n|; |\.\) ")
+_NAME = 3  # words: so few in small letters below a sentence may be who signed it
 _SHORT = 3  # letters: so short a word is English by chance, and every language has some
 _WELSH_WORDS = 2
 _UNKNOWN_WORDS = 4
@@ -40,9 +42,11 @@ def foreign_sentences(text: str) -> list[tuple[int, int]]:
     """Their ranges in folded text, in order. A script without capitals shows no names: left out."""
     foreign: list[tuple[int, int]] = []
     waiting: list[tuple[int, int]] = []
-    last = _Verdict.ENGLISH
+    last, end = _Verdict.ENGLISH, 0
     for sentence in _SENTENCE.finditer(text):
-        verdict = _verdict(sentence.group())
+        goes_on = bool(foreign) and foreign[-1][1] == end
+        goes_on = goes_on and _BREAK.fullmatch(text, end, sentence.start()) is not None
+        verdict, end = _verdict(sentence.group(), goes_on=goes_on), sentence.end()
         if verdict is None:
             continue
         waiting.append(sentence.span())
@@ -55,8 +59,11 @@ def foreign_sentences(text: str) -> list[tuple[int, int]]:
     return foreign
 
 
-def _verdict(sentence: str) -> _Verdict | None:  # noqa: PLR0911 - one line a reading
-    """What the words in small letters say of the language; None where there are none."""
+def _verdict(sentence: str, *, goes_on: bool = False) -> _Verdict | None:  # noqa: PLR0911 - one line a reading
+    """What the words in small letters say of the language; None where there are none.
+
+    ``goes_on``: it is the next line or clause of a foreign sentence, and so needs no capital.
+    """
     if " " not in sentence:
         return None
     split = sentence.split()
@@ -76,7 +83,7 @@ def _verdict(sentence: str) -> _Verdict | None:  # noqa: PLR0911 - one line a re
     # Without a capital at its head, or with commas or given names all through, it may be names.
     listing = 3 * sentence.count(",") > len(every) + 1
     listing = listing or 4 * len(GIVEN_NAMES.intersection(unknown)) > len(unknown)
-    if listing or not (sentence[0].isupper() or welsh):
+    if listing or not (sentence[0].isupper() or welsh or (goes_on and len(small) > _NAME)):
         return _Verdict.ENGLISH
     joined = sentence[0].isupper() and (len(long) < len(small) or not sentence.isascii())
     if not english and joined and len(unknown) >= max(_UNKNOWN_WORDS, 0.7 * len(long)):

@@ -235,3 +235,39 @@ def test_the_day_of_a_birth_in_a_column_of_its_own_goes():
     """Month and year are the reviewer's."""
     got = shown(["Birth day", "Birth month", "Birth year"], ["9", "3", "2016"])
     assert got[1] == ["[date of birth]", "3", "2016"]
+
+
+@pytest.mark.parametrize("heading", ["PARENT_1_NAME", "Name", "Mother", "Seen by"])
+@pytest.mark.parametrize("name", ["Jane Doe", "Harry Potter", "John Lewis"])
+def test_a_name_that_everybody_knows_is_somebody_in_a_column_of_people(heading, name):
+    """A parent may be called like a saying, a book or a shop."""
+    got = shown(["Row", heading, "Notes"], ["1", name, "late"], ["2", "", "early"])
+    assert got[1] == ["1", "[Person 1]", "late"]
+
+
+def test_a_databases_fields_are_nobody():
+    """Not with a remark, an abbreviation or a word that is a name too; a surname is no field."""
+    fields = ["OpenDate", "TrustSchoolFlag (code)", "PreviousLA (name)", "RSCRegion", "CloseDate"]
+    got = shown([*fields, "Status", "Reason", "McAllister", "AmyKing"], ["1"] * 9)
+    assert got[0][:5] == fields
+    assert all(cell.startswith("[") for cell in got[0][7:])
+
+
+def test_headings_down_the_side_are_nobody():
+    """Their answers are read as before."""
+    rows = [["Capital", "Jakarta"], ["Currency", "none"], ["Population", "12"]]
+    got = shown(*rows)
+    assert [row[0] for row in got] == [row[0] for row in rows]
+    assert got[0][1] != "Jakarta"
+
+
+def test_the_captions_of_a_pivot_table_are_nobody():
+    """The program wrote them; whom it lists below them goes."""
+    got = shown(["Rijlabels", "Kolomlabels"], ["Tendai Moyo", "2"], ["Eindtotaal", "2"])
+    assert got == [["Rijlabels", "Kolomlabels"], ["[Person 1]", "2"], ["Eindtotaal", "2"]]
+
+
+def test_a_series_of_ordinals_is_no_reference():
+    """So a chart's series keep their names."""
+    rows = [["", "1st Column", "2nd Column"], ["1", "1", "10"]]
+    assert shown((BlockKind.HEADING, "Chart"), *rows)[1:] == rows

@@ -121,3 +121,46 @@ def test_names_and_hurried_english_are_no_other_language(text):
 def test_a_script_without_capitals_is_flagged():
     """Nothing tells a name from a word there, so a person must look."""
     assert language_warnings("لم يحضر الطفل إلى المدرسة اليوم بسبب المرض") == ("not-english",)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "{{paragraph_1}}\n{{ section_12 }}",
+        "Hearing attendance\t<<hearingAttendance>>",
+        "Apply at https://www.gov.uk/check-legal-aid.",
+        "See www.gov.uk/guidance/school-attendance or www.nhs.uk",
+        "Gostaria de sugerir que a escola fale com quem trabalha\nessas semanas sobre nossas faltas.",
+        "Сегодня мы отправили Вам письмо, потому что Ваш ребёнок пропустил занятия.",
+    ],
+)
+def test_fields_guidance_and_wrapped_foreign_lines_stay(text):
+    """None of them is of a case."""
+    assert found(text) == {}
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("{{tendai_12}}", "tendai_12"),
+        ("<<Tendai Moyo>>", "Tendai Moyo"),
+        ("https://www.gov.uk/government/news/teacher-banned", "teacher-banned"),
+        ("https://www.gov.uk/tendai-moyo", "tendai-moyo"),
+        ("https://www.gov.uk/check?ref=4471", "4471"),
+        ("https://www.leeds.gov.uk/schools", "leeds"),
+        ("https://www.gov.uk.example.org/help", "example"),
+        ("Dziecko nie przyszło dzisiaj do szkoły, bo było chore\ntendai moyo", "tendai moyo"),
+        ("Сегодня мы отправили Вам письмо, потому что Иван пропустил занятия.", "Иван"),
+        ("Name: Jane Doe\nLater Jane Doe rang.", "Jane Doe"),
+        ("To\tMoyo, Tendai; Crow, Vernon L; Hart, Michelle", "Crow"),
+        ("To\tMoyo, Tendai; Crow, Vernon L; Hart, Michelle", "Hart"),
+    ],
+)
+def test_what_stands_in_their_place_and_may_name_somebody_goes(text, name):
+    """Marks, a public host, a foreign line, a saying or a surname that is a word shelter nobody."""
+    assert any(name in value for value in found(text))
+
+
+def test_a_cyrillic_name_goes_whole():
+    """Its first letters look Latin, and the rest must not stay beside the label."""
+    assert "Tendai Ващенко" in found("The school rang Tendai Ващенко about it.")

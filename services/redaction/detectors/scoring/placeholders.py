@@ -1,0 +1,27 @@
+"""The fields of a template that nobody filled in: "{{section_1}}", "<<hearingVenue>>"."""
+
+from __future__ import annotations
+
+import re
+
+from services.redaction.detectors.cells.headings import words_of
+from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.domain.spans import Span
+
+_OPENS = re.compile(r"(?:\{\{|<<|\u00ab=|\$\{) ?\Z")
+_CLOSES = re.compile(r" ?(?:\}|>>|\u00bb)")
+_FIELD = re.compile(r"[A-Za-z]+(?:[_.][A-Za-z]+)*(?:_?\d{1,2})?")
+
+
+def is_placeholder(span: Span, text: str) -> bool:
+    """Whether a guess is all that a template's marks enclose, and is made of everyday words."""
+    start, end = span.start, span.end
+    if span.entry or not (_CLOSES.match(text, end) and _FIELD.fullmatch(text, start, end)):
+        return False
+    if not _OPENS.search(text, max(0, start - 3), start):
+        return False
+    said = words_of(text[start:end])
+    plain = all(map(ordinary, said)) and GIVEN_NAMES.isdisjoint(said)
+    return plain and not WORD_NAMES.issuperset(said)
