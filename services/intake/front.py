@@ -14,9 +14,10 @@ from services.intake.people.handlers.sign_in import confirm_presence
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.decisions import Decision
+from services.intake.review.domain.facts import WITH_THE_PANEL, ClockFact
 from services.intake.review.domain.messages import Message
 from services.intake.staffing import PeopleStaff
-from shared.domain.policy import Target
+from shared.domain.policy import Role, Target
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.web.guard import identity, subject
 
@@ -34,7 +35,10 @@ class Front:
     def of_case(self, args: Mapping[str, Any]) -> Target:
         """The case in the address; raises Invalid ``case-missing``, also towards an auditor."""
         with self.units() as uow:
-            return Target(case=uow.get(Case, args["case"]).id)
+            case = uow.get(Case, args["case"]).id
+            asks = Role.PANEL in subject().roles  # nobody else's rights depend on it
+            sent = asks and uow.count(ClockFact, case=case, kind=WITH_THE_PANEL) > 0
+        return Target(case=case, submitted=sent)
 
     def of_request(self, args: Mapping[str, Any]) -> Target:
         """The case and the agency of a request; raises Invalid ``request-missing``."""

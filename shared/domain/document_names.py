@@ -8,6 +8,18 @@ RAPID_REVIEW = "rapid-review"
 FAMILY_LETTER = "family-letter"
 AGENCY_FORM = "agency-form"
 OTHER_PAPER = "partnership-paper"
+TERMS = "terms-of-reference"
+REPORT = "review-report"
+IMPROVEMENTS = "improvements"
+BRIEFING = "learning-briefing"
+REASONS_NOT_PUBLISHED = "reasons-not-published"
+PANEL_LETTER = "panel-letter"
+MEETING_PAPER = "meeting-paper"
+CONTRIBUTION = "family-contribution"
+EVIDENCE = "evidence"
+
+SIDE_BY_SIDE = frozenset({OTHER_PAPER, PANEL_LETTER, MEETING_PAPER, CONTRIBUTION, EVIDENCE})
+"""A case has many of these. Of any other purpose a later document replaces the one before."""
 
 PURPOSES = MappingProxyType(
     {
@@ -24,6 +36,15 @@ PURPOSES = MappingProxyType(
         FAMILY_LETTER: ("F", "Letter to the family"),
         AGENCY_FORM: ("S", "Form for agencies"),
         OTHER_PAPER: ("S", "Partnership paper"),
+        TERMS: ("T", "Terms of reference"),
+        REPORT: ("R", "Review report"),
+        IMPROVEMENTS: ("R", "Improvements to be made"),
+        BRIEFING: ("B", "Learning briefing"),
+        REASONS_NOT_PUBLISHED: ("S", "Reasons for not publishing"),
+        PANEL_LETTER: ("S", "Letter from the Panel"),
+        MEETING_PAPER: ("M", "Meeting paper"),
+        CONTRIBUTION: ("F", "Contribution from the family"),
+        EVIDENCE: ("S", "Evidence of an improvement"),
     }
 )
 """By the kind of the agency that sent it, or what the partnership made it for: letter and title."""

@@ -5,7 +5,8 @@ A rule grants an action to a role within a scope:
 * ANY     wherever (global roles such as auditor),
 * CASE    only on a case where the person holds that role now,
 * AGENCY  only on things that belong to the person's own agency,
-* SELF    only on things that belong to the person.
+* SELF    only on things that belong to the person,
+* SUBMITTED  only on a case whose pack has gone to the Panel.
 
 A person sees that something exists only if some rule lets them read it; everybody else gets the
 same answer as for a thing that is not there.
@@ -39,6 +40,7 @@ class Scope(StrEnum):
     CASE = "case"
     AGENCY = "agency"
     SELF = "self"
+    SUBMITTED = "submitted"
 
 
 class Action(StrEnum):
@@ -91,6 +93,11 @@ class Action(StrEnum):
     RETURN_READ = "return.read"
     MESSAGE_SEND = "message.send"  # to the partnership, and read the answers to one's own
     REFERRAL_MAKE = "referral.make"  # and see what became of the agency's own
+    PANEL_ANSWER = "panel.answer"
+    PANEL_ANSWER_SEE = "panel-answer.see"
+    REVIEW_SEE = "review.see"  # the steps of a local or national review
+    REVIEW_CONDUCT = "review.conduct"  # the reviewer's work: drafts, meetings, answers
+    NATIONAL_OPEN = "national.open"  # a national review, and the pool of reviewers
 
 
 _R, _S, _A = Role, Scope, Action
@@ -131,6 +138,13 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.DECISION_EDIT: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.DECISION_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
     _A.REVIEW_WRITE: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
+    _A.PANEL_ANSWER: frozenset({(_R.MANAGER, _S.CASE), (_R.PANEL, _S.SUBMITTED)}),
+    _A.PANEL_ANSWER_SEE: frozenset(
+        {(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE), (_R.PANEL, _S.SUBMITTED)}
+    ),
+    _A.REVIEW_SEE: frozenset((role, _S.CASE) for role in (_R.MANAGER, _R.SIGNATORY, _R.REVIEWER)),
+    _A.REVIEW_CONDUCT: frozenset({(_R.MANAGER, _S.CASE), (_R.REVIEWER, _S.CASE)}),
+    _A.NATIONAL_OPEN: frozenset({(_R.PANEL, _S.ANY)}),
     _A.RETURN_READ: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
     _A.DECISION_SIGN: frozenset({(_R.SIGNATORY, _S.CASE)}),
     _A.REGISTER_SEE: frozenset(
@@ -222,6 +236,7 @@ class Target:
     agency: str = ""
     people: frozenset[str] = field(default_factory=frozenset)
     request: str = ""
+    submitted: bool = False
 
 
 NOWHERE = Target()
@@ -230,6 +245,8 @@ NOWHERE = Target()
 def _reaches(subject: Subject, role: Role, scope: Scope, target: Target) -> bool:
     if scope is Scope.ANY:
         return role in subject.roles
+    if scope is Scope.SUBMITTED:
+        return role in subject.roles and target.submitted
     if scope is Scope.AGENCY:
         return role in subject.roles and bool(subject.agency) and subject.agency == target.agency
     holds = role in subject.roles or any(held.role is role for held in subject.memberships)

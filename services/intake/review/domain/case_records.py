@@ -33,6 +33,7 @@ class FieldType(StrEnum):
     CHOICES = "choices"
     DAY = "day"
     INSTANT = "instant"
+    FILE = "file"
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +50,8 @@ class Field:
     hint: str = ""
     options: Options = ()
     ahead: bool = False
+    purpose: str = ""
+    """What a file is for; it enters as a document, whose id is the value."""
 
     def words(self, value: str) -> str:
         """An option as people read it."""

@@ -39,6 +39,20 @@ class FactKind(StrEnum):
     LCSPR_DROPPED = "lcspr-dropped"
     CASE_CLOSED = "case-closed"
     CASE_REOPENED = "case-reopened"
+    PANEL_ANSWERED = "panel-answered"
+    NATIONAL_REVIEW = "national-review"
+    REVIEWER_APPOINTED = "reviewer-appointed"
+    REVIEWER_NOTIFIED = "reviewer-notified"
+    REVIEW_CHECKED = "review-checked"
+    PUBLICATION_PLANNED = "publication-planned"
+    COPIES_SENT = "copies-sent"
+    NOT_PUBLISHED = "not-published"
+    TAKEN_DOWN = "taken-down"
+    REPUBLISHED = "republished"
+    PUBLICATION_ENDED = "publication-ended"
+
+
+WITH_THE_PANEL = (FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
 
 
 @dataclass(frozen=True, slots=True)

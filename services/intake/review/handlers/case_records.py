@@ -17,6 +17,7 @@ from services.intake.handlers.desk import Desk
 from services.intake.review.domain.case_records import CaseRecord, Field, Values, check_values
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import FactKind
+from services.intake.review.domain.next_step import Status
 from services.intake.review.handlers.deadlines import (
     NewFact,
     open_case_record,
@@ -27,7 +28,7 @@ from services.intake.review.handlers.notices import send_notice
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Role
+from shared.domain.policy import Action, Role, Subject
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
@@ -43,6 +44,7 @@ class Recording:
     uow: UnitOfWork
     desk: Desk
     request: str = ""
+    subject: Subject = field(default_factory=Subject)
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,10 +95,33 @@ class Kind:
     """The page of the case that the form leads back to. With ``about``, only it shows records."""
     again: str = "Add another"
     """The heading of the empty form below earlier records."""
+    answers: str = ""
+    """The kind whose records these answer; ``about`` is the id of the one answered."""
+    sees: Callable[[CaseRecord, Recording], bool] | None = None
+    """Which records a person with ``reads`` sees; else all."""
+    checked_for: tuple[str, ...] = ()
+    """Audiences who see its typed text only once that is found to identify nobody."""
+    section: str = ""
+    """Where it stands on the review's task list; ``order`` is its place there."""
+    order: int = 0
+    status: Callable[[Recording], Status] | None = None
+    """Where the task stands; else it is completed once there is a record."""
 
     def fields_for(self, at: Recording) -> tuple[Field, ...]:
         """The questions on this case."""
         return self.asks(at) if self.asks else self.fields
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """A page on the review's task list that is no kind's; ``{}`` in the address is the case."""
+
+    title: str
+    address: str
+    action: Action
+    section: str
+    order: int = 0
+    status: Callable[[Recording], Status] | None = None
 
 
 def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = "") -> CaseRecord:

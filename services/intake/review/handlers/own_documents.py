@@ -23,7 +23,7 @@ from services.intake.review.domain.drafts import SentDraft
 from services.intake.review.handlers.case_records import Recording
 from services.intake.review.handlers.word_files import Passage, fingerprint_of, word_file
 from shared.domain.audience import AudienceKind
-from shared.domain.document_names import OTHER_PAPER, title_of
+from shared.domain.document_names import SIDE_BY_SIDE, title_of
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
@@ -150,7 +150,7 @@ def send_file(
 
 def _begin(sending: Sending, name: str, made_of: str, at: Recording) -> Upload:
     uow, desk = at.uow, at.desk
-    versions = sending.purpose != OTHER_PAPER
+    versions = sending.purpose not in SIDE_BY_SIDE
     before = sent_of(at.case, sending.purpose, uow, sending.audience) if versions else []
     if any(map(_being_checked, before)):
         raise Conflict(

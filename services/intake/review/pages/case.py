@@ -35,6 +35,17 @@ FACTS = {
     FactKind.LCSPR_DROPPED: "Local review no longer commissioned",
     FactKind.CASE_CLOSED: "Case closed",
     FactKind.CASE_REOPENED: "Case opened again",
+    FactKind.PANEL_ANSWERED: "The Panel answered",
+    FactKind.NATIONAL_REVIEW: "National review decided",
+    FactKind.REVIEWER_APPOINTED: "Reviewer appointed",
+    FactKind.REVIEWER_NOTIFIED: "Notices of the reviewer sent",
+    FactKind.REVIEW_CHECKED: "Progress and quality checked",
+    FactKind.PUBLICATION_PLANNED: "Publication planned",
+    FactKind.COPIES_SENT: "Copies sent before publication",
+    FactKind.NOT_PUBLISHED: "Decided not to publish",
+    FactKind.TAKEN_DOWN: "Taken down in an emergency",
+    FactKind.REPUBLISHED: "Published again",
+    FactKind.PUBLICATION_ENDED: "Taken off the public page",
 }
 
 
