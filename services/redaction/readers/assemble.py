@@ -46,7 +46,10 @@ _PARTS = frozenset(
     )
 )  # fmt: skip
 
-_UNWANTED = re.compile("[\x00-\x08\x0b-\x1f\x7f\x80-\x84\x86-\x9f\ud800-\udfff\ufffe\uffff]")
+_UNWANTED = re.compile(
+    r"\x1b\[[0-9;:?]*[@-~]|"  # a terminal's colour code, whole: its rest would stick to a name
+    "[\x00-\x08\x0b-\x1f\x7f\x80-\x84\x86-\x9f\ud800-\udfff\ufffe\uffff]"
+)
 _BREAKS = re.compile("\r\n|[\r\x0b\x0c\x85\u2028\u2029]")
 
 

@@ -174,3 +174,10 @@ def test_too_many_files_are_refused_before_any_is_read(tmp_path: Path, run: offl
     assert (row["status"], row["reason"]) == ("quarantined", "too-many-files")
     assert f"up to {offline.MAX_PARTS} files" in told[0]
     assert "Tilly" not in str(looked_at)
+
+
+def test_colour_codes_do_not_hide_a_name(tmp_path: Path, run: offline.Run):
+    """Text that was saved from a terminal loses the codes, and the name between them."""
+    table = b"Name,Note\n\x1b[1;32mTilly Doyle\x1b[0m,Seen\nKofi,Seen\n"
+    (row,) = offline.redact(run, [given(tmp_path, "log.csv", table)], lambda _: None)
+    assert "\n[Child A],Seen\n" in (run.out / row["output"][0]).read_text()
