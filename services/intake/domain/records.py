@@ -27,6 +27,7 @@ from services.intake.review.domain.decisions import (
 )
 from services.intake.review.domain.drafts import Draft, SentDraft
 from services.intake.review.domain.messages import Message
+from services.intake.review.domain.national import LinkedCase, PoolReviewer
 from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.review.domain.standing import DueChange, Standing
 from shared.ports.records import Record
@@ -83,4 +84,6 @@ RECORDS: tuple[Record, ...] = (
     Record(TextMarks, "text_marks"),
     Record(Message, "message", indexed=(("case", "state"), ("person",))),
     Record(PanelCopy, "panel_copy"),
+    Record(LinkedCase, "linked_case", unique=(("review", "case"),), indexed=(("case",),)),
+    Record(PoolReviewer, "pool_reviewer"),
 )
