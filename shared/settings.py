@@ -24,6 +24,7 @@ TEST_PREFIX = "LOCKGATE_TEST_"
 BENCH_PREFIX = "LOCKGATE_BENCH_"
 WEB_THREADS = 32
 PANEL_NAME = "Child Safeguarding Practice Review Panel"
+PANEL_ANSWER_DAYS, REVIEW_CHECK_DAYS, _MOST_WORKING_DAYS = 15, 20, 130
 _PORT = 8080
 _MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES = 20, 150
 _HIGHEST_PORT = 65535
@@ -164,6 +165,10 @@ class Settings:
     """API key of the Notify service."""
     ner_model: str = ""
     """A model for text without capitals: a name on huggingface.co, or a folder; empty: none."""
+    panel_answer_days: int = PANEL_ANSWER_DAYS
+    """Working days after which the Panel's answer is expected (C8)."""
+    review_check_days: int = REVIEW_CHECK_DAYS
+    """Working days between checks of a review's progress and quality (C16)."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -385,6 +390,8 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "panel_mail_megabytes": _bounded(_MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES),
     "rehearsal": _flag(default=False),
     "review_sections_file": _file,
+    "panel_answer_days": _bounded(PANEL_ANSWER_DAYS, _MOST_WORKING_DAYS, 1),
+    "review_check_days": _bounded(REVIEW_CHECK_DAYS, _MOST_WORKING_DAYS, 1),
     "oidc_issuer": _url("", required_host=True),
     "oidc_client_id": _text(""),
     "oidc_client_secret_file": _file,
