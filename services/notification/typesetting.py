@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-import re
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from functools import cache
@@ -11,32 +9,10 @@ from typing import Any
 
 import typst
 
-from shared.domain.errors import Corrupt, Invalid
+from shared.domain.errors import Corrupt
+from shared.typesetting import fonts, section, typeset
 from shared.web.layout import uk_date, uk_time
 
-_TEMPLATE = rb"""
-#let d = json(bytes(sys.inputs.content))
-#set document(title: d.title, author: "Lockgate", date: datetime(year: 2000, month: 1, day: 1))
-#set text(font: "Libertinus Serif", size: 11pt, lang: "en", region: "GB", ligatures: false)
-#set page(paper: "a4", margin: 24mm, footer: context align(center, text(size: 9pt)[
-  #d.part, page #counter(page).display() of #counter(page).final().first()
-]))
-#show heading: set block(above: 1.3em, below: 0.7em)
-#show heading.where(level: 1): set text(size: 20pt)
-#show heading.where(level: 1): set block(below: 1em)
-#let lines(words) = words.split("\n").map(line => [#line]).join(linebreak())
-#heading(level: 1, d.title)
-#for section in d.sections {
-  if section.heading != "" { heading(level: 2, section.heading) }
-  if section.rows.len() > 0 {
-    grid(
-      columns: (62mm, 1fr), column-gutter: 4mm, row-gutter: 1.1em,
-      ..section.rows.map(row => (strong(lines(row.at(0))), lines(row.at(1)))).flatten(),
-    )
-  }
-  for paragraph in section.paragraphs { par(lines(paragraph)) }
-}
-"""
 _DRAFT_MARK = rb"""
 #set text(font: "Libertinus Serif", size: 12pt, weight: "bold", fill: rgb("b10e1e"))
 #set page(paper: "a4", fill: none, foreground: place(top + center, dy: 6mm)[
@@ -44,7 +20,6 @@ _DRAFT_MARK = rb"""
 ])
 ~
 """
-_UNUSUAL = re.compile("[^\n -~\u00a0-\u017f\u2010-\u2022\u2026\u20ac]+")
 _READING = (
     "Labels such as [Child A] stand for names. A label means the same in every file of this pack.",
     (
@@ -96,26 +71,26 @@ def cover_pdf(
             ("National review", _NATIONAL[decision["national_view"]]),
         ]
         sections = [
-            _section("", rows=[row for row in known if row[1]]),
-            _section("Signatories", rows=[_signatory(one) for one in signed or _seats(cover)]),
-            _section(
+            section("", rows=[row for row in known if row[1]]),
+            section("Signatories", rows=[_signatory(one) for one in signed or _seats(cover)]),
+            section(
                 "Annexes", [] if annexes else ["There are none."], [(t, n) for n, t in annexes]
             ),
-            _section("Reading this pack", list(_READING)),
+            section("Reading this pack", list(_READING)),
         ]
     except _LACKING as error:
         raise _incomplete() from error
     title = f"Rapid review {cover.get('case_reference') or sin_reference}"
-    return _typeset(title, "Cover", sections)
+    return typeset(title, "Cover", sections)
 
 
 def rapid_review_pdf(decision: Mapping[str, Any], sin_reference: str) -> bytes:
     """The rapid review as signed. Raises Corrupt for a decision without its parts."""
     try:
-        sections = [*_notified(sin_reference), _section("", _paragraphs(decision["rapid_review"]))]
+        sections = [*_notified(sin_reference), section("", _paragraphs(decision["rapid_review"]))]
     except _LACKING as error:
         raise _incomplete() from error
-    return _typeset("Rapid review", "Rapid review", sections)
+    return typeset("Rapid review", "Rapid review", sections)
 
 
 def decision_pdf(
@@ -132,15 +107,15 @@ def decision_pdf(
         ]
         sections = [
             *_notified(sin_reference),
-            _section("Decision", [_OUTCOMES[decision["outcome"]]]),
-            _section("Rationale", _paragraphs(decision["rationale"])),
-            _section("Local criteria (regulation 11)", _criteria(decision["answers"])),
-            _section(
+            section("Decision", [_OUTCOMES[decision["outcome"]]]),
+            section("Rationale", _paragraphs(decision["rationale"])),
+            section("Local criteria (regulation 11)", _criteria(decision["answers"])),
+            section(
                 "National review",
                 [_NATIONAL[decision["national_view"]], *_paragraphs(decision["national_reason"])],
             ),
-            *([_section("Dissent", dissent)] if dissent else []),
-            _section(
+            *([section("Dissent", dissent)] if dissent else []),
+            section(
                 "Signatures",
                 [] if signed else ["Signatures stand here once every partner has signed."],
                 [_signatory(one) for one in signed],
@@ -148,7 +123,7 @@ def decision_pdf(
         ]
     except _LACKING as error:
         raise _incomplete() from error
-    return _typeset("Decision of the safeguarding partners", "Decision", sections)
+    return typeset("Decision of the safeguarding partners", "Decision", sections)
 
 
 @cache
@@ -156,14 +131,14 @@ def draft_mark() -> bytes:
     """A page that is empty but for the words at its top, to be laid over each page of a draft."""
     return bytes(
         typst.compile(
-            _DRAFT_MARK, format="pdf", font_paths=_fonts(), ignore_system_fonts=True, timestamp=0
+            _DRAFT_MARK, format="pdf", font_paths=fonts(), ignore_system_fonts=True, timestamp=0
         )
     )
 
 
 def _notified(sin_reference: str) -> list[dict[str, Any]]:
     """Nothing in a part that stands behind the cover, which has the reference."""
-    return [_section("Serious incident notification", [sin_reference])] if sin_reference else []
+    return [section("Serious incident notification", [sin_reference])] if sin_reference else []
 
 
 def _criteria(answers: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -196,44 +171,5 @@ def _paragraphs(text: str) -> list[str]:
     return [part.strip() for part in text.split("\n\n") if part.strip()]
 
 
-def _section(
-    heading: str, paragraphs: Sequence[str] = (), rows: Sequence[tuple[str, Any]] = ()
-) -> dict[str, Any]:
-    return {"heading": heading, "paragraphs": paragraphs, "rows": rows}
-
-
 def _incomplete() -> Corrupt:
     return Corrupt("pack-content", "The signed decision lacks a part that the Panel needs.")
-
-
-@cache
-def _fonts() -> Any:
-    return typst.Fonts(include_system_fonts=False)
-
-
-def _typeset(title: str, part: str, sections: list[dict[str, Any]]) -> bytes:
-    """A sign that the font lacks must not keep a pack from leaving: a remark stands for it."""
-    content = {"title": title, "part": part, "sections": sections}
-    for text in (content, _usual(content)):
-        try:
-            made = typst.compile(
-                _TEMPLATE,
-                format="pdf",
-                font_paths=_fonts(),
-                ignore_system_fonts=True,
-                sys_inputs={"content": json.dumps(text, ensure_ascii=False)},
-                pdf_standards=["ua-1"],
-                timestamp=0,
-            )
-        except typst.TypstError:
-            continue  # its message quotes the text, and must not travel with an error
-        return bytes(made)
-    raise Invalid("text-not-typesettable", "The text could not be typeset.")
-
-
-def _usual(content: Any) -> Any:
-    if isinstance(content, str):
-        return _UNUSUAL.sub("<not shown>", re.sub(r"[^\S\n]", " ", content.replace("\r", "")))
-    if isinstance(content, dict):
-        return {key: _usual(value) for key, value in content.items()}
-    return [_usual(value) for value in content]
