@@ -39,6 +39,7 @@ from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
+from services.intake.review.domain.due_dates import LocalPractice
 from services.intake.review.handlers.sections_file import load_sections
 from services.redaction.detection import detection
 from services.redaction.signing import signed_pdf
@@ -287,6 +288,9 @@ def build_intake(
             ground.settings.partnership_area,
             ground.settings.panel_name,
             sections=load_sections(ground.settings.review_sections_file),
+            practice=LocalPractice(
+                ground.settings.panel_answer_days, ground.settings.review_check_days
+            ),
         ),
     )
 

@@ -5,7 +5,7 @@ groups:
     rules:
       - alert: LockgateClockOverdue
         expr: >-
-          max by (code) (lockgate_clocks{code!~"C4|C7",state="overdue"}) > 0
+          max by (code) (lockgate_clocks{code!~"C4|C7|C9|C16",state="overdue"}) > 0
         for: 0m
         labels: {severity: page}
         annotations:
@@ -13,7 +13,7 @@ groups:
           runbook: docs/runbooks/clock-at-risk.md
       - alert: LockgateClockDue
         expr: >-
-          max by (code) (lockgate_clocks{code!~"C4|C7",state=~"one-day|due"}) > 0
+          max by (code) (lockgate_clocks{code!~"C4|C7|C9|C16",state=~"one-day|due"}) > 0
         for: 0m
         labels: {severity: ticket}
         annotations:

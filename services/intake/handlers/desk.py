@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.review.domain.cases import ProclaimedHoliday
 from services.intake.review.domain.decisions import Seat
+from services.intake.review.domain.due_dates import LocalPractice
 from services.intake.review.domain.sections import SECTIONS, Section
 from shared.domain.calendar import Calendar, Holiday, local_date
 from shared.domain.policy import Role
@@ -82,6 +83,7 @@ class Partnership:
     area: str = ""
     panel: str = PANEL_NAME
     sections: tuple[Section, ...] = SECTIONS
+    practice: LocalPractice = field(default_factory=LocalPractice)
 
 
 @dataclass(frozen=True, slots=True)

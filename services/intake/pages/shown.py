@@ -7,7 +7,7 @@ from functools import lru_cache
 from jinja2.runtime import Macro
 from markupsafe import Markup
 
-from services.intake.review.domain.clocks import ClockState, ClockView, FactKind
+from services.intake.review.domain.clocks import ClockState, ClockView, FactKind, Nature
 from services.intake.review.handlers import board
 
 _TAG = Markup('<strong class="govuk-tag govuk-tag--{}">{}</strong>')
@@ -23,6 +23,10 @@ _TAGS = {
 _WITHDRAWN = _TAG.format("grey", "Withdrawn")
 _NEEDLESS = _TAG.format("grey", "Not needed")
 _DONE_LATE = _TAG.format("orange", "Done late")
+_NO_DEADLINE = {
+    Nature.EXPECTATION: _TAG.format("blue", "Expected"),
+    Nature.PERIOD: _TAG.format("blue", "Period to keep"),
+}
 
 _STEP = 1024
 _ROWS = 4 * board.ROWS
@@ -35,7 +39,9 @@ def clock_tag(clock: ClockView) -> Markup:
         return _WITHDRAWN
     if clock.needless:
         return _NEEDLESS
-    if clock.state is ClockState.STOPPED and not clock.on_time:
+    if clock.is_open and clock.nature in _NO_DEADLINE:
+        return _NO_DEADLINE[clock.nature]
+    if clock.on_time is False:
         return _DONE_LATE
     return _TAGS[clock.state]
 

@@ -51,7 +51,20 @@ _DEADLINES = {
         "/",
     ),
     "c7": ("sign a rapid review", "It must reach the Panel on the same day.", "/decisions"),
+    "c9": ("tell the Panel, the DfE and Ofsted who the reviewer is", _PRACTICE, "/cases"),
     "c10": ("publish a local review", _GUIDANCE, "/cases"),
+    "c11": (
+        "send the copies that go before publication",
+        f"{_GUIDANCE} If they go later, publication must wait.",
+        "/cases",
+    ),
+    "c15": (
+        "report a data breach to the ICO",
+        "The statutory 72 hours end during that day; the case page gives the time. Tell your data "
+        "protection officer now, then record the report or why none is needed.",
+        "/cases",
+    ),
+    "c16": ("check the progress and quality of a review", _PRACTICE, "/cases"),
 }
 
 _TEMPLATES: dict[str, Words] = {
@@ -421,6 +434,18 @@ _TEMPLATES: dict[str, Words] = {
         "decision. If the review pack has not reached the Panel yet, it will not be sent. Write a "
         "new decision without that document; the partners must then sign it.",
         "/deliveries/",
+    ),
+    "clock-reminder-c8": Words(
+        "No answer from the Panel is recorded yet",
+        "The Panel's answer to a rapid review was expected by $due_on. This is not a deadline. "
+        "Record the answer if you have it, or ask the Panel's secretariat.",
+        "/cases",
+    ),
+    "clock-reminder-c12": Words(
+        "A review has been public for as long as it must",
+        "A published review had to stay public until $due_on. You do not need to do anything: it "
+        "stays public until you take it off.",
+        "/cases",
     ),
     "clock-reminder": Words(
         "A deadline needs your attention",

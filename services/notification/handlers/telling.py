@@ -85,7 +85,7 @@ _NO_ADDRESS = ("contact-unknown", "contact-empty", "mail-address")
 _SYSTEM = "tok-"  # an API token acts for an agency and has no mailbox
 _DISSENT = "sig-"  # the reasons of a dissent go by the id of its signature
 
-REMINDING_STATES = frozenset({"due-soon", "due-today", "late"})
+REMINDING_STATES = frozenset({"due-soon", "due-today", "late", "passed"})
 
 
 def on_told_event(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:

@@ -150,9 +150,9 @@ def test_a_clock_reminds_only_when_it_is_near_or_late(room: Room):
 def test_a_reminder_says_which_deadline_is_meant(code):
     """Each clock has words of its own, and local practice is not called statutory."""
     subject, body = render(f"clock-reminder-{code.lower()}", site="", due_on="2026-03-16")
-    assert subject.startswith("Deadline: ")
+    assert subject.startswith("Deadline: ") == (code not in {"C8", "C12"})
     assert "16 March 2026" in body
-    assert ("statutory" in body) == (code not in {"C4", "C6", "C7"})
+    assert ("statutory" in body) == (code not in {"C4", "C6", "C7", "C8", "C9", "C12", "C16"})
 
 
 def test_a_reminder_leads_each_role_to_its_own_first_page():

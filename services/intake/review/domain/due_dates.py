@@ -1,7 +1,8 @@
 """When things are due. One pure function per statutory or guidance clock.
 
-Where a paragraph or section is known it is named. Local practice (C4, C6, C7) is shown as such,
-and C6 may be changed per request; the rest is not negotiable in the product.
+Where a paragraph or section is known it is named. Local practice (C4, C6 to C9, the interval of
+C16) is shown as such. C6 may be changed per request, C8 and C16 by a setting; the rest is not
+negotiable in the product.
 """
 
 from __future__ import annotations
@@ -17,10 +18,12 @@ from shared.domain.calendar import (
     add_months,
     add_working_days,
     add_years_forward,
+    local_date,
     next_working_day,
     previous_working_day,
     subtract_working_days,
 )
+from shared.settings import PANEL_ANSWER_DAYS, REVIEW_CHECK_DAYS
 
 NOTIFY_DAYS = 5
 RAPID_REVIEW_DAYS = 15
@@ -30,6 +33,7 @@ RETURN_TARGET_DAYS = 7
 RETURN_HARD_DAYS = 10
 REVIEW_MONTHS = 6
 COPY_DAYS = 7
+REVIEWER_NOTICE_DAYS = 2
 FOI_DAYS = 20
 BREACH_HOURS = 72
 ONLINE_YEARS_LOCAL = 1
@@ -50,6 +54,14 @@ class RuleSet(StrEnum):
         if self is RuleSet.FROM_NOTIFICATION:
             return "counted from the day the notification was sent to the Panel"
         return "counted from the day the local authority became aware (2018 guidance)"
+
+
+@dataclass(frozen=True, slots=True)
+class LocalPractice:
+    """The working days that a partnership sets for itself: C8 and C16."""
+
+    panel_answer_days: int = PANEL_ANSWER_DAYS
+    review_check_days: int = REVIEW_CHECK_DAYS
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +152,39 @@ def local_review(decided_on: date, calendar: Calendar) -> Due:
     due_on = add_months(decided_on, REVIEW_MONTHS)
     target = previous_working_day(due_on, calendar)
     return _due(decided_on, due_on, target, _months(REVIEW_MONTHS), calendar)
+
+
+def by_practice(day0: date, calendar: Calendar, days: int) -> Due:
+    """C8 and C16 (local practice): as many working days as the partnership sets."""
+    return _working_days(day0, days, calendar)
+
+
+def reviewer_notice(appointed_on: date, calendar: Calendar) -> Due:
+    """C9 (local practice for "as soon as"): working day 2 after the appointment."""
+    return _working_days(appointed_on, REVIEWER_NOTICE_DAYS, calendar)
+
+
+def copies(publish_on: date, calendar: Calendar) -> Due:
+    """C11: counted back from the day on which publication is planned."""
+    due_on = latest_copy(publish_on, calendar)
+    skipped = calendar.holidays_between(due_on, publish_on)
+    rule = f"{COPY_DAYS} working days back"
+    return Due(
+        publish_on, due_on, due_on, rule, calendar.area, skipped, not calendar.covers(publish_on)
+    )
+
+
+def stays_public(published_on: date, calendar: Calendar, *, national: bool = False) -> Due:
+    """C12: the day of ``earliest_takedown``; holidays do not matter to it."""
+    until = earliest_takedown(published_on, national=national)
+    rule = f"{ONLINE_YEARS_NATIONAL} years" if national else f"{ONLINE_YEARS_LOCAL} year"
+    return Due(published_on, until, until, rule, calendar.area)
+
+
+def breach(aware_at: datetime, calendar: Calendar) -> Due:
+    """C15: the London day on which ``breach_report`` falls."""
+    last = local_date(breach_report(aware_at))
+    return Due(local_date(aware_at), last, last, f"{BREACH_HOURS} hours", calendar.area)
 
 
 def latest_copy(publish_on: date, calendar: Calendar) -> date:

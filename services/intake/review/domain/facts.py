@@ -50,6 +50,9 @@ class FactKind(StrEnum):
     TAKEN_DOWN = "taken-down"
     REPUBLISHED = "republished"
     PUBLICATION_ENDED = "publication-ended"
+    BREACH_FOUND = "breach-found"
+    BREACH_REPORTED = "breach-reported"
+    BREACH_NOT_REPORTABLE = "breach-not-reportable"
 
 
 WITH_THE_PANEL = (FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
@@ -97,6 +100,20 @@ _REPEATED = frozenset(
     }
 )
 """These can happen many times, and the first counts. Of any other kind a later one corrects."""
+_EACH = frozenset(
+    {
+        FactKind.PANEL_ANSWERED,
+        FactKind.REVIEWER_APPOINTED,
+        FactKind.REVIEWER_NOTIFIED,
+        FactKind.REVIEW_CHECKED,
+        FactKind.TAKEN_DOWN,
+        FactKind.REPUBLISHED,
+    }
+)
+"""Each of these holds beside the others of its kind."""
+BREACH_ENDS = (FactKind.BREACH_REPORTED, FactKind.BREACH_NOT_REPORTABLE)
+_OF_A_BREACH = ((FactKind.BREACH_FOUND,), BREACH_ENDS)
+"""Their ``evidence`` names the breach; within each group a later one corrects."""
 _UNDOES = {
     FactKind.THRESHOLD_MET: FactKind.THRESHOLD_NOT_MET,
     FactKind.THRESHOLD_NOT_MET: FactKind.THRESHOLD_MET,
@@ -116,6 +133,13 @@ def _sent_before(aware: ClockFact, fact: ClockFact) -> bool:
 
 def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
     """Whether an earlier fact no longer holds, now that ``fact`` is recorded."""
+    for group in _OF_A_BREACH:
+        if fact.kind in group:
+            return earlier.kind in group and earlier.evidence == fact.evidence
+    if fact.kind in _EACH:
+        return False
+    if earlier.kind is fact.kind is FactKind.LCSPR_PUBLISHED:
+        return not (fact.evidence or earlier.evidence)  # only a typed day can be corrected
     if earlier.kind is fact.kind:
         corrects = all(one.evidence.startswith(_OF_A_RECORD) for one in (fact, earlier))
         return corrects or fact.kind not in _REPEATED
@@ -172,6 +196,10 @@ class Timeline:
     def fact(self, kind: FactKind) -> ClockFact | None:
         """The first fact of this kind that holds, if any."""
         return next((fact for fact in self.holding if fact.kind is kind), None)
+
+    def last(self, kinds: Collection[FactKind]) -> ClockFact | None:
+        """The latest that holds of any of these kinds."""
+        return next((fact for fact in reversed(self.holding) if fact.kind in kinds), None)
 
     def withdrawal(self) -> ClockFact | None:
         """The withdrawal of the notification, unless one was sent again since."""

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from services.intake.review.domain.clocks import ClockState, ClockView
+from services.intake.review.domain.clocks import ClockState, ClockView, Nature
 
 
 class Reminder(StrEnum):
@@ -17,6 +17,8 @@ class Reminder(StrEnum):
     ONE_DAY = "one-day"
     DUE = "due"
     OVERDUE = "overdue"
+    PASSED = "passed"
+    """The day of an expectation or of a period has come and gone; nobody is late."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +57,8 @@ def reminder_for(clock: ClockView) -> Reminder:
     """Which reminder this clock is due for now: the nearest one, never two."""
     if not clock.is_open:
         return Reminder.NONE
+    if clock.nature is not Nature.DEADLINE:
+        return Reminder.PASSED if clock.passed else Reminder.NONE
     if clock.state in {ClockState.LATE, ClockState.LATE_EXPLAINED}:
         return Reminder.OVERDUE
     if clock.state is ClockState.DUE_TODAY:

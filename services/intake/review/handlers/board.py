@@ -27,13 +27,13 @@ from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import (
     MAIN,
     STATUTORY,
+    ClockCode,
     ClockFact,
     ClockState,
     ClockView,
     Explanation,
     FactKind,
     Timeline,
-    every_clock,
     explain,
     headline,
     is_over,
@@ -50,7 +50,7 @@ from services.intake.review.domain.decisions import (
 from services.intake.review.domain.messages import UNANSWERED, MessageState
 from services.intake.review.domain.next_step import CaseNow, Step, next_step
 from services.intake.review.handlers.annexes import waiting_for_people
-from services.intake.review.handlers.deadlines import implied_facts, return_clock
+from services.intake.review.handlers.deadlines import implied_facts, reckoned, return_clock
 from services.intake.review.handlers.progress import Progress, by
 from services.intake.review.handlers.seats import seats_by_case
 from shared.domain.calendar import Calendar
@@ -72,7 +72,7 @@ class ShownClock:
     @property
     def title(self) -> str:
         """What it is called."""
-        return self.view.code.called
+        return self.view.title
 
     @property
     def headline(self) -> str:
@@ -126,8 +126,13 @@ class BoardRow:
         return tuple(
             one
             for one in self.all_clocks
-            if one.view.state in _LATE or (one.view.due and one.view.code in STATUTORY)
+            if one.view.state in _LATE
+            or (one.view.due and one.view.code in STATUTORY and not _is_settled(one.view))
         )
+
+
+def _is_settled(clock: ClockView) -> bool:
+    return clock.code in {ClockCode.C11, ClockCode.C15} and not clock.is_open
 
 
 @dataclass(frozen=True, slots=True)
@@ -206,7 +211,7 @@ def board_row(case: Case, *, uow: UnitOfWork, desk: Desk) -> BoardRow:
 def board_rows(cases: Sequence[Case], *, uow: UnitOfWork, desk: Desk) -> tuple[BoardRow, ...]:
     """Cases as the board shows them, in their order."""
     gathered = _gather([case.id for case in cases], uow, desk)
-    return tuple(_row(case, gathered) for case in cases)
+    return tuple(_row(case, gathered, desk) for case in cases)
 
 
 @dataclass(frozen=True, slots=True)
@@ -293,14 +298,11 @@ def _failed_deliveries(ids: Sequence[str], uow: UnitOfWork) -> Mapping[str, int]
     return found
 
 
-def _row(case: Case, gathered: _Gathered) -> BoardRow:
+def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     gone = case.state is CaseState.DESTROYED
     requests, decisions = gathered.requests.get(case.id, []), gathered.decisions.get(case.id, [])
     facts = [*gathered.facts.get(case.id, []), *implied_facts(requests, decisions)]
-    clocks, times = (
-        every_clock(facts, case.rule_set, gathered.today, gathered.calendar),
-        Timeline.of(facts),
-    )
+    clocks, times = reckoned(case, facts, gathered.calendar, desk), Timeline.of(facts)
     asked = [one for one in requests if one.state is not RequestState.CANCELLED]
     over = (
         ("the case is closed" if times.fact(FactKind.CASE_CLOSED) else "the threshold is not met")

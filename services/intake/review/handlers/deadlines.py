@@ -7,7 +7,7 @@ moves leaves the old one in a DueChange.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
@@ -31,7 +31,7 @@ from services.intake.review.domain.clocks import (
     ClockView,
     FactKind,
     Timeline,
-    all_clocks,
+    breach_clocks,
     c6,
     case_clocks,
     check_fact,
@@ -160,7 +160,18 @@ def clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
 def all_clocks_of(case: Case, uow: UnitOfWork, desk: Desk) -> tuple[ClockView, ...]:
     """Every clock that applies to the case now."""
     facts = _facts(case.id, uow.find(AgencyRequest, case=case.id), uow)
-    return all_clocks(facts, case.rule_set, desk.today(), desk.calendar(uow))
+    return tuple(one for one in reckoned(case, facts, desk.calendar(uow), desk) if one.applies)
+
+
+def reckoned(
+    case: Case, facts: Sequence[ClockFact], calendar: Calendar, desk: Desk
+) -> tuple[ClockView, ...]:
+    """Every clock of the table now, by the partnership's own days, and one for each breach."""
+    now = desk.clock.now()
+    views = every_clock(facts, case.rule_set, local_date(now), calendar, desk.partnership.practice)
+    if any(one.kind is FactKind.BREACH_FOUND for one in facts):
+        return (*views, *breach_clocks(Timeline.of(facts), now, calendar))
+    return views
 
 
 def _facts(case: str, requests: Iterable[AgencyRequest], uow: UnitOfWork) -> list[ClockFact]:
@@ -202,16 +213,18 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     changed = 0
     requests = uow.find(AgencyRequest, case=case)
     facts = _facts(case, requests, uow)
-    views = every_clock(facts, found.rule_set, today, calendar)
+    views = reckoned(found, facts, calendar, desk)
     over = is_over(Timeline.of(facts))
     _keep_place(found, views, today, uow, unheeded=not managers and not over)
     for view in views:
-        key = f"{case}.{view.code}"
+        key = f"{view.about or case}.{view.code}"
         owners = managers
         if view.code is ClockCode.C7 and reminder_for(view) is not Reminder.NONE:
             owners = tuple(dict(desk.staff.signatories(case, uow)))
         elif view.code is ClockCode.C2 and views[0].is_open:
             owners = ()  # the reminder to notify, which tells the partners too, is of the same day
+        elif view.passed and key not in known:
+            owners = ()  # its day went by before the clock was kept, as after an upgrade
         changed += _tell(_Turn(key, case, "", cause, owners), view, known.get(key), uow, desk)
     for request in requests:
         if request.state is RequestState.CANCELLED:
@@ -243,8 +256,14 @@ def _keep_place(
 def refresh_all(units: UnitOfWorkFactory, desk: Desk) -> None:
     """Reckon the open cases that were not reckoned for today, one transaction each.
 
-    Only a fact or a new day moves a clock, and a fact reckons its own case.
+    Only a fact or a new day moves a clock, and a fact reckons its own case. A breach's hours end
+    within its last day.
     """
+    with units() as uow:
+        ending = uow.find(Standing, code=ClockCode.C15.value, state=ClockState.DUE_TODAY)
+        for one in uow.find(Case, id=[one.case for one in ending], state=CaseState.OPEN):
+            refresh(one.id, "timer", uow=uow, desk=desk)
+        uow.commit()
     while waiting := _of_other_days(units, desk.today()):
         for case in waiting:
             with units() as uow:
@@ -306,7 +325,7 @@ def _tell(
         uow.save(fresh)
     else:
         uow.add(fresh)
-    if known and known.due_on != due_on:
+    if known and known.due_on != due_on and view.code is not ClockCode.C16:  # each check moves it
         _keep_old_due(turn, view, known, uow, desk)
     if known or fresh.reminder is not Reminder.NONE or view.is_open:
         _send(turn, fresh, uow)
@@ -349,6 +368,7 @@ def _keep_old_due(
 
 def _send(turn: _Turn, standing: Standing, uow: UnitOfWork) -> None:
     due_soon = standing.reminder in {Reminder.THREE_DAYS, Reminder.ONE_DAY}
+    state = standing.reminder if standing.reminder is Reminder.PASSED else standing.state
     uow.emit(
         "clock.changed",
         case=turn.case,
@@ -356,7 +376,7 @@ def _send(turn: _Turn, standing: Standing, uow: UnitOfWork) -> None:
         body={
             "clock": turn.clock,
             "code": standing.code,
-            "state": "due-soon" if due_soon else standing.state.value,
+            "state": "due-soon" if due_soon else state.value,
             "due_on": standing.due_on.isoformat() if standing.due_on else "",
             "owners": sorted(set(turn.owners)),
         },

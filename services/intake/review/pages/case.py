@@ -46,6 +46,9 @@ FACTS = {
     FactKind.TAKEN_DOWN: "Taken down in an emergency",
     FactKind.REPUBLISHED: "Published again",
     FactKind.PUBLICATION_ENDED: "Taken off the public page",
+    FactKind.BREACH_FOUND: "Data breach discovered",
+    FactKind.BREACH_REPORTED: "Data breach reported to the ICO",
+    FactKind.BREACH_NOT_REPORTABLE: "Data breach found not reportable",
 }
 
 
