@@ -115,6 +115,7 @@ def _consumers(
         **projection.consumers(),
         "membership.granted": reviews.on_membership_granted,
         "case.opened": partial(registers.on_case_opened, vault=vault),
+        "case.linked": partial(registers.on_case_linked, vault=vault),
         "document.accepted": partial(
             readings.on_document_accepted,
             units=units,

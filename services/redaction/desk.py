@@ -189,10 +189,10 @@ class Desk:
 
     # --- the register -------------------------------------------------------------------------
     def register(self, case: str) -> tuple[CaseRegister, Register]:
-        """A case's register in force; raises Invalid ``case_register-missing``."""
+        """A case's own register in force; raises Invalid ``case_register-missing``."""
         with self.units() as uow:
             record = uow.get(CaseRegister, case)
-        return record, self._open(record).register
+        return record, registers.own_part(record, self._open(record).register)
 
     def family(self, case: str) -> list[Audience]:
         """The family members whom an edition may be made for: each by register label.

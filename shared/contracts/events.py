@@ -96,6 +96,7 @@ _FACTS = ("redaction.facts", "storage.facts", "notification.facts")
 
 # --- intake -----------------------------------------------------------------------------------
 _event("case.opened", "intake", _FACTS, reference=_id())
+_event("case.linked", "intake", ("redaction.facts",), cases=_ids())
 _event(
     "case.notice",
     "intake",

@@ -10,6 +10,10 @@ _ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz"  # Crockford base 32: no i, l, o,
 _ID = re.compile(rf"[a-z]{{2,5}}-[{_ALPHABET}]{{26}}")
 
 
+NATIONAL = "NR"
+"""What the reference of a national review begins with."""
+
+
 def new_id(prefix: str) -> str:
     """A fresh id such as ``doc-01k9…``: 48 bits of milliseconds, then 80 random bits.
 

@@ -226,6 +226,12 @@ _TEMPLATES: dict[str, Words] = {
         "A safeguarding partner has given its view on one of your cases.",
         "/cases",
     ),
+    "national-review": Words(
+        "The Panel has decided on a national review",
+        "One of your cases is part of a national review. Its page shows the review, and where the "
+        "partners agree its scope and methodology.",
+        "/cases",
+    ),
     "threshold-decided": Words(
         "The local authority has decided on the threshold",
         "The local authority has decided whether one of your cases meets the threshold for a "

@@ -15,6 +15,7 @@ from enum import StrEnum
 
 from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
+from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.workbench_records import WORKBENCH_RECORDS
@@ -71,7 +72,8 @@ class CaseRegister:
 
     ``sealed_salt`` keys the fingerprints of values; ``sealed_labels`` holds the numbering of
     people and places that nobody registered. ``reference`` is the case's public reference, empty
-    until its opening is heard of.
+    until its opening is heard of. ``entries`` counts the case's own; in a national review's
+    register, copies of the linked cases' follow them.
     """
 
     id: str
@@ -294,6 +296,7 @@ RECORDS = (
     Record(CaseRegister, "case_register"),
     Record(Authorship, "authorship", indexed=(("case",),)),
     Record(CaseReading, "case_reading"),
+    Record(LinkedRegister, "linked_register", indexed=(("review",), ("case",))),
     Record(Review, "review", indexed=(("case", "state"),)),
     Record(Item, "item", unique=(("document", "version", "path"),), indexed=(("case",),)),
     Record(

@@ -7,7 +7,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.signed_texts import findings, without
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.editions import Prove
-from services.redaction.handlers.registers import open_register
+from services.redaction.handlers.registers import linked_part, open_register
 from shared.contracts.envelope import Event
 from shared.contracts.marks import MAX_MARKS, REGISTERED, Mark
 from shared.domain.audience import Audience
@@ -37,7 +37,11 @@ def on_answer_written(
     register = open_register(known[0], vault, _CHECKER).register
     context = ObjectContext(event.case, body["message"], 1, "answer")
     text = vault.read(body["object"], context, _CHECKER).decode()
-    marks = _marks(text, Audience.parse(body["audience"]), register, detect, prove)
+    audience = Audience.parse(body["audience"])
+    marks = _marks(text, audience, register, detect, prove)
+    if linked := linked_part(known[0], register, audience):
+        theirs = _marks(text, audience, linked, detect, prove)
+        marks = theirs if any(not one.passable for one in theirs) else marks
     uow.emit(
         "answer.checked",
         case=event.case,

@@ -35,7 +35,7 @@ from services.redaction.editions.page_edition import Region as Box
 from services.redaction.handlers.approvals import item_decisions, retire_earlier
 from services.redaction.handlers.authorship import addressee_of
 from services.redaction.handlers.labels import open_labels, reserving
-from services.redaction.handlers.registers import open_register
+from services.redaction.handlers.registers import linked_part, open_register
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.withdrawals import announce_end
 from services.redaction.handlers.withholding import passages_of, withheld_from
@@ -105,6 +105,7 @@ class _Job:
     item: Item
     wanted: pipeline.Wanted
     reading: Reading
+    linked: Register | None = None
 
     @property
     def file_type(self) -> str:
@@ -166,10 +167,12 @@ def _job(edition: Edition, workshop: Workshop) -> _Job:
     with workshop.units() as uow:
         review = uow.get(Review, edition.document)
         item = uow.get(Item, edition.item)
+        record = uow.get(CaseRegister, edition.case)
     reading = open_reading(item, workshop.vault, _BUILDER)
     audience = Audience.parse(edition.audience)
     wanted = wanted_for(item, reading, audience, workshop.units, workshop.vault, _BUILDER)
-    return _Job(edition, review, item, wanted, reading)
+    linked = linked_part(record, wanted.register, audience)
+    return _Job(edition, review, item, wanted, reading, linked)
 
 
 def written_for(
@@ -310,6 +313,10 @@ def _proved(
 ) -> Report:
     name, wanted = f"edition.{job.file_type}", job.wanted
     kept = pipeline.kept(job.reading, wanted, labeller)
+    if job.linked:
+        report = workshop.prove(name, content, job.linked, wanted.audience, kept, witness)
+        if not report.clean:
+            return report
     withheld = pipeline.withheld_words(job.reading, wanted, labeller)
     if withheld is None:
         return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness)

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 
 from services.redaction.domain.decisions import fingerprint
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.linked import LinkedRegister, copies
 from services.redaction.domain.person_labels import make_way
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import (
@@ -23,7 +24,9 @@ from services.redaction.handlers import labels
 from services.redaction.handlers.outdated import labelled_otherwise, shared_files
 from services.redaction.handlers.withdrawals import withdraw_for_approval, withdraw_outdated
 from shared.contracts.envelope import Event
-from shared.domain.errors import Conflict, Refused
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
+from shared.domain.ids import NATIONAL
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
@@ -32,6 +35,7 @@ SALT = "redaction-salt"
 LABELS = labels.LABELS
 MOST_LISTED = 300
 """As many labels as fit into an event."""
+_LINKER = Actor("redaction", "link-registers")
 _LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
 
 
@@ -68,6 +72,67 @@ def on_case_opened(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
     uow.add(replace(started, reference=reference))
 
 
+def on_case_linked(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
+    """Copy the registers of a national review's cases into its own."""
+    if uow.count(LinkedRegister, review=event.case):
+        return
+    registers = {}
+    for number, case in enumerate(event.body["cases"], 1):
+        record = _started(case, event.occurred_at, uow, vault)
+        uow.save(record)  # a change of it meanwhile would not see the link: one of the two fails
+        uow.add(LinkedRegister(f"{event.case}.{number}", event.case, case, number))
+        registers[case] = open_register(record, vault, _LINKER).register
+    review = _started(event.case, event.occurred_at, uow, vault)
+    _copy_into(review, _stored(review, vault, _LINKER), registers, event.occurred_at, uow, vault)
+
+
+def _started(case: str, at: datetime, uow: UnitOfWork, vault: Vault) -> CaseRegister:
+    if not uow.count(CaseRegister, id=case):
+        uow.add(new_register(case, vault, at))
+    return uow.get(CaseRegister, case)
+
+
+def _copy_into(
+    record: CaseRegister,
+    before: CaseSecrets,
+    changed: Mapping[str, Register],
+    at: datetime,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """A new version of a national review's register, with these cases' entries as they are now."""
+    old = before.register.entries
+    entries, start = old[: record.entries], record.entries
+    taken = {one.label.casefold() for one in entries}
+    for link in uow.find(LinkedRegister, review=record.id, order_by="number"):
+        theirs = old[start : start + link.entries]
+        start += link.entries
+        if link.case in changed:
+            theirs = copies(changed[link.case].entries, link.number, taken)
+            uow.save(replace(link, entries=len(theirs)))
+        entries += theirs
+    if entries != old or not record.version:
+        register = load_register(dump_register(replace(before.register, entries=entries)))
+        _put_in_force(replace(record, changed_at=at), before, register, _LINKER, uow, vault)
+
+
+def own_part(record: CaseRegister, register: Register) -> Register:
+    """What people may see and edit: the register without the copies from linked cases."""
+    return replace(register, entries=register.entries[: record.entries])
+
+
+def linked_part(record: CaseRegister, register: Register, audience: Audience) -> Register | None:
+    """The copies from linked cases, where they need a proof of their own.
+
+    The verifier lets by what any entry keeps for the audience. Only for a relative, who reads
+    their own name, may a national review keep what a linked case hides.
+    """
+    theirs = register.entries[record.entries :]
+    keeps = any(audience in entry.keep_for for entry in register.entries)
+    needed = theirs and keeps and audience.kind is not AudienceKind.FAMILY
+    return replace(register, entries=theirs) if needed else None
+
+
 def on_register_changed(
     event: Event,
     _uow: UnitOfWork,
@@ -102,7 +167,18 @@ def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
 
 
 def open_register(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets:
-    """The register in force; empty before its first version. The opening is logged."""
+    """The register in force; empty before its first version. The opening is logged.
+
+    Raises Unavailable ``links-missing`` for a national review whose cases are not heard of yet.
+    """
+    if not record.version and record.reference.startswith(f"{NATIONAL}-"):
+        raise Unavailable(
+            "links-missing", "The registers of the linked cases are on their way. Try again soon."
+        )
+    return _stored(record, vault, actor)
+
+
+def _stored(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets:
     salt = vault.open_value(record.id, SALT, record.sealed_salt)
     if not record.version:
         return CaseSecrets(Register(case=record.id), 0, salt)
@@ -125,12 +201,31 @@ def save_register(
     Every document of the case is read against it again; decisions already made stay. Editions that
     show their audience what the register now hides from it are withdrawn at once. Raises Invalid
     for a register that does not fit, Conflict ``register-stale`` when somebody else changed it
-    since ``base_version``.
+    since ``base_version``. National reviews that link the case change in the same transaction.
     """
     record = uow.get(CaseRegister, case)
     actor = Actor(person, "register-change")
     before = open_register(record, vault, actor)
     register = checked_register(untrusted_text, record, before.register, base_version)
+    own = len(register.entries) - len(before.register.entries[record.entries :])
+    changed = replace(record, entries=own, changed_by=person, changed_at=clock.now())
+    _put_in_force(changed, before, register, actor, uow, vault)
+    for link in uow.find(LinkedRegister, case=case):
+        review = uow.get(CaseRegister, link.review)
+        if theirs := _unless_destroyed(review, vault, _LINKER):
+            _copy_into(review, theirs, {case: register}, changed.changed_at, uow, vault)
+    return record.version + 1
+
+
+def _put_in_force(
+    record: CaseRegister,
+    before: CaseSecrets,
+    register: Register,
+    actor: Actor,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    case, person = record.id, actor.id
     version, text = record.version + 1, dump_register(register)
     sealed = vault.seal(
         register_object(case, version, before.salt, text),
@@ -138,15 +233,7 @@ def save_register(
         [text.encode()],
         actor,
     )
-    saved = replace(
-        record,
-        version=version,
-        object=sealed.object,
-        entries=len(register.entries),
-        changed_by=person,
-        changed_at=clock.now(),
-        listed=True,
-    )
+    saved = replace(record, version=version, object=sealed.object, listed=True)
     uow.save(_making_way(saved, register, actor, uow, vault))
     _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
@@ -160,7 +247,6 @@ def save_register(
         )
     )
     _log_names(saved, before.register, register, vault)
-    return version
 
 
 def checked_register(
@@ -175,7 +261,13 @@ def checked_register(
             version=record.version,
         )
     check_relatives(register, before)
-    return register
+    theirs = before.entries[record.entries :]
+    if not theirs:
+        return register
+    taken = {entry.label.casefold() for entry in theirs}
+    if any(entry.label.casefold() in taken for entry in register.entries):
+        raise Invalid("register-label-twice", "A linked case uses this label. Choose another.")
+    return load_register(dump_register(replace(register, entries=register.entries + theirs)))
 
 
 def _making_way(
@@ -215,20 +307,21 @@ def list_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:
     with units() as uow:
         unlisted = uow.find(CaseRegister, listed=None)
     for record in unlisted:
-        register = _unless_destroyed(record, vault) if record.version else None
+        actor = Actor("redaction", "list-people")
+        opened = _unless_destroyed(record, vault, actor) if record.version else None
         with units() as uow:
             current = uow.get(CaseRegister, record.id)
             if current.listed:
                 continue
             uow.save(replace(current, listed=True))
-            if register:
-                _list_people(current, register, uow)
+            if opened:
+                _list_people(current, opened.register, uow)
             uow.commit()
 
 
-def _unless_destroyed(record: CaseRegister, vault: Vault) -> Register | None:
+def _unless_destroyed(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets | None:
     try:
-        return open_register(record, vault, Actor("redaction", "list-people")).register
+        return open_register(record, vault, actor)
     except Refused as error:
         if error.code != "case-key-destroyed":
             raise
@@ -236,7 +329,7 @@ def _unless_destroyed(record: CaseRegister, vault: Vault) -> Register | None:
 
 
 def _list_people(record: CaseRegister, register: Register, uow: UnitOfWork) -> None:
-    people = [entry for entry in register.entries if entry.kind is EntryKind.PERSON]
+    people = [one for one in own_part(record, register).entries if one.kind is EntryKind.PERSON]
     people.sort(key=lambda entry: _LISTED_AS.get(entry.role, 2))
     uow.emit(
         "register.people-listed",

@@ -98,6 +98,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "answer.written": ("redaction.work",),
     "case.destroyed": ("intake.facts",),
     "case.notice": ("notification.facts",),
+    "case.linked": ("redaction.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),
     "clock.changed": ("notification.facts",),
     "deadline.changed": ("redaction.facts",),

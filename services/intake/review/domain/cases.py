@@ -13,6 +13,7 @@ from enum import StrEnum
 
 from services.intake.review.domain.due_dates import RuleSet
 from shared.domain.errors import Invalid
+from shared.domain.ids import NATIONAL
 
 MAX_TEXT = 20_000
 MAX_KEY = 200
@@ -65,7 +66,10 @@ class Case:
 
 @dataclass(frozen=True, slots=True)
 class YearCount:
-    """How many cases were opened in a year; makes references without gaps or doubles."""
+    """How many cases were opened in a year; makes references without gaps or doubles.
+
+    ``id`` is the year; national reviews are counted apart, as ``NR-`` and the year.
+    """
 
     id: str
     opened: int
@@ -74,7 +78,8 @@ class YearCount:
     @property
     def reference(self) -> str:
         """The reference of the last case opened."""
-        return f"CSPR-{self.id}-{self.opened:04d}"
+        series = self.id if self.id.startswith(NATIONAL) else f"CSPR-{self.id}"
+        return f"{series}-{self.opened:04d}"
 
 
 @dataclass(frozen=True, slots=True)

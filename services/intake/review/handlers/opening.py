@@ -6,13 +6,19 @@ from dataclasses import replace
 
 from services.intake.handlers.desk import Desk
 from services.intake.review.domain.cases import Case, Guidance, YearCount, check_key
-from shared.domain.ids import new_id
+from shared.domain.ids import NATIONAL, new_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
 
 def found_or_opened(
-    guidance: Guidance, idempotency_key: str, *, by: str, uow: UnitOfWork, desk: Desk
+    guidance: Guidance,
+    idempotency_key: str,
+    *,
+    by: str,
+    uow: UnitOfWork,
+    desk: Desk,
+    national: bool = False,
 ) -> tuple[Case, bool]:
     """The case of this person's key, and whether it is new. Nobody manages a new one yet.
 
@@ -27,9 +33,10 @@ def found_or_opened(
         known = uow.find(Case, opened_by=by, idempotency_key=idempotency_key)
     if known:
         return known[0], False
+    year = str(desk.today().year)
     case = Case(
         id=case_id,
-        reference=_next_reference(str(desk.today().year), uow),
+        reference=_next_reference(f"{NATIONAL}-{year}" if national else year, uow),
         opened_at=desk.clock.now(),
         opened_by=by,
         guidance_version=guidance,
