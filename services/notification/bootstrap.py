@@ -15,6 +15,7 @@ from services.notification.desk import Desk
 from services.notification.domain.records import RECORDS as OWN_RECORDS
 from services.notification.domain.records import DeliveryKind
 from services.notification.handlers import drafts, holding, mailing, packing, sending, telling
+from services.notification.handlers.email_choices import on_emails_chosen
 from services.notification.pack_pages import COLLECT
 from shared.contracts.envelope import Event
 from shared.contracts.events import QUEUES
@@ -111,6 +112,7 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         "document.accepted": _both(told, gone),
         "document.withdrawn": _both(told, gone),
         "person.contact-changed": telling.on_contact_changed,
+        "emails.chosen": on_emails_chosen,
         "decision.completed": partial(packing.on_decision_completed, vault=vault, clock=clock),
         "pack.drafted": drafts.on_pack_drafted,
         "panel.pack-noted": mailing.on_pack_noted,

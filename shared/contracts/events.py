@@ -151,6 +151,14 @@ _event(
     due_on=_day(),
     people=_ids(),
 )
+_event(
+    "emails.chosen",
+    "intake",
+    ("notification.facts",),
+    person=_id(),
+    wanted=_flag(),
+    number=_count(),
+)
 _event("reading.chosen", "intake", ("redaction.facts",), names=_flag(), number=_count())
 _event(
     "answer.written",

@@ -97,6 +97,7 @@ class Action(StrEnum):
     PANEL_ANSWER_SEE = "panel-answer.see"
     REVIEW_SEE = "review.see"  # the steps of a local or national review
     REVIEW_CONDUCT = "review.conduct"  # the reviewer's work: drafts, meetings, answers
+    TAKE_PART = "take-part"  # a relative's own choices, advocate and contribution
     NATIONAL_OPEN = "national.open"  # a national review, and the pool of reviewers
 
 
@@ -167,6 +168,7 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.MESSAGE_SEND: frozenset(
         {(_R.REVIEWER, _S.CASE), (_R.FAMILY, _S.CASE), (_R.PANEL, _S.CASE), (_R.PANEL, _S.ANY)}
     ),
+    _A.TAKE_PART: frozenset({(_R.FAMILY, _S.CASE)}),
     _A.LOG_SEE: frozenset({(_R.AUDITOR, _S.ANY)}),
     _A.SEEN_SEE: frozenset({(_R.AUDITOR, _S.ANY), (_R.MANAGER, _S.CASE)}),
     _A.RETENTION_SEE: frozenset(
@@ -187,7 +189,9 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
 OWN = frozenset({_A.OWN_ACCOUNT, _A.OWN_SESSION, _A.OWN_BUNDLES})
 
 GUEST_TABLE: dict[Role, frozenset[Action]] = {
-    _R.FAMILY: frozenset({_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ, _A.MESSAGE_SEND}),
+    _R.FAMILY: frozenset(
+        {_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ, _A.MESSAGE_SEND, _A.TAKE_PART}
+    ),
     _R.AGENCY_OFFICER: frozenset(
         {
             _A.OWN_SESSION,

@@ -195,6 +195,18 @@ class EditionNote:
 
 
 @dataclass(frozen=True, slots=True)
+class EditionFile:
+    """Where a proved edition rests; ``id`` is its note's, which says whether it may go out."""
+
+    id: str
+    case: str
+    version: int
+    object: str
+    sha256: str
+    file_type: str
+
+
+@dataclass(frozen=True, slots=True)
 class ReleaseNote:
     """One release of a case: who could open what since when, and whether it was recalled."""
 

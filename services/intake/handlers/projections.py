@@ -10,6 +10,7 @@ from services.intake.domain.documents import (
     DeliveryNote,
     Document,
     DocumentProgress,
+    EditionFile,
     EditionNote,
     EditionState,
     ReleaseNote,
@@ -80,6 +81,10 @@ def _tell(event: Event, uow: UnitOfWork, **changes: Any) -> None:
 def edition_proved(event: Event, uow: UnitOfWork) -> None:
     """``edition.proved``: an edition for one audience may be released."""
     _edition(event, EditionState.PROVED, "", uow)
+    body = event.body
+    if not uow.count(EditionFile, id=body["edition"]):
+        rests = (body[name] for name in ("version", "object", "sha256", "file_type"))
+        uow.add(EditionFile(body["edition"], event.case, *rests))
 
 
 def edition_blocked(event: Event, uow: UnitOfWork) -> None:

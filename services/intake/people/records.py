@@ -7,6 +7,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from services.intake.people.guest import Guest
+from services.intake.people.relatives import Advocate, EmailChoice
 from shared.ports.records import Record
 
 
@@ -214,5 +215,7 @@ RECORDS: tuple[Record, ...] = (
     Record(WorkAccount, "work_account", unique=(("person",),)),
     Record(ApiToken, "api_token", unique=(("digest",),), indexed=(("agency",),)),
     Record(Throttle, "throttle", indexed=(("touched_at",),)),
+    Record(Advocate, "advocate", unique=(("chosen",),), indexed=(("case",),)),
+    Record(EmailChoice, "email_choice"),
     Record(Guest, "guest", unique=(("digest",),), indexed=(("case",), ("request",))),
 )

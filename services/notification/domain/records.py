@@ -62,6 +62,15 @@ class Contact:
 
 
 @dataclass(frozen=True, slots=True)
+class EmailChoice:
+    """Whether a relative wants emails about a case; ``id`` is ``<case>/<person>``."""
+
+    id: str
+    wanted: bool
+    number: int
+
+
+@dataclass(frozen=True, slots=True)
 class CaseFact:
     """A case as heard of: its id and neutral reference."""
 
@@ -217,6 +226,7 @@ class ProvedDocument:
 
 RECORDS = (
     Record(Contact, "contact"),
+    Record(EmailChoice, "email_choice"),
     Record(CaseFact, "case_fact"),
     Record(
         Delivery,

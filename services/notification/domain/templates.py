@@ -260,6 +260,36 @@ _TEMPLATES: dict[str, Words] = {
         "Open the case, then its rapid review.",
         "/cases",
     ),
+    "family-invited": Words(
+        "There is a message for you",
+        "We would like to hear from you. Choose Your choices to find out more. You can say no.",
+    ),
+    "family-chose": Words(
+        "A relative has told you something",
+        "A relative has made a choice about taking part, or sent something for the review. Look "
+        "at The family takes part before you next contact them.",
+        "/cases",
+    ),
+    "draft-handed-in": Words(
+        "A draft report is handed in", "It now goes through redaction and approval.", "/cases"
+    ),
+    "fact-check-asked": Words(
+        "Please check the facts in a draft",
+        "A safeguarding partnership asks your agency to check the facts in a draft by $due_on. "
+        "Open its request to read the draft, then comment or confirm.",
+    ),
+    "fact-check-due": Words(
+        "Agencies' comments on a draft are due",
+        "Agencies were asked to check a draft by $due_on. See who has replied.",
+        "/cases",
+    ),
+    "draft-commented": Words(
+        "An agency has commented on a draft", "The comment waits for the reviewer's answer."
+    ),
+    "comment-answered": Words(
+        "Your comment on a draft is answered",
+        "Open the request and choose the draft report. The answer shows once it has been checked.",
+    ),
     "family-not-told": Words(
         "Can the family be told now?",
         "It is on record that a family is not to be told yet, and that this is to be looked at "

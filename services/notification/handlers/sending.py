@@ -24,6 +24,7 @@ from services.notification.domain.records import (
     DeliveryState,
 )
 from services.notification.domain.templates import render
+from services.notification.handlers.email_choices import is_unwanted
 from services.notification.handlers.telling import say_settled, tell_all
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.domain.policy import Role
@@ -274,6 +275,8 @@ def carry_email(
     ``contact-empty`` for a person without one.
     """
     with units() as uow:
+        if is_unwanted(delivery, uow):
+            raise Invalid(_NO_EMAIL, "This person gets no emails.")
         contact = uow.find(Contact, id=delivery.person)
     if not contact:
         raise Unavailable("contact-unknown", "No address is known for this person yet.")

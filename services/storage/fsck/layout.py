@@ -135,6 +135,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "panel.receipt-recorded": ("intake.work",),
     "person.access-changed": ("redaction.facts", "storage.facts", "notification.facts"),
     "person.contact-changed": ("notification.facts",),
+    "emails.chosen": ("notification.facts",),
     "reading.chosen": ("redaction.facts",),
     "register.changed": ("redaction.work",),
     "register.people-listed": ("intake.facts",),

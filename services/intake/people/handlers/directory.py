@@ -29,6 +29,7 @@ from services.intake.people.records import (
     Invitation,
     Person,
 )
+from services.intake.people.relatives import Advocate
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
@@ -562,6 +563,7 @@ def revoke(
     """Take a role away at the person's next request; a second time changes nothing.
 
     A guest's link ends with their role, and a manager's unused invitation with the last one.
+    A relative's advocate leaves with them.
     """
     membership = uow.get(CaseMembership, membership_id)
     if membership.revoked_at is not None:
@@ -570,6 +572,9 @@ def revoke(
     body = {"membership": membership.id, "person": membership.person}
     uow.emit("membership.revoked", case=membership.case, aggregate=membership.id, body=body)
     _log_membership("membership-revoked", membership, by, vault)
+    if membership.role == Role.FAMILY:
+        for advocate in uow.find(Advocate, case=membership.case, relative=membership.person):
+            revoke(advocate.membership, uow=uow, vault=vault, clock=clock, by=by)
     for guest in uow.find(Guest, id=membership.person):
         guests.shut_out(guest, by=by, uow=uow, vault=vault, clock=clock)
     if not uow.count(CaseMembership, person=membership.person, revoked_at=None):

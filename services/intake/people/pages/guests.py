@@ -16,6 +16,7 @@ from services.intake.people.pages.guest_entry import MINUTES
 from services.intake.people.pages.session import go
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, CaseMembership
+from services.intake.people.relatives import Advocate, EmailChoice
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.domain.one_time_codes import spaced
@@ -58,7 +59,8 @@ def shown(guests: Sequence[Guest], uow: UnitOfWork, desk: Desk) -> list[ShownGue
     def stands_for(person: PersonView) -> str:
         if person.agency:
             return uow.get(Agency, person.agency).name
-        return Audience.parse(uow.get(CaseMembership, by_id[person.id].membership).audience).label
+        label = Audience.parse(uow.get(CaseMembership, by_id[person.id].membership).audience).label
+        return f"{label} (their advocate)" if uow.count(Advocate, id=person.id) else label
 
     return [
         ShownGuest(by_id[one.id], one, stands_for(one), by_id[one.id].lives(now))
@@ -179,9 +181,11 @@ def _add_guest(pages: Blueprint, desk: Desk) -> None:
 def _one(guest_id: str, desk: Desk, **once: object) -> Response:
     with desk.uow_factory() as uow:
         [one] = shown([uow.get(Guest, guest_id)], uow, desk)
+        refused = uow.count(EmailChoice, id=f"{one.guest.case}/{guest_id}", wanted=False)
     page = render_template(
         "people/guest.html",
         one=one,
+        emails=bool(one.person.email) and not refused,
         mobile=guest_links.mobile_of(one.guest, desk.vault),
         texts=guest_codes.gets_texts(one.guest, desk),
         minutes=MINUTES,
