@@ -95,6 +95,8 @@ class Action(StrEnum):
     REFERRAL_MAKE = "referral.make"  # and see what became of the agency's own
     PANEL_ANSWER = "panel.answer"
     PANEL_ANSWER_SEE = "panel-answer.see"
+    REVIEW_TASKS_SEE = "review-tasks.see"  # the task list; each step has its own action
+    PAPER_ADD = "paper.add"  # a file for a record that one may write
     REVIEW_SEE = "review.see"  # the steps of a local or national review
     REVIEW_CONDUCT = "review.conduct"  # the reviewer's work: drafts, meetings, answers
     TAKE_PART = "take-part"  # a relative's own choices, advocate and contribution
@@ -102,6 +104,14 @@ class Action(StrEnum):
 
 
 _R, _S, _A = Role, Scope, Action
+_IN_A_REVIEW = frozenset(
+    {
+        (_R.MANAGER, _S.CASE),
+        (_R.SIGNATORY, _S.CASE),
+        (_R.REVIEWER, _S.CASE),
+        (_R.PANEL, _S.SUBMITTED),
+    }
+)
 
 TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.BOARD_SEE: frozenset({(_R.MANAGER, _S.ANY), (_R.AUDITOR, _S.ANY), (_R.SIGNATORY, _S.ANY)}),
@@ -144,6 +154,8 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
         {(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE), (_R.PANEL, _S.SUBMITTED)}
     ),
     _A.REVIEW_SEE: frozenset((role, _S.CASE) for role in (_R.MANAGER, _R.SIGNATORY, _R.REVIEWER)),
+    _A.REVIEW_TASKS_SEE: _IN_A_REVIEW,
+    _A.PAPER_ADD: _IN_A_REVIEW,
     _A.REVIEW_CONDUCT: frozenset({(_R.MANAGER, _S.CASE), (_R.REVIEWER, _S.CASE)}),
     _A.NATIONAL_OPEN: frozenset({(_R.PANEL, _S.ANY)}),
     _A.RETURN_READ: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),

@@ -31,6 +31,7 @@ from services.intake.review.domain.messages import Message
 from services.intake.review.domain.national import LinkedCase, PoolReviewer
 from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.review.domain.standing import DueChange, Standing
+from services.intake.review.domain.text_checks import TextCheck
 from shared.ports.records import Record
 
 RECORDS: tuple[Record, ...] = (
@@ -86,6 +87,7 @@ RECORDS: tuple[Record, ...] = (
     Record(TextMarks, "text_marks"),
     Record(Message, "message", indexed=(("case", "state"), ("person",))),
     Record(PanelCopy, "panel_copy"),
+    Record(TextCheck, "text_check", indexed=(("case",), ("record",))),
     Record(LinkedCase, "linked_case", unique=(("review", "case"),), indexed=(("case",),)),
     Record(PoolReviewer, "pool_reviewer"),
 )

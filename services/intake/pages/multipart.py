@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import logging
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import IO
@@ -40,8 +40,10 @@ class FilePart:
     chunks: Iterator[bytes]
 
 
-def file_parts(untrusted: IO[bytes], boundary: str) -> Iterator[FilePart]:
-    """The files of a multipart body in order; other fields are read over.
+def file_parts(
+    untrusted: IO[bytes], boundary: str, on_field: Callable[[str, str], None] | None = None
+) -> Iterator[FilePart]:
+    """The files of a multipart body in order; other fields go to ``on_field``, or are read over.
 
     A file's chunks must be read before the next part is asked for. Raises Invalid
     ``form-malformed`` for a body that is not a whole form of at most 50 parts, or whose connection
@@ -58,6 +60,8 @@ def file_parts(untrusted: IO[bytes], boundary: str) -> Iterator[FilePart]:
         chunks = (piece for _, piece in _until("part_end", events, limit))
         if file_name is not None:
             yield FilePart(name, file_name, chunks)
+        elif on_field:
+            on_field(name, b"".join(chunks).decode(errors="replace"))
         for _ in chunks:  # whatever the caller did not read
             pass
     if _next(events)[0] != "end":

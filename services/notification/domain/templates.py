@@ -342,6 +342,12 @@ _TEMPLATES: dict[str, Words] = {
         "Messages from readers.",
         "/cases",
     ),
+    "record-held-back": Words(
+        "An entry on a review is held back",
+        "An entry may identify somebody, so others cannot see it. Open the review to see which "
+        "words to change.",
+        "/reviews",
+    ),
     "message-answered": Words(
         "There is an answer for you",
         "Your message has an answer. You will find it under Messages.",

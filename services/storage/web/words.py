@@ -73,6 +73,8 @@ KINDS = {
     "edition-blocked": "Redacted copy stopped",
     "edition-withdrawn": "Redacted copy withdrawn",
     "record-added": "Record made on a case",
+    "record-checked": "Record checked for identifiers",
+    "record-words-passed": "Marked words of a record passed",
 }
 
 OBJECTS = {

@@ -1,0 +1,42 @@
+"""The check of a record's typed text for one audience."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from shared.contracts.marks import Mark
+
+
+@dataclass(frozen=True, slots=True)
+class TextCheck:
+    """Redaction reads the text, sealed as ``text_object`` (empty if nothing was typed).
+
+    ``marks`` is what it found under ``register_version``, ``passed`` those of them that a manager
+    let through.
+    """
+
+    id: str
+    case: str
+    record: str
+    audience: str
+    text_object: str
+    waiting: bool = False
+    marks: tuple[str, ...] = ()
+    passed: tuple[str, ...] = ()
+    register_version: int = 0
+    revision: int = 0
+
+    @property
+    def found(self) -> list[Mark]:
+        """What holds the record back."""
+        return sorted(Mark.parse(one) for one in self.marks if one not in self.passed)
+
+    @property
+    def clear(self) -> bool:
+        """Whether the audience may read the record."""
+        return not self.waiting and not self.found
+
+    @property
+    def passable(self) -> bool:
+        """Whether it is held back, and by nothing that is on the register."""
+        return not self.waiting and bool(self.found) and all(one.passable for one in self.found)
