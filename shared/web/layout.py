@@ -53,6 +53,7 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Deliveries", "/deliveries/", frozenset({_R.MANAGER, _R.ADMINISTRATOR})),
     Item("Dead letters", "/deliveries/dead-letters", frozenset({_R.ADMINISTRATOR})),
     Item("Packs", "/deliveries/packs", frozenset({_R.PANEL})),
+    Item("Rapid reviews", "/panel/cases", frozenset({_R.PANEL})),
     Item(
         "Messages", "/messages", frozenset({_R.FAMILY, _R.REVIEWER, _R.PANEL}), Action.OWN_BUNDLES
     ),

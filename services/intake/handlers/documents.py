@@ -10,10 +10,15 @@ from services.intake.domain.documents import (
     ReleaseNote,
     WithdrawReason,
 )
+from services.intake.domain.requests import AgencyRequest
+from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import Desk, Viewers, Viewing
 from services.intake.handlers.requests import settle_request
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.log_entries import log_made_again
+from services.intake.review.domain.cases import Case, CaseState
+from services.intake.review.handlers.breaches import wrong_child
+from services.intake.review.handlers.notices import send_notice
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import RELEASE_READ
@@ -25,6 +30,7 @@ def withdraw_document(
     """Quarantine a document at once; a second time changes nothing.
 
     Redaction stops, editions and releases made from it are recalled by the rooms that hold them.
+    One about the wrong child starts a breach clock, and the agency's officers are told.
     Raises Conflict ``document-replaced`` for a version that is no longer current.
     """
     document = uow.get(Document, document_id)
@@ -57,7 +63,18 @@ def withdraw_document(
         body={"document": document_id, "reason": reason.value, "person": by},
     )
     settle_request(document.request, uow=uow, desk=desk)
+    if reason is WithdrawReason.WRONG_CHILD:
+        _breach(document, by, uow, desk)
     return uow.get(Document, document_id)
+
+
+def _breach(document: Document, by: str, uow: UnitOfWork, desk: Desk) -> None:
+    if uow.get(Case, document.case).state is CaseState.DESTROYED:
+        return
+    wrong_child(document, by=by, uow=uow, desk=desk)
+    for request in uow.find(AgencyRequest, id=document.request):
+        officers = officers_for(request, uow, desk)
+        send_notice("wrong-child-withdrawn", document.case, document.id, uow, people=officers)
 
 
 def file_name(document: Document, desk: Desk) -> str:

@@ -20,6 +20,7 @@ from services.intake.pages.shown import clock_tag, drawn, file_size
 from services.intake.review.pages import (
     answers,
     board,
+    breaches,
     case,
     case_records,
     decision,
@@ -28,6 +29,7 @@ from services.intake.review.pages import (
     holidays,
     messages,
     notification_pack,
+    panel_cases,
     rapid_review,
     referrals,
     signatories,
@@ -37,6 +39,8 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    breaches,
+    panel_cases,
     help_page,
     officer_links,
     notification_pack,

@@ -60,8 +60,10 @@ _DEADLINES = {
     ),
     "c15": (
         "report a data breach to the ICO",
-        "The statutory 72 hours end during that day; the case page gives the time. Tell your data "
-        "protection officer now, then record the report or why none is needed.",
+        (
+            "The statutory 72 hours end during that day; the case page gives the time. Tell your "
+            "data protection officer now, then record the report or why none is needed."
+        ),
         "/cases",
     ),
     "c16": ("check the progress and quality of a review", _PRACTICE, "/cases"),
@@ -390,7 +392,7 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "document-withdrawn": Words(
         "A document was withdrawn",
-        "A document was withdrawn by the agency that sent it. It is closed to everybody now.",
+        "A document was withdrawn by its agency or by a manager. It is closed to everybody now.",
     ),
     "document-quarantined": Words(
         "A document needs your attention",
@@ -476,6 +478,33 @@ _TEMPLATES: dict[str, Words] = {
         "decision. If the review pack has not reached the Panel yet, it will not be sent. Write a "
         "new decision without that document; the partners must then sign it.",
         "/deliveries/",
+    ),
+    "panel-answer": Words(
+        "The Panel has answered",
+        "The Panel's answer to a rapid review is on record. Read it on the case.",
+        "/cases",
+    ),
+    "panel-suggests-review": Words(
+        "The Panel has answered: a further decision is needed",
+        "The Panel's answer to a rapid review is on record. The partners must consider it and "
+        "make a further decision.",
+        "/cases",
+    ),
+    "panel-query": Words(
+        "The Panel has a query",
+        "The Panel has a query about a rapid review. Read it on the case, and reply there.",
+        "/cases",
+    ),
+    "panel-reply": Words(
+        "The partnership has replied to your query",
+        "The reply is first checked for anything that identifies a person. You can then read it.",
+        "/panel/cases",
+    ),
+    "wrong-child-withdrawn": Words(
+        "A file from your agency was about the wrong child",
+        "A file that your agency sent was taken back, and nobody can open it now. This may be a "
+        "data breach: tell your data protection officer today. Then send the right file.",
+        "/requests",
     ),
     "clock-reminder-c8": Words(
         "No answer from the Panel is recorded yet",

@@ -1,0 +1,39 @@
+"""The cases whose pack the Panel has, for its secretariat: references, days and where each stands."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from services.intake.review.domain.case_records import CaseRecord
+from services.intake.review.domain.cases import Case, CaseState
+from services.intake.review.domain.facts import WITH_THE_PANEL, ClockFact
+from services.intake.review.domain.panel_answers import KINDS, Exchange
+from services.intake.review.handlers.progress import by
+from shared.domain.calendar import local_date
+from shared.ports.unit_of_work import UnitOfWork
+
+
+@dataclass(frozen=True, slots=True)
+class PanelCase:
+    """One case; ``sent_on`` is when its first pack went."""
+
+    id: str
+    reference: str
+    sent_on: date
+    exchange: Exchange
+
+
+def panel_cases(uow: UnitOfWork) -> list[PanelCase]:
+    """Those without an answer first, then the newest first."""
+    facts = uow.find(ClockFact, kind=WITH_THE_PANEL, order_by="happened_at", descending=True)
+    sent = {one.case: local_date(one.happened_at) for one in facts}
+    records = by(
+        "case", uow.find(CaseRecord, record_kind=KINDS, holds=True, order_by="recorded_at")
+    )
+    found = [
+        PanelCase(one.id, one.reference, sent[one.id], Exchange.of(records.get(one.id, [])))
+        for one in uow.find(Case, state=CaseState.OPEN, order_by="reference")
+        if one.id in sent
+    ]
+    return sorted(found, key=lambda one: (bool(one.exchange.answer), -one.sent_on.toordinal()))

@@ -1,0 +1,171 @@
+"""The Panel's answer to a rapid review, its queries, and the partnership's replies.
+
+The secretariat enters them, or the manager records them from the Panel's letter.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+from services.intake.review.domain import panel_answers
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.domain.facts import WITH_THE_PANEL, FactKind
+from services.intake.review.domain.next_step import Status
+from services.intake.review.domain.panel_answers import ANSWERS, LOCAL, Exchange
+from services.intake.review.handlers.case_records import Kind, Recording
+from services.intake.review.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.review.handlers.notices import send_notice
+from shared.domain.calendar import local_date, start_of_day
+from shared.domain.document_names import PANEL_LETTER
+from shared.domain.policy import Action, Role
+
+_DAY = Field("answered_on", "What is its date?", FieldType.DAY, "Enter the date")
+_LETTER = Field("letter", "The Panel's letter", FieldType.FILE, purpose=PANEL_LETTER)
+_NOON = timedelta(hours=12)
+
+
+def _manages(at: Recording) -> bool:
+    return at.by in at.desk.staff.managers(at.case, at.uow)
+
+
+def _with_letter(fields: tuple[Field, ...], at: Recording) -> tuple[Field, ...]:
+    """The manager has to show the letter; the secretariat speaks for itself."""
+    if _manages(at):
+        return (*fields[:-1], replace(_LETTER, missing="Choose the file of the Panel's letter"))
+    return fields[:-1] if Role.PANEL in at.subject.roles else fields
+
+
+def _not_sent(at: Recording) -> str:
+    if timeline(at.case, at.uow).first(WITH_THE_PANEL):
+        return ""
+    return "The pack has not been sent yet. If it went another way, record that first."
+
+
+def _after_the_pack(values: Values, at: Recording) -> None:
+    sent = timeline(at.case, at.uow).first(WITH_THE_PANEL)
+    if sent and date.fromisoformat(values[_DAY.name]) < local_date(sent.happened_at):
+        raise WrongFields({_DAY.name: "The date must not be before the pack was sent"})
+
+
+def _answered(record: CaseRecord, values: Values, at: Recording) -> None:
+    """Stop C8, and tell the managers and partners."""
+    day = date.fromisoformat(values[_DAY.name])
+    when = at.desk.clock.now() if day == at.desk.today() else start_of_day(day) + _NOON
+    fact = NewFact(FactKind.PANEL_ANSWERED, when, evidence=record.id)
+    record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+    partners = dict(at.desk.staff.signatories(at.case, at.uow))
+    people = {*at.desk.staff.managers(at.case, at.uow), *partners} - {at.by}
+    notice = "panel-suggests-review" if record.outcome == LOCAL else record.record_kind
+    send_notice(notice, at.case, record.id, at.uow, people=people)
+
+
+def _tell_who_asked(record: CaseRecord, _: Values, at: Recording) -> None:
+    asked = at.uow.get(CaseRecord, record.about).recorded_by
+    if asked not in at.desk.staff.managers(at.case, at.uow):
+        send_notice(record.record_kind, at.case, record.id, at.uow, people=[asked])
+
+
+def _queries(at: Recording) -> Status:
+    kinds = panel_answers.KINDS
+    found = Exchange.of(at.uow.find(CaseRecord, case=at.case, record_kind=kinds, holds=True))
+    if found.open_queries:
+        return Status.URGENT
+    return Status.DONE if found.queries else Status.OPTIONAL
+
+
+ANSWER = Kind(
+    panel_answers.ANSWER,
+    "The Panel's answer",
+    "What the Panel says to the rapid review. If it suggests a local review, the partners must "
+    "consider that and make a further decision (regulation 11(d)).",
+    (
+        Field(
+            "answer",
+            "What is the answer?",
+            FieldType.CHOICE,
+            "Choose the Panel's answer",
+            options=tuple(ANSWERS.items()),
+        ),
+        _DAY,
+        Field("words", "The Panel's reasons or comments", FieldType.TEXT, hint="Name nobody."),
+        _LETTER,
+    ),
+    writes=Action.PANEL_ANSWER,
+    reads=Action.PANEL_ANSWER_SEE,
+    many=True,
+    button="Record the answer",
+    done="The answer is on record. The partnership is told by email.",
+    again="Record a later answer",
+    outcome="answer",
+    asks=lambda at: _with_letter(ANSWER.fields, at),
+    barred=_not_sent,
+    check=_after_the_pack,
+    then=_answered,
+    checked_for=("PANEL",),
+    section="panel",
+    order=1,
+)
+
+QUERY = Kind(
+    panel_answers.QUERY,
+    "Queries from the Panel",
+    "What the Panel needs to know before it answers, and the partnership's replies.",
+    (
+        Field(
+            "words",
+            "What does the Panel ask?",
+            FieldType.TEXT,
+            "Enter what the Panel asks",
+            hint="Use labels such as Child A instead of names.",
+        ),
+        _DAY,
+        _LETTER,
+    ),
+    writes=Action.PANEL_ANSWER,
+    reads=Action.PANEL_ANSWER_SEE,
+    many=True,
+    button="Record the query",
+    done="The query is on record. The partnership is told by email.",
+    again="Record another query",
+    asks=lambda at: _with_letter(QUERY.fields, at),
+    barred=_not_sent,
+    check=_after_the_pack,
+    then=_answered,
+    checked_for=("PANEL",),
+    section="panel",
+    order=2,
+    status=_queries,
+)
+
+REPLY = Kind(
+    panel_answers.REPLY,
+    "Reply to a query from the Panel",
+    "The secretariat can read your reply here once it is found to identify nobody. If the query "
+    "came by letter, send your reply the same way as well.",
+    (
+        Field(
+            "words",
+            "What is your reply?",
+            FieldType.TEXT,
+            "Enter your reply",
+            hint="Use labels such as Child A instead of names.",
+        ),
+    ),
+    writes=Action.REVIEW_WRITE,
+    reads=Action.PANEL_ANSWER_SEE,
+    many=True,
+    button="Send the reply",
+    done="Your reply is on record.",
+    answers=QUERY.name,
+    then=_tell_who_asked,
+    checked_for=("PANEL",),
+)
+
+KINDS = (ANSWER, QUERY, REPLY)

@@ -1,0 +1,36 @@
+"""The data breaches of a case: each one's clock, who saw the document, and the form that stops it."""
+
+from __future__ import annotations
+
+from flask import Blueprint, render_template
+
+from services.intake.front import Front, actor
+from services.intake.review.handlers.board import ShownClock
+from services.intake.review.handlers.breaches import BREACH, OUTCOME, breaches
+from services.intake.review.handlers.case_records import Recording
+from shared.domain.policy import Action
+from shared.web.forms import Form
+from shared.web.guard import guarded
+
+
+def add(pages: Blueprint, front: Front) -> None:
+    """The page; its forms are those of the two kinds."""
+
+    @pages.get("/cases/<case>/breaches")
+    @guarded(Action.DECISION_SEE, target=front.of_case)
+    def case_breaches(case: str) -> str:
+        with front.units() as uow:
+            at = Recording(case, actor(), uow, front.desk)
+            found, asked = breaches(at), OUTCOME.fields_for(at)
+        waiting = [one.id for one in found if not one.outcome]
+        return render_template(
+            "review/breaches.html",
+            case=case,
+            breaches=[(one, ShownClock(one.clock)) for one in found],
+            breach=BREACH,
+            outcome=OUTCOME,
+            asked=asked,
+            waiting=waiting,
+            form=Form(typed={"breach": waiting[0]} if len(waiting) == 1 else {}),
+            back=f"/cases/{case}",
+        )
