@@ -169,6 +169,12 @@ class Settings:
     """Working days after which the Panel's answer is expected (C8)."""
     review_check_days: int = REVIEW_CHECK_DAYS
     """Working days between checks of a review's progress and quality (C16)."""
+    dfe_mailbox: str = ""
+    """Where the Department for Education takes notices; empty: a person sends them."""
+    ofsted_mailbox: str = ""
+    """The same for Ofsted."""
+    nspcc_mailbox: str = ""
+    """The same for the NSPCC's repository."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -386,6 +392,9 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "notify_template": _text(""),
     "notify_key_file": _file,
     "panel_mailbox": _text(""),
+    "dfe_mailbox": _text(""),
+    "ofsted_mailbox": _text(""),
+    "nspcc_mailbox": _text(""),
     "panel_certificate_file": _file,
     "panel_mail_megabytes": _bounded(_MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES),
     "rehearsal": _flag(default=False),

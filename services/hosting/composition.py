@@ -347,6 +347,7 @@ def build_notification(
         mail=compose.open_mail(ground.settings, ground.clock),
         site=ground.settings.base_url,
         panel=panel,
+        mailboxes=compose.open_mailboxes(ground.settings, ground.clock),
         signing_key=ground.identity.private[PACKS_KEY],
         web=ground.web(notification.MOUNT),
         verify=ground.identity.verify,

@@ -20,6 +20,7 @@ from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.review.handlers import answers, case_records, deadlines, marks
+from services.intake.review.handlers.dispatch import on_dispatch_changed
 from services.intake.review.handlers.panel import on_pack_sent
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
@@ -159,6 +160,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "decision.cleared": partial(projections.on_decision_cleared, desk=desk),
         "decision.blocked": partial(projections.on_decision_blocked, desk=desk),
         "decision.marked": marks.on_text_checked,
+        "dispatch.changed": partial(on_dispatch_changed, desk=desk),
         "panel.pack-sent": partial(on_pack_sent, desk=desk),
         "panel.receipt-recorded": partial(projections.on_panel_receipt, desk=desk),
     }

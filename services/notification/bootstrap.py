@@ -14,7 +14,15 @@ from services.notification.case_pack import PackDesk
 from services.notification.desk import Desk
 from services.notification.domain.records import RECORDS as OWN_RECORDS
 from services.notification.domain.records import DeliveryKind
-from services.notification.handlers import drafts, holding, mailing, packing, sending, telling
+from services.notification.handlers import (
+    drafts,
+    holding,
+    mailing,
+    notices,
+    packing,
+    sending,
+    telling,
+)
 from services.notification.handlers.email_choices import on_emails_chosen
 from services.notification.pack_pages import COLLECT
 from shared.contracts.envelope import Event
@@ -27,7 +35,7 @@ from shared.domain.errors import Invalid
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.mail import MailSender
-from shared.ports.panel import Mailbox, PanelGateway
+from shared.ports.panel import Mailbox, Mailboxes, PanelGateway
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
@@ -67,6 +75,7 @@ def build(
     signing_key: Ed25519PrivateKey,
     web: WebSettings,
     verify: Verify,
+    mailboxes: Mailboxes | None = None,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs packs and collection receipts."""
     desk = Desk(
@@ -93,7 +102,7 @@ def build(
         web=application,
         uow=units,
         consumers=consumers(vault, clock),
-        ticks=_ticks(desk, mail, site, panel, signing_key),
+        ticks=_ticks(desk, mail, site, panel, signing_key, mailboxes or Mailboxes()),
     )
 
 
@@ -101,7 +110,8 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
     """Event type to consumer."""
     told: Consumer = partial(telling.on_told_event, clock=clock)
     checked: Consumer = partial(holding.on_text_checked, vault=vault, clock=clock)
-    gone: Consumer = partial(holding.on_document_gone, vault=vault, clock=clock)
+    stale: Consumer = partial(notices.stop_stale, clock=clock)
+    gone = _both(partial(holding.on_document_gone, vault=vault, clock=clock), stale)
     joined: Consumer = partial(packing.on_membership_granted, clock=clock)
     return {
         **projection.consumers(),
@@ -117,7 +127,9 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         "pack.drafted": drafts.on_pack_drafted,
         "panel.pack-noted": mailing.on_pack_noted,
         "edition.proved": packing.on_edition_proved,
-        "edition.withdrawn": packing.on_edition_withdrawn,
+        "edition.withdrawn": _both(packing.on_edition_withdrawn, stale),
+        "dispatch.requested": partial(notices.on_dispatch_requested, clock=clock),
+        "dispatch.closed": notices.on_dispatch_closed,
         "document.proved": packing.on_document_proved,
         "case.opened": telling.on_case_opened,
     }
@@ -139,6 +151,7 @@ def _ticks(
     site: str,
     panel: Panel,
     signing_key: Ed25519PrivateKey,
+    mailboxes: Mailboxes,
 ) -> tuple[Tick, ...]:
     units, vault, clock, rehearsal = desk.units, desk.vault, desk.clock, desk.rehearsal
 
@@ -155,7 +168,9 @@ def _ticks(
         by_gateway=panel.gateway is not None,
         files_key=signing_key if panel.mailbox else None,
     )
+    notifier = notices.Notifier(units, vault, mail, mailboxes, site, clock, rehearsal)
     carriers: dict[DeliveryKind, sending.Carry] = {
+        DeliveryKind.NOTICE: partial(notices.carry_notice, notifier=notifier),
         DeliveryKind.EMAIL: partial(
             sending.carry_email, units=units, vault=vault, mail=mail, site=site, rehearsal=rehearsal
         ),

@@ -55,7 +55,9 @@ def signature_ids(pack: Pack, opened: OpenObject) -> list[str]:
 
 def edition_chunks(edition: PanelEdition, opened: OpenObject) -> Iterator[bytes]:
     """An edition's bytes; at their end Corrupt ``pack-content`` unless they are those proved."""
-    context = ObjectContext(edition.case, edition.document, edition.version, "edition", "PANEL")
+    context = ObjectContext(
+        edition.case, edition.document, edition.version, "edition", edition.audience
+    )
     digest = hashlib.sha256()
     for piece in opened(edition.object, context).chunks():
         digest.update(piece)

@@ -12,6 +12,7 @@ from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.handlers import facts, viewings
+from services.storage.handlers.family_holds import on_family_hold_changed
 from services.storage.handlers.packs import on_pack_readable
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
@@ -172,6 +173,7 @@ def consumers(log: Log, clock: Clock) -> dict[str, Consumer]:
         "edition.proved": facts.on_edition_proved,
         "edition.withdrawn": facts.on_edition_withdrawn,
         "pack.readable": on_pack_readable,
+        "family-hold.changed": on_family_hold_changed,
     }
     return {
         **projection.consumers(),

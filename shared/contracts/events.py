@@ -296,6 +296,17 @@ _event(
     acknowledged=_flag(),
     at=_instant(),
 )
+_event(
+    "dispatch.requested",
+    "intake",
+    ("notification.facts",),
+    dispatch=_id(),
+    to=_code(),
+    object=_id(),
+    editions=_ids(),
+)
+_event("dispatch.closed", "intake", ("notification.facts",), dispatch=_id(), reason=_code())
+_event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
 # --- redaction --------------------------------------------------------------------------------
 _event(
     "document.progress",
@@ -480,6 +491,16 @@ _event(
     attempts=_count(),
 )
 _event("pack.readable", "notification", ("storage.facts",), pack=_id(), documents=_ids())
+_event(
+    "dispatch.changed",
+    "notification",
+    ("intake.work",),
+    dispatch=_id(),
+    state=_code(),
+    reason=_maybe_id(),
+    hashes=_ids(),
+    at=_instant(),
+)
 _event("delivery.settled", "notification", ("intake.facts",), delivery=_id())
 _event(
     "panel.pack-sent",

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
 from typing import Protocol
 
+from shared.domain.bodies import Body
 from shared.ports.source import Source
 
 
@@ -20,6 +21,15 @@ class Mailbox:
     address: str
     most_bytes: int
     certificate: Callable[[], bytes] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Mailboxes:
+    """Where national bodies take notices. ``in_folder``: e-mail is only written to a folder."""
+
+    of: Mapping[Body, Mailbox] = field(default_factory=dict)
+    most_bytes: int = 20 * 10**6
+    in_folder: bool = False
 
 
 class PanelGateway(Protocol):

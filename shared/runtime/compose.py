@@ -37,6 +37,7 @@ from shared.adapters.role_s3 import RoleCredentials
 from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
+from shared.domain.bodies import Body
 from shared.domain.errors import Invalid
 from shared.durable import data_folder, keep_first
 from shared.observe.trace import hand_to
@@ -46,7 +47,7 @@ from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.mail import MailSender
-from shared.ports.panel import Mailbox
+from shared.ports.panel import Mailbox, Mailboxes
 from shared.ports.scanner import Scanner
 from shared.settings import Settings, read_secret
 
@@ -322,6 +323,24 @@ def open_mailbox(settings: Settings, clock: Clock) -> Mailbox:
     file = settings.panel_certificate_file
     certificate = (lambda: read_certificate(file, clock.now())) if file else None
     return Mailbox(settings.panel_mailbox, settings.panel_mail_megabytes * 10**6, certificate)
+
+
+def open_mailboxes(settings: Settings, clock: Clock) -> Mailboxes:
+    """The mailboxes of the national bodies that have one; raises Invalid ``setting-invalid``."""
+    most = settings.panel_mail_megabytes * 10**6
+    found = {Body.PANEL: open_mailbox(settings, clock)} if settings.panel_mailbox else {}
+    for body, address in (
+        (Body.DFE, settings.dfe_mailbox),
+        (Body.OFSTED, settings.ofsted_mailbox),
+        (Body.NSPCC, settings.nspcc_mailbox),
+    ):
+        if not address:
+            continue
+        if not is_address(address):
+            name = f"LOCKGATE_{body.name}_MAILBOX"
+            raise Invalid("setting-invalid", f"{name} must be one email address.")
+        found[body] = Mailbox(address, most)
+    return Mailboxes(found, most, in_folder=_mail_stays(settings))
 
 
 def is_rehearsal(settings: Settings) -> bool:

@@ -26,6 +26,7 @@ from services.intake.review.domain.decisions import (
     DecisionVersion,
     Signature,
 )
+from services.intake.review.domain.dispatch import Dispatch
 from services.intake.review.domain.drafts import Draft, SentDraft
 from services.intake.review.domain.messages import Message
 from services.intake.review.domain.national import LinkedCase, PoolReviewer
@@ -87,6 +88,7 @@ RECORDS: tuple[Record, ...] = (
     Record(TextMarks, "text_marks"),
     Record(Message, "message", indexed=(("case", "state"), ("person",))),
     Record(PanelCopy, "panel_copy"),
+    Record(Dispatch, "dispatch", indexed=(("case",), ("about",))),
     Record(TextCheck, "text_check", indexed=(("case",), ("record",))),
     Record(LinkedCase, "linked_case", unique=(("review", "case"),), indexed=(("case",),)),
     Record(PoolReviewer, "pool_reviewer"),

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
+from shared.domain.bodies import Body
 from shared.ports.records import Record
 
 
@@ -16,6 +17,7 @@ class DeliveryKind(StrEnum):
     EMAIL = "email"
     PACK_ASSEMBLY = "pack-assembly"
     PANEL_PACK = "panel-pack"
+    NOTICE = "notice"
 
 
 class DeliveryState(StrEnum):
@@ -111,8 +113,9 @@ class Delivery:
 
     @property
     def needs_a_person(self) -> bool:
-        """Whether it is parked, or a pack that keeps failing while a statutory clock runs."""
-        failing = self.kind is DeliveryKind.PANEL_PACK and self.attempts >= ALERT_AFTER
+        """Whether it is parked, or a pack or notice that keeps failing while a clock runs."""
+        awaited = self.kind in {DeliveryKind.PANEL_PACK, DeliveryKind.NOTICE}
+        failing = awaited and self.attempts >= ALERT_AFTER
         return self.state is DeliveryState.PARKED or (
             failing and self.state is DeliveryState.WAITING
         )
@@ -209,6 +212,38 @@ class PanelEdition:
     file_type: str
     withdrawn: bool = False
 
+    @property
+    def audience(self) -> str:
+        """Whom it was made for."""
+        return "PANEL"
+
+
+@dataclass(frozen=True, slots=True)
+class PublicEdition(PanelEdition):
+    """A proved edition made for the public, which a notice may carry."""
+
+    @property
+    def audience(self) -> str:
+        """Whom it was made for."""
+        return "PUBLIC"
+
+
+KEPT_EDITIONS: dict[str, type[PanelEdition]] = {"PANEL": PanelEdition, "PUBLIC": PublicEdition}
+"""By audience, the only editions that ever leave by e-mail."""
+
+
+@dataclass(frozen=True, slots=True)
+class Notice:
+    """A notice to a national body; its delivery has the same id. ``object`` holds its words."""
+
+    id: str
+    case: str
+    to: Body
+    object: str
+    editions: tuple[str, ...]
+    sent: bool = False
+    rehearsed: bool = False
+
 
 @dataclass(frozen=True, slots=True)
 class ProvedDocument:
@@ -234,6 +269,8 @@ RECORDS = (
         indexed=(("state", "next_attempt_at"), ("state", "reason", "id"), ("case",), ("subject",)),
     ),
     Record(Pack, "pack", indexed=(("state",), ("case",))),
+    Record(Notice, "notice"),
+    Record(PublicEdition, "public_edition"),
     Record(Draft, "pack_draft"),
     Record(PackLink, "pack_link", indexed=(("digest",),)),
     Record(Obstacle, "obstacle", indexed=(("case",),)),

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import date
 from string import Template
 
+from shared.domain.bodies import NOTICE_REASONS
 from shared.domain.errors import Invalid
 
 
@@ -570,6 +571,25 @@ _TEMPLATES: dict[str, Words] = {
         "pack on the case, download it, send it another way and record that you did.",
         "/deliveries/",
     ),
+    "notice-stuck": Words(
+        "A notice has not been sent",
+        "Lockgate could not send a notice to a national body. Open the case, then Correspondence. "
+        "Send the notice another way and record that you did.",
+        "/cases",
+    ),
+    "notice-stopped": Words(
+        "A notice will not be sent",
+        "A document was corrected or taken back before it went to a national body. Nothing was "
+        "sent in its place. Open the case, then Correspondence.",
+        "/cases",
+    ),
+    "delay-notice-due": Words(
+        "Is another delay notice due?",
+        "Three months have passed since a delay notice on one of your cases. If the review is "
+        "still delayed, tell the Panel and the Secretary of State again. The three months are "
+        "the partnership's usual practice.",
+        "/cases",
+    ),
     "delivery-parked": Words(
         "Something could not be delivered",
         "A delivery failed several times and needs a person. Nothing was lost.",
@@ -614,6 +634,10 @@ def _in_words(value: str) -> str:
 
 _OTHER = {
     "panel-pack": "Review pack for the Panel",
+    "notice-to-panel": "Notice to the Panel",
+    "notice-to-dfe": "Notice to the Department for Education",
+    "notice-to-ofsted": "Notice to Ofsted",
+    "notice-to-nspcc": "Notice to the NSPCC",
     "pack-assembly": "Putting together the review pack",
 }
 
@@ -641,6 +665,7 @@ _REASONS = {
     "smime-certificate": "The certificate that the pack is encrypted to has expired or cannot be "
     "used. Tell an administrator.",
     "panel-address": "The mail server refuses the Panel's address. Tell an administrator.",
+    **NOTICE_REASONS,
     "sent-another-way": "The manager recorded that it went another way.",
     "text-not-typesettable": "Its text could not be typeset. Tell an administrator.",
     "out-of-date": "What it says was no longer true when it could have gone.",

@@ -78,15 +78,25 @@ def carry_by_mail(delivery: Delivery, *, mailer: Mailer) -> None:
     retry_transaction(lambda: _record_sent(pack, way, sent_at, mailer))
 
 
+def fits(size: int, most_bytes: int, *, encrypted: bool) -> bool:
+    """Whether an e-mail with attachments of this size is small enough once it is encoded."""
+    return (size + _WORDS) * _BASE64 ** (2 if encrypted else 1) <= most_bytes
+
+
+def refused_as_too_large(error: LockgateError) -> bool:
+    """Whether the mail server refused a message for its size."""
+    return bool(set(str(error.facts.get("smtp_status", "")).split()) & set(_TOO_LARGE))
+
+
 def _send(pack: Pack, mailer: Mailer) -> Way:
     mail = _opening(pack, mailer)
-    if (pack.size + _WORDS) * _BASE64 ** (2 if mail.encrypt_to else 1) <= mailer.mailbox.most_bytes:
+    if fits(pack.size, mailer.mailbox.most_bytes, encrypted=bool(mail.encrypt_to)):
         files = _attachments(pack, mailer.vault)
         body = mail.body + panel_mail.attached([one.name for one in files])
         try:
             mailer.mail.send(replace(mail, body=body, attachments=files))
         except LockgateError as error:
-            if not set(str(error.facts.get("smtp_status", "")).split()) & set(_TOO_LARGE):
+            if not refused_as_too_large(error):
                 raise
         else:
             return Way.MAILBOX

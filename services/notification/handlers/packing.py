@@ -19,6 +19,7 @@ from services.notification.domain.packs import (
     unsealed,
 )
 from services.notification.domain.records import (
+    KEPT_EDITIONS,
     CaseFact,
     Delivery,
     DeliveryKind,
@@ -85,12 +86,13 @@ def on_decision_completed(event: Event, uow: UnitOfWork, *, vault: Vault, clock:
 
 
 def on_edition_proved(event: Event, uow: UnitOfWork) -> None:
-    """Remember editions made for the Panel."""
+    """Remember editions made for the Panel or the public."""
     body = event.body
-    if body["audience"] != PANEL or uow.find(PanelEdition, id=body["edition"]):
+    kept = KEPT_EDITIONS.get(body["audience"])
+    if kept is None or uow.find(kept, id=body["edition"]):
         return
     uow.add(
-        PanelEdition(
+        kept(
             id=body["edition"],
             case=event.case,
             document=body["document"],
@@ -106,9 +108,9 @@ def on_edition_proved(event: Event, uow: UnitOfWork) -> None:
 def on_edition_withdrawn(event: Event, uow: UnitOfWork) -> None:
     """A withdrawn edition goes into no pack, even when its proof is heard of afterwards."""
     body = event.body
-    if body["audience"] != PANEL:
+    if body["audience"] not in KEPT_EDITIONS:
         return
-    known = uow.find(PanelEdition, id=body["edition"])
+    known = uow.find(KEPT_EDITIONS[body["audience"]], id=body["edition"])
     for edition in known:
         uow.save(replace(edition, withdrawn=True))
     if not known:
@@ -117,7 +119,7 @@ def on_edition_withdrawn(event: Event, uow: UnitOfWork) -> None:
 
 def _withdrawn_before(event: Event) -> PanelEdition:
     body = event.body
-    return PanelEdition(
+    return KEPT_EDITIONS[body["audience"]](
         id=body["edition"],
         case=event.case,
         document=body["document"],

@@ -17,11 +17,13 @@ from functools import partial
 from services.notification.domain.backoff import is_due, next_attempt
 from services.notification.domain.panel_mail import REHEARSAL
 from services.notification.domain.records import (
+    KEPT_EDITIONS,
     UNLOGGED,
     Contact,
     Delivery,
     DeliveryKind,
     DeliveryState,
+    Notice,
 )
 from services.notification.domain.templates import render
 from services.notification.handlers.email_choices import is_unwanted
@@ -46,6 +48,7 @@ LONGEST_RUN = timedelta(minutes=1)
 """After this a run begins no further delivery: a pack must not wait behind a slow relay's mail."""
 _PERMANENT_FAMILIES = frozenset({"invalid", "refused", "corrupt"})
 _PARKED, _DELAYED = "delivery-parked", "pack-delayed"
+_STUCK = "notice-stuck"
 _NO_EMAIL = "guest-without-email"
 _OF_THE_WAY = ("mail-", "panel-")
 """Reasons that lie with the next hop: each such attempt on a pack is evidence for its clock."""
@@ -157,11 +160,29 @@ def _arrived(delivery: Delivery, post: Post) -> Delivery:
 def call_off(delivery: Delivery, uow: UnitOfWork) -> None:
     """Nobody need look at a delivery any more, nor hear only now that its pack has not left."""
     say_settled(delivery, uow)
-    if delivery.kind is DeliveryKind.PANEL_PACK:
-        unsent = (DeliveryState.WAITING, DeliveryState.PARKED)
-        for alert in uow.find(Delivery, subject=delivery.id, template=_DELAYED, state=unsent):
+    if delivery.kind in {DeliveryKind.PANEL_PACK, DeliveryKind.NOTICE}:
+        unsent, alerts = (DeliveryState.WAITING, DeliveryState.PARKED), (_DELAYED, _STUCK)
+        for alert in uow.find(Delivery, subject=delivery.id, template=alerts, state=unsent):
             say_settled(alert, uow)
             uow.save(replace(alert, state=DeliveryState.STOPPED, reason="out-of-date"))
+
+
+def report_notice(
+    delivery: Delivery, state: str, uow: UnitOfWork, clock: Clock, *, reason: str = ""
+) -> None:
+    """Tell intake where a notice stands, and the hashes of its editions."""
+    editions = uow.get(Notice, delivery.id).editions
+    hashes = {
+        one.id: one.sha256 for kept in KEPT_EDITIONS.values() for one in uow.find(kept, id=editions)
+    }
+    body = {
+        "dispatch": delivery.id,
+        "state": state,
+        "reason": reason,
+        "hashes": [hashes[key] for key in editions if hashes.get(key)],
+        "at": clock.now().isoformat(),
+    }
+    uow.emit("dispatch.changed", case=delivery.case, aggregate=f"{delivery.id}.way", body=body)
 
 
 def _log_arrivals(post: Post) -> None:
@@ -232,11 +253,15 @@ def _announce(delivery: Delivery, uow: UnitOfWork, post: Post) -> None:
     )
     if delivery.template == _PARKED:
         return  # a notice that cannot be delivered leads to no further notice
+    template = _PARKED if parked else _DELAYED
+    if delivery.kind is DeliveryKind.NOTICE:
+        report_notice(delivery, "stuck", uow, post.clock, reason=reason)
+        template = _STUCK
     tell_all(
         uow,
         (Role.MANAGER,),
         cause=entry,
-        template=_PARKED if parked else _DELAYED,
+        template=template,
         case=delivery.case,
         subject=delivery.id,
         clock=post.clock,
@@ -255,6 +280,8 @@ def retry(delivery: str, *, uow: UnitOfWork, clock: Clock) -> None:
     if found.state is DeliveryState.WAITING and found.next_attempt_at <= now + CLAIM:
         return
     say_settled(found, uow)
+    if found.kind is DeliveryKind.NOTICE:
+        report_notice(found, "waiting", uow, clock)
     uow.save(
         replace(found, state=DeliveryState.WAITING, attempts=0, next_attempt_at=now, reason="")
     )

@@ -82,7 +82,17 @@ class PackFact:
     sequence: int
 
 
+@dataclass(frozen=True, slots=True)
+class FamilyHold:
+    """Whether parallel proceedings keep anything new from the relatives of the case ``id``."""
+
+    id: str
+    held: bool
+    sequence: int
+
+
 RECORDS: tuple[Record, ...] = (
+    Record(FamilyHold, "family_hold"),
     Record(SearchIndex, "search_index", indexed=(("state",),)),
     Record(IndexSegment, "index_segment", indexed=(("edition",),)),
     Record(ReaderNote, "reader_note", indexed=(("release",),)),

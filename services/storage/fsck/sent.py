@@ -83,6 +83,7 @@ def check_deliveries(books: Books) -> None:
         mails = {row["id"]: row for row in deliveries if row["kind"] == "email"}
         # The id of a message to the Panel's mailbox is the pack's, a dot and more.
         mailed = {row["id"] for row in books.tables[layout.PACK]}
+        mailed |= {row["id"] for row in deliveries if row["kind"] == "notice"}
         arrived = Counter(books.receivers.mail)
         for name in [one for one in arrived if one.partition(".")[0] in mailed]:
             if arrived.pop(name) > 1:

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from services.storage.domain.reader_records import PackFact
+from services.storage.domain.reader_records import FamilyHold, PackFact
 from services.storage.domain.records import (
     CaseKey,
     DocumentFact,
@@ -64,8 +64,24 @@ def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock) -> None:
             recall_one(release, MEMBERSHIP_REVOKED, STORAGE, uow, log)
     wanted = {one: _wanted(case, one, uow) for one in {audience for _, audience in recipients}}
     for person, audience in sorted(recipients):
-        _settle_one(case, person, audience, releases.get((person, audience)), wanted[audience],
-                    uow, log, clock)  # fmt: skip
+        own = releases.get((person, audience))
+        allowed = _unless_held(case, audience, own, wanted[audience], uow)
+        _settle_one(case, person, audience, own, allowed, uow, log, clock)
+
+
+def is_family(audience: str) -> bool:
+    """Whether an audience is one relative."""
+    return audience.partition(":")[0] == AudienceKind.FAMILY
+
+
+def _unless_held(
+    case: str, audience: str, release: Release | None, wanted: list[EditionFact], uow: UnitOfWork
+) -> list[EditionFact]:
+    """While the family's reading is held, a relative keeps what they had and gets nothing new."""
+    if not is_family(audience) or not uow.count(FamilyHold, id=case, held=True):
+        return wanted
+    had = {item.edition for item in uow.find(ReleaseItem, release=release.id)} if release else set()
+    return [one for one in wanted if one.id in had]
 
 
 def _wanted(case: str, audience: str, uow: UnitOfWork) -> list[EditionFact]:
@@ -122,10 +138,10 @@ def _open(
     facts = {"expires_at": release.expires_at.isoformat()}
     log_release(release, "release.opened", actor, facts, uow, log)
     _set_items(release, wanted, uow, log, clock.now())
-    _say_open(release, len(wanted), uow)
+    say_open(release, len(wanted), uow)
 
 
-def _say_open(release: Release, items: int, uow: UnitOfWork) -> None:
+def say_open(release: Release, items: int, uow: UnitOfWork) -> None:
     if release.audience in BY_OFFICE.values():
         return
     uow.emit(
@@ -229,7 +245,7 @@ def change_expiry(
     log_release(release, "release.expiry-changed", actor, facts, uow, log)
     if not is_readable(release, now):
         items = uow.count(ReleaseItem, release=release.id, state=ItemState.ACTIVE)
-        _say_open(changed, items, uow)
+        say_open(changed, items, uow)
 
 
 def reopen(
@@ -248,7 +264,8 @@ def reopen(
         raise Conflict("release-not-recalled", "Only a recalled release is opened again.")
     if not _is_recipient(release, uow):
         raise Conflict("recipient-gone", "The recipient no longer has this place in the case.")
-    wanted = _wanted(release.case, release.audience, uow)
+    case, audience = release.case, release.audience
+    wanted = _unless_held(case, audience, release, _wanted(case, audience, uow), uow)
     _open(_again(release, expires_at, uow), wanted, actor, uow, log, clock)
 
 

@@ -31,6 +31,7 @@ KINDS = frozenset(
         "register",
         "decision",
         "answer",
+        "notice",
         "pack",
         "receipt",
     }

@@ -1,0 +1,44 @@
+"""The national bodies that a partnership sends notices to."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+
+class Body(StrEnum):
+    """One body with a mailbox. The Department for Education stands for the Secretary of State."""
+
+    PANEL = "panel"
+    DFE = "dfe"
+    OFSTED = "ofsted"
+    NSPCC = "nspcc"
+
+    @property
+    def called(self) -> str:
+        """Its name on pages."""
+        return _NAMES[self]
+
+    @property
+    def audiences(self) -> tuple[str, ...]:
+        """Whose editions it may be sent: the NSPCC's repository is open to everybody."""
+        return ("PUBLIC",) if self is Body.NSPCC else ("PUBLIC", "PANEL")
+
+
+_NAMES = {
+    Body.PANEL: "The Panel",
+    Body.DFE: "Department for Education",
+    Body.OFSTED: "Ofsted",
+    Body.NSPCC: "NSPCC",
+}
+
+NOTICE_REASONS = {
+    "notice-no-address": "Lockgate has no email address for this body.",
+    "notice-address": "The mail server refuses this body's address. Tell an administrator.",
+    "notice-too-large": "The files are too large for an email.",
+    "edition-gone": "One of its documents was corrected or taken back before it went.",
+    "edition-not-yet": "One of its documents is still being checked.",
+}
+"""Why a notice has not gone, by code."""
+
+SITE = "<site>"
+"""In a notice, this stands for the address of the installation until it is sent or shown."""
