@@ -268,9 +268,9 @@ def _tell_the_family(days: Days) -> None:
 
 
 def _close(days: Days) -> None:
-    """Nothing is left but to close the case."""
+    """The case can be closed while the Panel's answer is awaited."""
     manager = days.people("manager")
-    do_next(manager, "Close the case")
+    do_task(manager, "Close the case")
     start_steps.close(manager)
     next_is(manager, "Nothing: ")
 

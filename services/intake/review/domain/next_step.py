@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Protocol
 
 from services.intake.domain.documents import WorkStage
-from services.intake.review.domain.clocks import ClockCode, ClockState, ClockView
+from services.intake.review.domain.clocks import ClockCode, ClockState, ClockView, headline
 from services.intake.review.domain.decisions import DecisionState
+from services.intake.review.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from shared.domain.calendar import in_words
 
 
@@ -61,6 +62,9 @@ class CaseNow:
     unapproved: int = 0
     messages: int = 0
     unanswered: int = 0
+    panel: Exchange = field(default_factory=Exchange)
+    decided_since: bool = False
+    """Whether the partners have signed a decision since the Panel's last answer."""
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -119,9 +123,10 @@ def next_step(now: CaseNow) -> Step:
 
 def tasks(now: CaseNow) -> tuple[Task, ...]:
     """Every task that applies to the case."""
-    found = list(_start(now))
-    if not now.clock(ClockCode.C3).applies:
-        found += [*_gathering(now), *_review(now), *_afterwards(now)]
+    national = now.clock(ClockCode.C10).national
+    found = [] if national else list(_start(now))
+    if not national and not now.clock(ClockCode.C3).applies:
+        found += [*_gathering(now), *_review(now), *_afterwards(now), *_panel(now)]
     if now.clock(ClockCode.C10).state is not ClockState.NOT_STARTED:
         found.append(_local_review(now.clock(ClockCode.C10)))
     if now.over:
@@ -129,7 +134,39 @@ def tasks(now: CaseNow) -> tuple[Task, ...]:
     if now.messages:  # a reader is owed an answer also when the case is over
         words = f"Answer {_count(now.unanswered, 'message')} from readers"
         found.append(Task("messages", Status.URGENT if now.unanswered else Status.DONE, words))
+    found = [*_breaches(now), *found]
     return (*found, _closing(now, found))
+
+
+def _breaches(now: CaseNow) -> Iterator[Task]:
+    """Their hours run also when the case is over, and come before everything else."""
+    clocks = [one for one in now.clocks if one.code is ClockCode.C15]
+    if first := next((one for one in clocks if one.is_open), None):
+        words = f"Report the data breach to the ICO, or record why not. {headline(first)}"
+        yield Task("breaches", Status.URGENT, words)
+    elif clocks:
+        yield Task("breaches", Status.DONE)
+
+
+def _panel(now: CaseNow) -> Iterator[Task]:
+    """The Panel's answer, which a review that is commissioned does not wait for."""
+    clock, panel = now.clock(ClockCode.C8), now.panel
+    if clock.state is ClockState.NOT_STARTED:
+        return
+    commissioned = now.clock(ClockCode.C10).state is not ClockState.NOT_STARTED
+    if panel.queries:
+        words = "Reply to what the Panel asks"
+        yield Task("panel-query", Status.URGENT if panel.open_queries else Status.DONE, words)
+    yield _first(
+        "panel-answer",
+        Place.DECISION,
+        (panel.answer, Status.DONE, ""),
+        (commissioned or clock.needless, Status.OPTIONAL, ""),
+        (clock.state, Status.WAITING, "Waiting for the Panel's answer"),
+    )
+    if panel.answer == LOCAL and (now.decided_since or not commissioned):
+        words = f"{ANSWERS[LOCAL]}: write and sign a further decision under regulation 11(d)"
+        yield replace(_task("further", words, done=now.decided_since), place=Place.DECISION)
 
 
 def _is_due(task: Task) -> bool:

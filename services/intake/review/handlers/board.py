@@ -49,6 +49,7 @@ from services.intake.review.domain.decisions import (
 )
 from services.intake.review.domain.messages import UNANSWERED, MessageState
 from services.intake.review.domain.next_step import CaseNow, Step, next_step
+from services.intake.review.domain.panel_answers import Exchange
 from services.intake.review.handlers.annexes import waiting_for_people
 from services.intake.review.handlers.deadlines import implied_facts, reckoned, return_clock
 from services.intake.review.handlers.progress import Progress, by
@@ -311,7 +312,11 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     )
     late = () if gone or over else tuple(_late(asked, gathered))
     decision, seats = next(iter(decisions), None), gathered.seats[case.id]
+    panel = Exchange.of(gathered.progress.records.get(case.id, []))
+    signed = [one.completed_at for one in decisions if one.completed_at]
     now = CaseNow(
+        panel=panel,
+        decided_since=bool(signed and panel.answered_at and max(signed) > panel.answered_at),
         clocks=clocks,
         requests=len(asked),
         waiting=sum(one.state is RequestState.OPEN for one in asked),

@@ -1,6 +1,6 @@
 """Personal data breaches on a case: each has 72 hours (C15) until its outcome is recorded.
 
-A breach goes by the id of its first record, so that a correction moves its clock and starts no other.
+A breach goes by the id of its first record, so a correction moves its clock and starts no other.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from services.intake.review.handlers.case_records import (
     values_of,
 )
 from services.intake.review.handlers.deadlines import NewFact, record_fact, timeline
-from shared.domain.calendar import LONDON, in_words, local_date
+from shared.domain.calendar import LONDON, in_words
 from shared.domain.policy import Action
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -50,6 +50,12 @@ class Breach:
     def found_at(self) -> datetime:
         """When it was discovered."""
         return datetime.fromisoformat(self.found["found_at"])
+
+    @property
+    def called(self) -> str:
+        """What tells it from the others."""
+        at = self.found_at.astimezone(LONDON)
+        return f"Breach {self.number}, discovered on {in_words(at.date())} at {at:%H:%M}"
 
 
 def breaches(at: Recording) -> list[Breach]:
@@ -103,8 +109,7 @@ def _asks(at: Recording) -> tuple[Field, ...]:
     options = tuple(
         (
             one.id,
-            f"Breach {one.number}, discovered on {in_words(local_date(one.found_at))} "
-            f"at {one.found_at.astimezone(LONDON):%H:%M}",
+            one.called,
             *(["It has an outcome, which this replaces"] if one.outcome else []),
         )
         for one in breaches(at)

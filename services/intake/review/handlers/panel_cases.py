@@ -1,4 +1,4 @@
-"""The cases whose pack the Panel has, for its secretariat: references, days and where each stands."""
+"""The cases whose pack the Panel has, for its secretariat: references and where each stands."""
 
 from __future__ import annotations
 

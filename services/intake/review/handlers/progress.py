@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 from services.intake.domain.documents import DocumentProgress, OwnDocument, WorkStage
 from services.intake.domain.register_people import RegisterNote
 from services.intake.people.records import CaseMembership
+from services.intake.review.domain import panel_answers
 from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Threshold
 from services.intake.review.domain.decisions import Appointment, CaseSeat
@@ -23,7 +24,7 @@ _T = TypeVar("_T")
 _NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
 _TEAM = frozenset({Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value})
 _NAMED = (Role.SIGNATORY.value, Role.FAMILY.value)
-_READ = ("question", "family-not-told")
+_READ = ("question", "family-not-told", *panel_answers.KINDS)
 AGENCY, MANAGER = "agency", "manager"
 
 

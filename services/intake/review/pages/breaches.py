@@ -1,4 +1,4 @@
-"""The data breaches of a case: each one's clock, who saw the document, and the form that stops it."""
+"""The data breaches of a case: their clocks, who saw the document, and the form that stops one."""
 
 from __future__ import annotations
 

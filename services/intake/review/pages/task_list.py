@@ -22,6 +22,7 @@ class Entry:
 
 _SEE = Action.DECISION_SEE
 SECTIONS: dict[str, dict[str, Entry]] = {
+    "Data protection": {"breaches": Entry("Data breaches", "/cases/{}/breaches", _SEE)},
     "Notify": {
         "aware": Entry("Record when the local authority became aware", "/cases/{}/facts/aware"),
         "threshold": Entry("Threshold decision", "/cases/{}/threshold", _SEE),
@@ -46,6 +47,9 @@ SECTIONS: dict[str, dict[str, Entry]] = {
     "Send and finish": {
         "pack": Entry("The pack for the Panel", "/deliveries/cases/{}/pack", _SEE),
         "family": Entry("Tell the family why", "/cases/{}/family"),
+        "panel-query": Entry("Queries from the Panel", "/cases/{}/panel-query", _SEE),
+        "panel-answer": Entry("The Panel's answer", "/cases/{}/panel-answer", _SEE),
+        "further": Entry("Make a further decision", "/cases/{}/decision", _SEE),
         "messages": Entry("Messages from readers", "/cases/{}/questions"),
         "publish": Entry("Record publication", "/cases/{}/facts/lcspr-published"),
         "close": Entry("Close the case", "/cases/{}/closing"),
