@@ -33,6 +33,7 @@ from services.intake.review.domain.national import LinkedCase, PoolReviewer
 from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.review.domain.standing import DueChange, Standing
 from services.intake.review.domain.text_checks import TextCheck
+from services.intake.review.domain.timings import Timing
 from shared.ports.records import Record
 
 RECORDS: tuple[Record, ...] = (
@@ -47,6 +48,7 @@ RECORDS: tuple[Record, ...] = (
     Record(ProclaimedHoliday, "proclaimed_holiday", unique=(("on",),)),
     Record(ClockFact, "clock_fact", indexed=(("case",),)),
     Record(Standing, "standing", indexed=(("case",),)),
+    Record(Timing, "timing", indexed=(("case",),)),
     Record(DueChange, "due_change", indexed=(("case",), ("clock",))),
     Record(AgencyRequest, "request", indexed=(("case",), ("agency",))),
     Record(RequestDetails, "request_details", indexed=(("case",),)),

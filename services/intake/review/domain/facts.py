@@ -55,6 +55,43 @@ class FactKind(StrEnum):
     BREACH_NOT_REPORTABLE = "breach-not-reportable"
 
 
+FACTS = {
+    FactKind.AWARE: "Became aware",
+    FactKind.SIN_SENT: "Notification sent",
+    FactKind.SIN_WITHDRAWN: "Notification withdrawn",
+    FactKind.PANEL_RECEIVED: "Pack acknowledged",
+    FactKind.REVIEW_LATE_REASON: "Reason for a late rapid review",
+    FactKind.LCSPR_DECIDED: "Local review commissioned",
+    FactKind.LCSPR_PUBLISHED: "Local review published",
+    FactKind.DELAY_NOTICE: "Delay notice",
+    FactKind.THRESHOLD_MET: "Threshold met",
+    FactKind.THRESHOLD_NOT_MET: "Threshold not met",
+    FactKind.SERIOUS_INCIDENT: "To be notified as a serious incident",
+    FactKind.DEATH_WITHOUT_REVIEW: "To be notified as a death, with no rapid review",
+    FactKind.PARTNERS_TOLD: "Safeguarding partners told",
+    FactKind.PANEL_SENT: "Pack sent",
+    FactKind.LCSPR_DROPPED: "Local review no longer commissioned",
+    FactKind.CASE_CLOSED: "Case closed",
+    FactKind.CASE_REOPENED: "Case opened again",
+    FactKind.PANEL_ANSWERED: "The Panel answered",
+    FactKind.NATIONAL_REVIEW: "National review decided",
+    FactKind.REVIEWER_APPOINTED: "Reviewer appointed",
+    FactKind.REVIEWER_NOTIFIED: "Notices of the reviewer sent",
+    FactKind.REVIEW_CHECKED: "Progress and quality checked",
+    FactKind.PUBLICATION_PLANNED: "Publication planned",
+    FactKind.COPIES_SENT: "Copies sent before publication",
+    FactKind.NOT_PUBLISHED: "Decided not to publish",
+    FactKind.TAKEN_DOWN: "Taken down in an emergency",
+    FactKind.REPUBLISHED: "Published again",
+    FactKind.PUBLICATION_ENDED: "Taken off the public page",
+    FactKind.BREACH_FOUND: "Data breach discovered",
+    FactKind.BREACH_REPORTED: "Data breach reported to the ICO",
+    FactKind.BREACH_NOT_REPORTABLE: "Data breach found not reportable",
+    FactKind.REQUESTS_ISSUED: "Agencies asked for records",
+    FactKind.SIGNED_OFF: "Decision signed by all partners",
+}
+"""Each fact for people."""
+
 WITH_THE_PANEL = (FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
 
 

@@ -40,6 +40,7 @@ from services.intake.review.domain.clocks import (
 )
 from services.intake.review.domain.decisions import Decision, DecisionState
 from services.intake.review.domain.standing import DueChange, Reminder, Standing, reminder_for
+from services.intake.review.handlers.timings import keep_timings, started_clocks
 from shared.domain.calendar import Calendar, local_date
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -214,7 +215,10 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     requests = uow.find(AgencyRequest, case=case)
     facts = _facts(case, requests, uow)
     views = reckoned(found, facts, calendar, desk)
-    over = is_over(Timeline.of(facts))
+    times = Timeline.of(facts)
+    over, returns = is_over(times), [(one, return_clock(one, today, calendar)) for one in requests]
+    started = started_clocks(found, times, views, returns, calendar, desk)
+    keep_timings(case, started, today, calendar, uow)
     _keep_place(found, views, today, uow, unheeded=not managers and not over)
     for view in views:
         key = f"{view.about or case}.{view.code}"
