@@ -104,6 +104,12 @@ def check_values(fields: Sequence[Field], untrusted: Values, now: datetime) -> d
     return values
 
 
+def typed_text(fields: Sequence[Field], values: Values) -> str:
+    """What a person typed into a record, a paragraph for each field."""
+    typed = (one for one in fields if one.type in {FieldType.LINE, FieldType.TEXT})
+    return "\n\n".join(values[one.name] for one in typed if values.get(one.name))
+
+
 def _checked(field: Field, given: Any, now: datetime) -> str | list[str]:
     many = field.type is FieldType.CHOICES
     found = list(dict.fromkeys(given or ())) if many else (given or "").strip()

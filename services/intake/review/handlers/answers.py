@@ -8,6 +8,7 @@ from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers import register_people
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.review.domain.messages import UNANSWERED, Message, MessageState, clean_text
+from services.intake.review.handlers import text_checks
 from services.intake.review.handlers.deadlines import open_case_record
 from services.intake.review.handlers.messages import PURPOSE, log_step
 from services.intake.review.handlers.notices import send_notice
@@ -81,6 +82,9 @@ def _check(message: Message, uow: UnitOfWork) -> Message:
 def on_answer_checked(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     """``answer.checked``: show the answer and tell the sender, or tell the managers why not."""
     body = event.body
+    if body["message"].startswith(f"{text_checks.PREFIX}-"):
+        text_checks.on_checked(event, uow, desk)
+        return
     message = uow.get(Message, body["message"])
     if message.state is not MessageState.CHECKING or message.answer_object != body["object"]:
         return
@@ -103,6 +107,7 @@ def on_answer_checked(event: Event, uow: UnitOfWork, desk: Desk) -> None:
 def on_people_listed(event: Event, uow: UnitOfWork) -> None:
     """``register.people-listed``: keep it, and hide each answer until it is checked against it."""
     register_people.on_people_listed(event, uow)
+    text_checks.check_again(event.case, event.body["version"], uow)
     for message in uow.find(Message, case=event.case, state=MessageState.ANSWERED):
         if message.register_version < event.body["version"]:
             _check(message, uow)

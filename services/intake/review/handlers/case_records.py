@@ -11,13 +11,25 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from typing import Any
 
+from services.intake.domain.documents import OwnDocument
 from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import Desk
-from services.intake.review.domain.case_records import CaseRecord, Field, Values, check_values
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+    check_values,
+    typed_text,
+)
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import FactKind
 from services.intake.review.domain.next_step import Status
+from services.intake.review.domain.text_checks import TextCheck
+from services.intake.review.handlers import text_checks
 from services.intake.review.handlers.deadlines import (
     NewFact,
     open_case_record,
@@ -26,13 +38,18 @@ from services.intake.review.handlers.deadlines import (
 )
 from services.intake.review.handlers.notices import send_notice
 from shared.contracts.envelope import canonical
+from shared.domain.audience import AudienceKind
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Role, Subject
+from shared.domain.policy import Action, Role, Subject, Target, allows
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
 _PURPOSE = "case-record"
+_NAMED_BY = 80
+_KINDS: dict[str, Kind] = {}
+TO = Field("to", "Which one is this about?", FieldType.CHOICE, "Choose which one this is about")
+"""The first field of every kind that answers another."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +62,17 @@ class Recording:
     desk: Desk
     request: str = ""
     subject: Subject = field(default_factory=Subject)
+    """Who asks. Without one, nothing is shown that waits for a check."""
+
+    @property
+    def manages(self) -> bool:
+        """Whether who asks is a manager of the case."""
+        return allows(self.subject, Action.CASE_MANAGE, Target(case=self.case))
+
+    @property
+    def reads_unchecked(self) -> bool:
+        """Whether who asks is a manager or a partner, who read typed text as it is."""
+        return allows(self.subject, Action.DECISION_SEE, Target(case=self.case))
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,9 +135,40 @@ class Kind:
     status: Callable[[Recording], Status] | None = None
     """Where the task stands; else it is completed once there is a record."""
 
+    def __post_init__(self) -> None:
+        _KINDS[self.name] = self
+
+    @property
+    def parent(self) -> Kind | None:
+        """The kind that this one answers."""
+        return _KINDS[self.answers] if self.answers else None
+
+    @property
+    def children(self) -> list[Kind]:
+        """The kinds that answer this one."""
+        return [one for one in _KINDS.values() if one.answers == self.name]
+
+    @property
+    def all_fields(self) -> tuple[Field, ...]:
+        """The fields with the one that ``answers`` adds."""
+        return (TO, *self.fields) if self.answers else self.fields
+
     def fields_for(self, at: Recording) -> tuple[Field, ...]:
         """The questions on this case."""
-        return self.asks(at) if self.asks else self.fields
+        own = self.asks(at) if self.asks else self.fields
+        if self.parent is None:
+            return own
+        standing = [one for one in records_at(self.parent, at) if one[0].holds]
+        options = [
+            (record.id, f"{number}. {_called(self.parent, values)}")
+            for number, (record, values) in enumerate(standing, 1)
+        ]
+        return (replace(TO, options=options), *own)
+
+
+def _called(kind: Kind, values: Values) -> str:
+    words = typed_text(kind.fields, values).partition("\n")[0] or kind.title
+    return words if len(words) <= _NAMED_BY else f"{words[:_NAMED_BY]}\N{HORIZONTAL ELLIPSIS}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,17 +187,17 @@ def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = 
     """Keep a record, put it on the log, tell the clocks and those who are to hear of it.
 
     Raises WrongFields; Conflict ``record-barred``, ``record-replaced`` (what is corrected no longer
-    holds) or ``case-destroyed``; and what ``record_fact`` raises.
+    holds), ``record-not-own`` or ``case-destroyed``; and what ``record_fact`` raises.
     """
-    open_case_record(at.case, at.uow)
-    barred = kind.barred(at) if kind.barred else ""
-    if barred:
-        raise Conflict("record-barred", barred)
+    check_open(kind, at)
     now = at.desk.clock.now()
     values = check_values(kind.fields_for(at), untrusted, now)
+    _check_files(kind, values, at)
     if kind.check:
         kind.check(values, at)
-    about = kind.about(values, at) if kind.about else at.request
+    about = (
+        values[TO.name] if kind.answers else kind.about(values, at) if kind.about else at.request
+    )
     earlier = _replaced(kind, about, replaces, at)
     record = CaseRecord(
         id=new_id("rec"),
@@ -155,6 +214,12 @@ def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = 
     for one in earlier:
         at.uow.save(replace(one, holds=False))
     at.uow.add(record)
+    if kind.many and replaces:  # a correction keeps its answers; a new version does not
+        answering = tuple(one.name for one in kind.children)
+        for one in at.uow.find(CaseRecord, case=at.case, record_kind=answering, about=replaces):
+            at.uow.save(replace(one, about=record.id))
+    for audience in kind.checked_for:
+        text_checks.begin(record, typed_text(kind.fields, values), audience, at.uow, at.desk)
     if record.outcome in kind.facts:
         when = datetime.fromisoformat(values[kind.happened]) if kind.happened else now
         fact = NewFact(kind.facts[record.outcome], when, evidence=record.id)
@@ -166,6 +231,23 @@ def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = 
     return record
 
 
+def check_open(kind: Kind, at: Recording) -> None:
+    """Raises Conflict ``record-barred`` or ``case-destroyed`` unless one can be recorded now."""
+    open_case_record(at.case, at.uow)
+    barred = kind.barred(at) if kind.barred else ""
+    if barred:
+        raise Conflict("record-barred", barred)
+
+
+def _check_files(kind: Kind, values: Values, at: Recording) -> None:
+    lost = (UploadState.OPEN, UploadState.ABANDONED, UploadState.REFUSED)
+    for one in kind.fields:
+        if one.type is FieldType.FILE and values[one.name]:
+            own = at.uow.find(OwnDocument, id=values[one.name], case=at.case, purpose=one.purpose)
+            if not own or at.uow.get(Upload, own[0].upload).state in lost:
+                raise WrongFields({one.name: "That file is not here. Upload it again"})
+
+
 def _replaced(kind: Kind, about: str, replaces: str, at: Recording) -> list[CaseRecord]:
     if kind.many and not replaces:
         return []
@@ -173,6 +255,8 @@ def _replaced(kind: Kind, about: str, replaces: str, at: Recording) -> list[Case
     named = [one for one in found if one.id == replaces]
     if replaces and not named:
         raise Conflict("record-replaced", "This was changed meanwhile. Read it again.")
+    if kind.many and named[0].recorded_by != at.by and not at.manages:
+        raise Conflict("record-not-own", "Only its writer or the manager can change this.")
     return named or found
 
 
@@ -190,7 +274,9 @@ def _log(record: CaseRecord, desk: Desk) -> None:
 def _tell(notice: Notice | None, record: CaseRecord, uow: UnitOfWork, desk: Desk) -> None:
     if notice is None:
         return
-    asked = uow.find(AgencyRequest, id=record.about) if notice.agency else []
+    answered = uow.find(CaseRecord, id=record.about) if notice.agency else []
+    request = answered[0].about if answered else record.about
+    asked = uow.find(AgencyRequest, id=request) if notice.agency else []
     send_notice(
         notice.template,
         record.case,
@@ -217,19 +303,65 @@ def values_of(records: Sequence[CaseRecord], desk: Desk) -> list[dict[str, Any]]
 
 
 def records_at(kind: Kind, at: Recording) -> list[tuple[CaseRecord, dict[str, Any]]]:
-    """Every record of a kind on the case or request, also those that were replaced."""
-    of_request: dict[str, Any] = {"about": at.request} if kind.of_request else {}
+    """The records of a kind that who asks sees on the case or request, also replaced ones."""
+    found = readable(kind, within_reach(kind, at), at)
+    return [
+        (one, values | {TO.name: one.about} if kind.answers else values)
+        for one, values in zip(found, values_of(found, at.desk), strict=True)
+    ]
+
+
+def within_reach(kind: Kind, at: Recording) -> list[CaseRecord]:
+    """The records that are for who asks, oldest first, whether or not their check has passed."""
+    where: dict[str, Any] = {}
+    if kind.parent:
+        where["about"] = tuple(one.id for one in within_reach(kind.parent, at))
+    elif kind.of_request and at.request:
+        where["about"] = at.request
     found = at.uow.find(
-        CaseRecord, case=at.case, record_kind=kind.name, order_by="recorded_at", **of_request
+        CaseRecord, case=at.case, record_kind=kind.name, order_by="recorded_at", **where
     )
-    return list(zip(found, values_of(found, at.desk), strict=True))
+    return [one for one in found if kind.sees is None or kind.sees(one, at)]
 
 
-def recording(address: Mapping[str, str], by: str, uow: UnitOfWork, desk: Desk) -> Recording:
+def readable(kind: Kind, records: Sequence[CaseRecord], at: Recording) -> list[CaseRecord]:
+    """Of these, what who asks wrote, and what is clear for their audience or else for every one."""
+    if not kind.checked_for or at.reads_unchecked:
+        return list(records)
+    own = {held.audience for held in at.subject.memberships if held.case == at.case}
+    own |= {AudienceKind.PANEL.value} if Role.PANEL in at.subject.roles else set()
+    needed = own.intersection(kind.checked_for) or kind.checked_for
+    checks = at.uow.find(TextCheck, record=tuple(one.id for one in records))
+    clear = {(one.record, one.audience) for one in checks if one.clear}
+    return [
+        one
+        for one in records
+        if one.recorded_by == at.by or all((one.id, audience) in clear for audience in needed)
+    ]
+
+
+def cleared(record: CaseRecord, audience: str, uow: UnitOfWork) -> bool:
+    """Whether its typed text was checked for this audience and identifies nobody."""
+    return any(one.clear for one in uow.find(TextCheck, record=record.id, audience=audience))
+
+
+def unanswered(parent: str, child: str, case: str, uow: UnitOfWork) -> list[CaseRecord]:
+    """The records of one kind that hold and that no record of the other answers, oldest first."""
+    answered = {one.about for one in holding(child, case, uow)}
+    return [one for one in holding(parent, case, uow) if one.id not in answered]
+
+
+def recording(
+    address: Mapping[str, str],
+    by: str,
+    uow: UnitOfWork,
+    desk: Desk,
+    subject: Subject | None = None,
+) -> Recording:
     """The place that an address names by its ``case`` or its ``request_id``."""
     request = address.get("request_id", "")
     case = uow.get(AgencyRequest, request).case if request else address["case"]
-    return Recording(case, by, uow, desk, request)
+    return Recording(case, by, uow, desk, request, subject or Subject())
 
 
 def remind(kinds: Sequence[Kind], *, uow: UnitOfWork, desk: Desk) -> None:

@@ -95,6 +95,13 @@ def sent_of(case: str, purpose: str, uow: UnitOfWork, audience: str = "") -> lis
     ]
 
 
+def sent_as(document: str, uow: UnitOfWork) -> Sent | None:
+    """One file by its document's id; None if it was given up."""
+    own = uow.get(OwnDocument, document)
+    found = sent_of(own.case, own.purpose, uow, own.audience)
+    return next((one for one in found if one.upload.document == document), None)
+
+
 def present(sent: Sequence[Sent]) -> list[Sent]:
     """Of the versions of one text: that which stands, and the last attempt if it is another."""
     return [one for one in sent if one.stands or one is sent[-1]]

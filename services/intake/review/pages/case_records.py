@@ -6,9 +6,13 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, request
+from flask import Blueprint, current_app, flash, redirect, render_template, request
+from werkzeug.datastructures import MultiDict
+from werkzeug.exceptions import HTTPException
 
+from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front, actor
+from services.intake.pages.multipart import file_parts
 from services.intake.pages.times import (
     PARTS,
     TypedWrongError,
@@ -23,12 +27,22 @@ from services.intake.review.domain.case_records import (
     WrongFields,
     check_values,
 )
-from services.intake.review.handlers.case_records import Kind, add_record, recording, records_at
+from services.intake.review.handlers import text_checks
+from services.intake.review.handlers.case_records import (
+    TO,
+    Kind,
+    Recording,
+    add_record,
+    check_open,
+    recording,
+)
+from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.kinds import declared
+from services.intake.review.pages.record_cards import Card, cards_of, held_back
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action
+from shared.domain.policy import Action, Target
 from shared.web.forms import Form
-from shared.web.guard import guarded, may
+from shared.web.guard import guarded, mark_of, may, subject
 from shared.web.layout import uk_date, uk_time
 
 
@@ -38,11 +52,25 @@ def add(pages: Blueprint, front: Front) -> None:
     for kind in declared():
         add_kind(pages, front, kind)
 
+    @pages.post("/cases/<case>/passed-words")
+    @guarded(Action.CASE_MANAGE, target=front.of_case)
+    def pass_record_words(case: str) -> Any:
+        with front.units() as uow:
+            text_checks.pass_words(
+                case, request.form.get("check", ""), by=actor(), uow=uow, desk=front.desk
+            )
+            uow.commit()
+        flash("The words are passed. The entry is being checked once more.", "success")
+        here = request.form.get("page", "")
+        known = here.startswith(("/cases/", "/requests/")) and _opens(here, Target(case=case))
+        return redirect(here if known else f"/cases/{case}", 303)
+
 
 def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
     """The routes of one kind."""
     owner = "/requests/<request_id>" if kind.of_request else "/cases/<case>"
     target = front.of_request if kind.of_request else front.of_case
+    files = _takes_files(kind)
 
     @pages.get(f"{owner}/{kind.name}", endpoint=f"see-{kind.name}")
     @guarded(kind.reads, target=target)
@@ -50,37 +78,89 @@ def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
         return _page(front, kind, address)
 
     @pages.post(f"{owner}/{kind.name}", endpoint=f"add-{kind.name}")
-    @guarded(kind.writes, target=target)
+    @guarded(kind.writes, target=target, max_body=MAX_SIZE if files else 0, streamed=files)
     def record(**address: str) -> Any:
+        sent: MultiDict[str, str] = MultiDict() if files else request.form
         try:
             with front.units() as uow:
-                at = recording(address, actor(), uow, front.desk)
-                values = sent_values(kind.fields_for(at), front.desk.clock.now())
-                add_record(kind, values, at, replaces=request.form.get("replaces", ""))
+                at = recording(address, actor(), uow, front.desk, subject())
+                if files:
+                    _read_with_files(kind, sent, at)
+                values = sent_values(kind.fields_for(at), front.desk.clock.now(), sent)
+                add_record(kind, values, at, replaces=sent.get("replaces", ""))
                 uow.commit()
         except (Invalid, Conflict) as error:
             other = {kind.happened if error.code.startswith("fact-") else "": error.message}
             errors = error.errors if isinstance(error, WrongFields) else other
-            return _page(front, kind, address, Form({}, sent_as_typed(kind.fields), errors)), 422
+            typed = sent_as_typed(kind.fields, sent)
+            return _page(front, kind, address, Form({}, typed, errors)), 422
         flash(kind.done, "success")
-        return redirect(request.path if kind.many else _owner(address) + kind.shown_on, 303)
+        stays = kind.many or kind.answers or kind.checked_for or files
+        place = target(address)
+        here = stays and may(kind.reads, place) and (kind.many or not kind.shown_on)
+        return redirect(request.path if here else _way_back(kind, at, place), 303)
 
 
-def _owner(address: Mapping[str, str]) -> str:
-    return (
-        f"/cases/{address['case']}" if "case" in address else f"/requests/{address['request_id']}"
-    )
+def _takes_files(kind: Kind) -> bool:
+    return any(one.type is FieldType.FILE for one in kind.fields)
 
 
-def sent_as_typed(fields: Sequence[Field]) -> dict[str, Any]:
+def _read_with_files(kind: Kind, sent: MultiDict[str, str], at: Recording) -> None:
+    """Read a form into ``sent``, each file as the id of its document.
+
+    Files stand last in the form, so none is taken in while another answer is wrong.
+    """
+    purposes = {one.name: one.purpose for one in kind.fields if one.type is FieldType.FILE}
+    others = [one for one in kind.fields_for(at) if one.name not in purposes]
+    parts = file_parts(request.stream, request.mimetype_params.get("boundary", ""), sent.add)
+    for part in parts:
+        if part.name not in purposes or not part.file_name:
+            continue
+        try:
+            check_open(kind, at)
+            sent_values(others, at.desk.clock.now(), sent)
+            upload = send_file(Sending(purposes[part.name]), part.file_name, part.chunks, at)
+        except (Invalid, Conflict) as error:
+            for _ in parts:  # a browser shows no answer until it has sent everything
+                pass
+            if isinstance(error, WrongFields):
+                raise WrongFields(error.errors | {part.name: "Choose the file again"}) from error
+            raise WrongFields({part.name: error.message}) from error
+        sent[part.name] = upload.document
+
+
+def _way_back(kind: Kind, at: Recording, target: Target) -> str:
+    """The nearest page above the form that who asks may open."""
+    case, review = f"/cases/{at.case}", f"/cases/{at.case}/review"
+    owners = [f"/requests/{at.request}", case] if at.request else [case]
+    ways = [one + kind.shown_on for one in owners] if kind.shown_on or at.request else []
+    ways += [review, case] if kind.section else [case, review]
+    return next((one for one in ways if _opens(one, target)), "/")
+
+
+def _opens(address: str, target: Target) -> bool:
+    try:
+        endpoint, _ = current_app.url_map.bind("").match(address.partition("#")[0], "GET")
+    except HTTPException:  # no such page, or none to get
+        return False
+    mark = mark_of(current_app.view_functions[endpoint], "GET")
+    return mark is not None and may(mark.action, target)
+
+
+def sent_as_typed(
+    fields: Sequence[Field], sent: MultiDict[str, str] | None = None
+) -> dict[str, Any]:
     """The present form, to be shown again."""
-    lists = {f.name: request.form.getlist(f.name) for f in fields if f.type is FieldType.CHOICES}
-    return {**request.form.to_dict(), **lists}
+    form = request.form if sent is None else sent
+    lists = {f.name: form.getlist(f.name) for f in fields if f.type is FieldType.CHOICES}
+    return {**form.to_dict(), **lists}
 
 
-def sent_values(fields: Sequence[Field], now: datetime) -> dict[str, Any]:
+def sent_values(
+    fields: Sequence[Field], now: datetime, sent: MultiDict[str, str] | None = None
+) -> dict[str, Any]:
     """The checked values of the present form; raises WrongFields with every error, in order."""
-    values = sent_as_typed(fields)
+    values = sent_as_typed(fields, sent)
     checked: dict[str, Any] = {}
     errors: dict[str, str] = {}
     for field in fields:
@@ -121,6 +201,8 @@ def answer_in_words(field: Field, value: Any) -> str:
     """A kept value as people read it; empty for none."""
     if not value:
         return ""
+    if field.type is FieldType.FILE:
+        return "A file was sent"
     if field.type is FieldType.DAY:
         return uk_date(date.fromisoformat(value))
     if field.type is FieldType.INSTANT:
@@ -131,29 +213,38 @@ def answer_in_words(field: Field, value: Any) -> str:
 def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | None = None) -> str:
     target = front.of_request(address) if kind.of_request else front.of_case(address)
     with front.units() as uow:
-        at = recording(address, actor(), uow, front.desk)
-        asked, records = kind.fields_for(at), records_at(kind, at)
+        at = recording(address, actor(), uow, front.desk, subject())
+        asked, shown = kind.fields_for(at), kind.parent or kind
+        cards = cards_of(shown, at, target, also=kind)
+        every = [one for card in cards for one in (card, *card.every_answer)]
         barred = kind.barred(at) if kind.barred else ""
-        names = front.staff.person_names({one.recorded_by for one, _ in records}, uow)
-    if form is None:
-        alone = not kind.many and kind.about is None
-        changed = [r for r in records if r[0].holds and (alone or r[0].id == _to_change())]
-        typed = {**_as_typed(asked, changed[0][1]), "replaces": changed[0][0].id} if changed else {}
-        form = Form(typed=typed)
+        if kind.answers and not barred and not asked[0].options:
+            barred = "There is nothing to answer yet."
+        names = front.staff.person_names({one.record.recorded_by for one in every}, uow)
+        hidden = held_back(shown, at)
+    own = [one for one in every if one.kind.name == kind.name]
+    form = form or _opened(kind, asked, own)
     return render_template(
         "review/case_record.html",
         kind=kind,
         asked=asked,
-        records=[] if kind.shown_on and kind.about else records,
+        cards=[] if kind.shown_on and kind.about else cards,
+        hidden=hidden,
         names=names,
         barred=barred,
         writes=may(kind.writes, target),
+        files=_takes_files(kind),
         form=form,
         errors=form.errors,
-        back=(_owner(address) if may(Action.REQUEST_SEE, target) else f"/cases/{at.case}")
-        + kind.shown_on,
+        back=_way_back(kind, at, target),
     )
 
 
-def _to_change() -> str:
-    return request.args.get("change", "")
+def _opened(kind: Kind, asked: Sequence[Field], cards: Sequence[Card]) -> Form:
+    """The form as it is first shown: empty, or with the answers of the record to change."""
+    alone = not kind.many and kind.about is None and not kind.answers
+    for card in cards:
+        if card.record.holds and (alone or card.record.id == request.args.get("change")):
+            return Form(typed={**_as_typed(asked, card.values), "replaces": card.record.id})
+    only = asked[0].options[0][0] if kind.answers and len(asked[0].options) == 1 else ""
+    return Form(typed={TO.name: request.args.get(TO.name, only)} if kind.answers else {})

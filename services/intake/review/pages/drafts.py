@@ -16,6 +16,7 @@ from services.intake.review.handlers.drafts import Part, Typed
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
 from shared.web.forms import Form
+from shared.web.guard import subject
 
 _MET = "A colleague changed this while you were writing. Your words are kept beside theirs."
 
@@ -24,7 +25,7 @@ _MET = "A colleague changed this while you were writing. Your words are kept bes
 def writing(front: Front, case: str) -> Iterator[Recording]:
     """A unit of work on a case, for whoever asks."""
     with front.units() as uow:
-        yield Recording(case, actor(), uow, front.desk)
+        yield Recording(case, actor(), uow, front.desk, subject=subject())
 
 
 def fresh_form(part: Part, text: str, errors: Mapping[str, str] | None = None) -> Form:
