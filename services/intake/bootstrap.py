@@ -21,6 +21,7 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.review.handlers import answers, case_records, deadlines, marks
 from services.intake.review.handlers.dispatch import on_dispatch_changed
+from services.intake.review.handlers.owners import remind_owners
 from services.intake.review.handlers.panel import on_pack_sent
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
@@ -182,6 +183,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
     def remind() -> None:
         with units() as uow:
             case_records.remind(declared(), uow=uow, desk=desk)
+            remind_owners(uow, desk)
             uow.commit()
 
     old = frozenset[str]()

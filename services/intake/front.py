@@ -16,6 +16,7 @@ from services.intake.review.domain.cases import Case
 from services.intake.review.domain.decisions import Decision
 from services.intake.review.domain.facts import WITH_THE_PANEL, ClockFact
 from services.intake.review.domain.messages import Message
+from services.intake.review.handlers.own_recommendations import owner_of
 from services.intake.staffing import PeopleStaff
 from shared.domain.policy import Role, Target
 from shared.ports.unit_of_work import UnitOfWorkFactory
@@ -68,6 +69,11 @@ class Front:
         """The case of a reader's message; raises Invalid ``message-missing``."""
         with self.units() as uow:
             return Target(case=uow.get(Message, args["message"]).case)
+
+    def of_recommendation(self, args: Mapping[str, Any]) -> Target:
+        """The owner of a recommendation; raises Invalid ``recommendation-missing``."""
+        with self.units() as uow:
+            return owner_of(args["recommendation"], uow)
 
     def confirm(self, untrusted_code: str) -> None:
         """Ask who is signed in for a code again; raises Refused ``code-failed``."""

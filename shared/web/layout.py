@@ -58,6 +58,11 @@ NAVIGATION: tuple[Item, ...] = (
         "Messages", "/messages", frozenset({_R.FAMILY, _R.REVIEWER, _R.PANEL}), Action.OWN_BUNDLES
     ),
     Item("Documents", "/library/", frozenset({_R.SIGNATORY, _R.PANEL})),
+    Item(
+        "Recommendations",
+        "/recommendations",
+        frozenset({_R.AGENCY_OFFICER, _R.SIGNATORY, _R.MANAGER}),
+    ),
     Item("Log", "/library/log", frozenset({_R.AUDITOR})),
     Item("Keys", "/library/keys", frozenset({_R.ADMINISTRATOR})),
     Item("Store", "/library/store", frozenset({_R.ADMINISTRATOR, _R.AUDITOR})),

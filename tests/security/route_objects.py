@@ -33,6 +33,7 @@ from services.intake.people.records import (
     Person,
     Session,
 )
+from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Case
 from services.intake.review.domain.decisions import Decision
 from services.intake.review.domain.messages import Message as ReaderMessage
@@ -168,6 +169,17 @@ def intake(world: World) -> Tested:
                 **of_both,
             ),
             filled(Decision, now, id=f"dec-{name}", case=case),
+            filled(
+                CaseRecord,
+                now,
+                id=f"rec-{person}",
+                case=case,
+                record_kind="recommendation",
+                outcome=person,
+                sealed=vault.seal_value(
+                    case, "case-record", b'{"what": "", "for_children": "", "measure": ""}'
+                ),
+            ),
             filled(ReaderMessage, now, id=f"msg-{name}", case=case),
         )
     things = {
@@ -177,6 +189,7 @@ def intake(world: World) -> Tested:
         ),
         "person": _of_people("{}"),
         "session": _of_people("ses-{}"),
+        "recommendation": _of_people("rec-{}"),
         "membership": _pair("mem"),
         "link": _pair("inv"),
         "guest": _pair("gst"),

@@ -6,7 +6,16 @@ from flask_smorest import Blueprint
 
 from services.intake.api import guests, requests, uploads
 from services.intake.front import Front
-from services.intake.review.api import case_records, cases, decisions, messages, panel_cases, start
+from services.intake.review.api import (
+    case_records,
+    cases,
+    decisions,
+    messages,
+    panel_cases,
+    recommendations,
+    shared_texts,
+    start,
+)
 
 
 def blueprint(front: Front) -> Blueprint:
@@ -20,5 +29,7 @@ def blueprint(front: Front) -> Blueprint:
     guests.add(api, front)
     decisions.add(api, front)
     messages.add(api, front)
+    shared_texts.add(api, front)
+    recommendations.add(api, front)
     panel_cases.add(api, front)
     return api

@@ -31,7 +31,9 @@ from services.intake.review.pages import (
     notification_pack,
     panel_cases,
     rapid_review,
+    recommendations,
     referrals,
+    shared_texts,
     signatories,
     threshold,
 )
@@ -42,6 +44,8 @@ ROOMS = (
     breaches,
     panel_cases,
     help_page,
+    shared_texts,
+    recommendations,
     officer_links,
     notification_pack,
     referrals,

@@ -293,6 +293,67 @@ _TEMPLATES: dict[str, Words] = {
         "Your comment on a draft is answered",
         "Open the request and choose the draft report. The answer shows once it has been checked.",
     ),
+    "terms-to-agree": Words(
+        "Terms of reference wait for your agreement",
+        "A review has new terms of reference. An earlier agreement does not count for them. Open "
+        "the case, read them and give your answer.",
+        "/cases",
+    ),
+    "terms-answered": Words(
+        "There is an answer on the terms of reference",
+        "Everybody has agreed to the terms of a review, or somebody asks for a change. Open the "
+        "case, then its review.",
+        "/cases",
+    ),
+    "appointed-as-reviewer": Words(
+        "You are appointed as a reviewer",
+        "You are appointed to carry out a review. Its documents reach you as they are approved.",
+    ),
+    "reviewer-was-removed": Words(
+        "A reviewer was removed",
+        "The reviewer of one of your cases was removed. The site says why.",
+        "/cases",
+    ),
+    "reviewer-asked": Words(
+        "You have a written request",
+        "Those who oversee your review ask for information or a draft by $due_on. You can read "
+        "the request once it is checked for names.",
+    ),
+    "reviewer-answer-due": Words(
+        "A written request is not answered",
+        "The reviewer's answer to a written request is due on $due_on.",
+    ),
+    "reviewer-answered": Words(
+        "A written request is answered", "The site has the reviewer's answer.", "/cases"
+    ),
+    "meeting-arranged": Words(
+        "A meeting was arranged or changed",
+        "One of your reviews has a new or changed meeting. The site says when and where.",
+    ),
+    "meeting-action-given": Words(
+        "You have an action from a meeting",
+        "You own an action from a meeting of a review. It is due on $due_on.",
+    ),
+    "meeting-action-due": Words(
+        "An action from a meeting is due",
+        "An action from a meeting of a review is due on $due_on and is not recorded as done.",
+    ),
+    "recommendation-given": Words(
+        "You own a recommendation",
+        "A review has made or changed a recommendation that you own. It is due on $due_on.",
+        "/recommendations",
+    ),
+    "recommendation-due": Words(
+        "A recommendation is due",
+        "A recommendation is due on $due_on and is not recorded as done. Its owner can add an "
+        "update under Recommendations. The manager finds it on the case.",
+        "/recommendations",
+    ),
+    "recommendation-updated": Words(
+        "There is an update on a recommendation",
+        "A recommendation of one of your cases has an update. Open the case, then its review.",
+        "/cases",
+    ),
     "family-not-told": Words(
         "Can the family be told now?",
         "It is on record that a family is not to be told yet, and that this is to be looked at "

@@ -52,7 +52,7 @@ class State(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Recommendation:
-    """One recommendation. ``updates`` are those on every wording of it, oldest first."""
+    """One recommendation. Its ``updates`` are oldest first."""
 
     record: CaseRecord
     updates: tuple[CaseRecord, ...]
@@ -97,17 +97,12 @@ class Theme:
 def recommendations(uow: UnitOfWork, **equals: Any) -> list[Recommendation]:
     """Every recommendation, or those of a ``case``, oldest first."""
     kinds = (RECOMMENDATION, PROGRESS)
-    found = uow.find(CaseRecord, record_kind=kinds, order_by="recorded_at", **equals)
-    wordings = [one for one in found if one.record_kind == RECOMMENDATION]
-    later = {one.replaces: one.id for one in wordings if one.replaces}
+    found = uow.find(CaseRecord, record_kind=kinds, holds=True, order_by="recorded_at", **equals)
     updates: dict[str, list[CaseRecord]] = {}
     for one in found:
-        if one.record_kind == PROGRESS and one.holds:
-            about = one.about
-            while about in later:
-                about = later[about]
-            updates.setdefault(about, []).append(one)
-    return [Recommendation(one, tuple(updates.get(one.id, ()))) for one in wordings if one.holds]
+        updates.setdefault(one.about, []).append(one)
+    made = (one for one in found if one.record_kind == RECOMMENDATION)
+    return [Recommendation(one, tuple(updates.get(one.id, ()))) for one in made]
 
 
 def themes(uow: UnitOfWork) -> list[Theme]:

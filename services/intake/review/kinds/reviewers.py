@@ -1,0 +1,219 @@
+"""A reviewer is appointed or removed; the Panel, the Department and Ofsted are told."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.intake.domain.requests import AgencyRequest
+from services.intake.people.handlers import directory
+from services.intake.people.records import CaseMembership, Person
+from services.intake.review.domain.case_records import (
+    YES_NO,
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.domain.next_step import Status
+from services.intake.review.handlers.case_records import Kind, Recording, holding
+from services.intake.review.handlers.commissioned import not_commissioned
+from services.intake.review.handlers.deadlines import NewFact, record_fact
+from services.intake.review.handlers.dispatch import Body, dispatch
+from services.intake.review.handlers.national import is_national, linked, pool
+from services.intake.review.handlers.notices import send_notice
+from services.intake.review.handlers.owners import accounts_with, as_options, on_case
+from services.intake.review.handlers.reviewers import APPOINTED, REMOVED, appointed
+from shared.domain.policy import Action, Role
+
+_BODIES = (Body.PANEL, Body.DFE, Body.OFSTED)
+_WHO = Field(
+    "person",
+    "Who is the reviewer?",
+    FieldType.CHOICE,
+    "Choose the reviewer",
+    hint="If they are not here, ask an administrator for a reviewer's account, or invite them "
+    "under People on this case.",
+)
+_INDEPENDENCE = (
+    Field(
+        "independent",
+        "Are they independent of the case?",
+        FieldType.CHOICE,
+        "Choose whether they are independent",
+        hint="They did not work with the child or family, or manage anybody who did.",
+        options=YES_NO,
+    ),
+    Field(
+        "conflicts",
+        "Do they have a conflict of interest?",
+        FieldType.CHOICE,
+        "Choose whether they have a conflict of interest",
+        hint="For example, they once worked for one of the agencies.",
+        options=(("none", "They declared none"), ("declared", "They declared one")),
+    ),
+    Field("declared", "What is the conflict, and how will you manage it?", FieldType.TEXT),
+    Field("checks", "Contract and vetting", FieldType.TEXT, hint="What you checked, and when."),
+)
+_OUTSIDE = Field(
+    "outside_pool",
+    "Why somebody from outside the pool?",
+    FieldType.TEXT,
+    hint="Only if nobody in the pool is available or suitable.",
+)
+_WHOM = Field("person", "Who is removed?", FieldType.CHOICE, "Choose who is removed")
+_WHY = (
+    Field(
+        "why",
+        "Why?",
+        FieldType.CHOICE,
+        "Choose why they are removed",
+        options=(
+            ("conflict", "A conflict of interest"),
+            ("unavailable", "They cannot go on"),
+            ("progress", "The progress or quality of the review"),
+            ("other", "Another reason"),
+        ),
+    ),
+    Field(
+        "reason",
+        "The reason in your own words",
+        FieldType.TEXT,
+        "Enter the reason",
+        hint="Only the manager and the partners can read this.",
+    ),
+)
+
+
+def _ever(cases: tuple[str, ...], at: Recording) -> set[str]:
+    return {one.person for one in at.uow.find(CaseMembership, case=cases, role=Role.REVIEWER.value)}
+
+
+def _asks(at: Recording) -> tuple[Field, ...]:
+    own = at.uow.find(CaseMembership, person=at.by, role=Role.MANAGER.value, revoked_at=None)
+    known = _ever((at.case, *(one.case for one in own)), at) | accounts_with(Role.REVIEWER, at.uow)
+    if not is_national(at.case, at.uow):
+        return (replace(_WHO, options=as_options(known, at)), *_INDEPENDENCE)
+    within = _in_pool(known, at)
+    options = [
+        (*one, "In the pool" if one[0] in within else "Not in the pool")
+        for one in as_options(known, at)
+    ]
+    return (replace(_WHO, options=options), *_INDEPENDENCE, _OUTSIDE)
+
+
+def _in_pool(people: set[str], at: Recording) -> set[str]:
+    """The pool holds no contact details, so an account is in it by its name."""
+    listed = {one.name.casefold() for one in pool(at.uow, at.desk.today())}
+    names = directory.names_of(people, uow=at.uow, vault=at.desk.vault)
+    return {one for one, name in names.items() if name.casefold() in listed}
+
+
+def _check(values: Values, at: Recording) -> None:
+    person = at.uow.get(Person, values["person"])
+    cases = (at.case, *(one.id for one in linked(at.case, at.uow)))
+    roles = {one.role for one in at.uow.find(CaseMembership, case=cases, person=person.id)}
+    asked = person.agency and at.uow.count(AgencyRequest, case=cases, agency=person.agency)
+    errors = {}
+    if not person.active:
+        errors["person"] = "This account is shut out. Choose somebody else"
+    if roles - {Role.REVIEWER.value}:
+        errors["person"] = "This person has or had another part in the case. Choose somebody else"
+    if values["independent"] == "no":
+        errors["independent"] = "A reviewer must be independent of the case. Choose somebody else"
+    if asked and values["conflicts"] == "none":
+        errors["conflicts"] = "Their agency was asked for records. Record that as a conflict"
+    if values["conflicts"] == "declared" and not values["declared"]:
+        errors["declared"] = "Enter the conflict, and how you will manage it"
+    if values.get(_OUTSIDE.name) == "" and not _in_pool({person.id}, at):
+        errors[_OUTSIDE.name] = "Nobody of this name is in the pool. Enter why you chose them"
+    if errors:
+        raise WrongFields(errors)
+
+
+def _appoint(record: CaseRecord, _: Values, at: Recording) -> None:
+    serves = record.about in on_case(at, Role.REVIEWER)
+    at.desk.staff.grant(at.case, record.about, Role.REVIEWER, "", by=at.by, uow=at.uow)
+    if serves and record.replaces:
+        return  # a correction of what was declared
+    fact = NewFact(FactKind.REVIEWER_APPOINTED, record.recorded_at, evidence=record.id)
+    record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+    _notify(record, at, FactKind.REVIEWER_NOTIFIED)
+    send_notice("appointed-as-reviewer", at.case, record.id, at.uow, people=[record.about])
+
+
+def _notify(record: CaseRecord, at: Recording, fact: FactKind | None = None) -> None:
+    name = directory.names_of([record.about], uow=at.uow, vault=at.desk.vault)[record.about]
+    to = _BODIES[1:] if is_national(at.case, at.uow) else _BODIES
+    dispatch(record.record_kind, to, at, about=record.id, details={"reviewer": name}, fact=fact)
+
+
+def _nobody_to_remove(at: Recording) -> str:
+    return "" if on_case(at, Role.REVIEWER) or _named(at) else "This review has no reviewer."
+
+
+def _named(at: Recording) -> set[str]:
+    return {one.about for one in holding(APPOINTED, at.case, at.uow)}
+
+
+def _check_removal(values: Values, at: Recording) -> None:
+    if values["person"] not in on_case(at, Role.REVIEWER) | _named(at):
+        raise WrongFields({"person": "This person was removed already"})
+
+
+def _remove(record: CaseRecord, _: Values, at: Recording) -> None:
+    for held in directory.members_of(at.case, uow=at.uow, role=Role.REVIEWER.value):
+        if held.person == record.about:
+            desk = at.desk
+            directory.revoke(held.id, uow=at.uow, vault=desk.vault, clock=desk.clock, by=at.by)
+    for one in holding(APPOINTED, at.case, at.uow, about=record.about):
+        at.uow.save(replace(one, holds=False))
+        _notify(record, at)
+    send_notice("reviewer-was-removed", at.case, record.id, at.uow, roles=[Role.SIGNATORY])
+
+
+KINDS = (
+    Kind(
+        APPOINTED,
+        "Appoint a reviewer",
+        "They can then read what is approved for the reviewer. Their name goes by email to the "
+        "Department for Education and Ofsted, and for a local review to the Panel.",
+        (_WHO, *_INDEPENDENCE, _OUTSIDE),
+        writes=Action.CASE_MANAGE,
+        reads=Action.REVIEW_WRITE,
+        button="Appoint the reviewer",
+        done="The appointment is on the record.",
+        again="Appoint another reviewer, or correct what one declared",
+        outcome="conflicts",
+        asks=_asks,
+        about=lambda values, _: values["person"],
+        barred=not_commissioned,
+        check=_check,
+        then=_appoint,
+        section="terms",
+        order=20,
+        status=lambda at: Status.DONE if appointed(at.case, at.uow) else Status.TO_DO,
+    ),
+    Kind(
+        REMOVED,
+        "Remove a reviewer",
+        "Their access ends at once. Their work stays on the case, and the next reviewer gets the "
+        "same documents. Those who were told of the appointment are told of this, but not why.",
+        (_WHOM, *_WHY),
+        writes=Action.CASE_MANAGE,
+        reads=Action.REVIEW_WRITE,
+        button="Remove the reviewer",
+        done="The reviewer is removed. Their access has ended.",
+        again="Remove another reviewer",
+        outcome="why",
+        asks=lambda at: (replace(_WHOM, options=as_options(_ever((at.case,), at), at)), *_WHY),
+        about=lambda values, _: values["person"],
+        barred=_nobody_to_remove,
+        check=_check_removal,
+        then=_remove,
+        section="terms",
+        order=30,
+        status=lambda at: Status.DONE if holding(REMOVED, at.case, at.uow) else Status.OPTIONAL,
+    ),
+)
