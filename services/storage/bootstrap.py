@@ -14,6 +14,7 @@ from services.storage.domain.retention import Rules
 from services.storage.handlers import facts, viewings
 from services.storage.handlers.family_holds import on_family_hold_changed
 from services.storage.handlers.packs import on_pack_readable
+from services.storage.handlers.publications import on_review_published
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
 from services.storage.maintenance.scrubbing import RATE, Scrubber
@@ -179,5 +180,6 @@ def consumers(log: Log, clock: Clock) -> dict[str, Consumer]:
         **projection.consumers(),
         **{name: partial(consumer, log=log, clock=clock) for name, consumer in settling.items()},
         "case.opened": facts.on_case_opened,
+        "review.published": partial(on_review_published, log=log),
         "document.named": titles.on_document_named,
     }

@@ -168,6 +168,7 @@ _event(
     object=_id(),
     audience=_audience(),
 )
+_event("review.published", "intake", ("storage.facts",), published_on=_day(), keep_until=_day())
 _event("upload.received", "intake", ("intake.work",), upload=_id())
 _event(
     "document.accepted",

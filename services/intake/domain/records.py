@@ -30,6 +30,7 @@ from services.intake.review.domain.dispatch import Dispatch
 from services.intake.review.domain.drafts import Draft, SentDraft
 from services.intake.review.domain.messages import Message
 from services.intake.review.domain.national import LinkedCase, PoolReviewer
+from services.intake.review.domain.publication import Publication
 from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.review.domain.standing import DueChange, Standing
 from services.intake.review.domain.text_checks import TextCheck
@@ -90,6 +91,7 @@ RECORDS: tuple[Record, ...] = (
     Record(TextMarks, "text_marks"),
     Record(Message, "message", indexed=(("case", "state"), ("person",))),
     Record(PanelCopy, "panel_copy"),
+    Record(Publication, "publication", unique=(("number",),)),
     Record(Dispatch, "dispatch", indexed=(("case",), ("about",))),
     Record(TextCheck, "text_check", indexed=(("case",), ("record",))),
     Record(LinkedCase, "linked_case", unique=(("review", "case"),), indexed=(("case",),)),

@@ -349,6 +349,14 @@ class CaseEnd:
 
 
 @dataclass(frozen=True, slots=True)
+class PublicationFact:
+    """The first day on which a published review need be public no longer; ``id``: the case."""
+
+    id: str
+    keep_until: date
+
+
+@dataclass(frozen=True, slots=True)
 class CaseDestruction:
     """One destruction by two people; ``id`` is the key set: the case, or its source documents.
 
@@ -405,5 +413,6 @@ RECORDS: tuple[Record, ...] = (
     Record(Scrub, "scrub"),
     Record(ScrubFinding, "scrub_finding"),
     Record(CaseEnd, "case_end"),
+    Record(PublicationFact, "publication_fact"),
     Record(CaseDestruction, "case_destruction", indexed=(("state",),)),
 )

@@ -148,6 +148,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "release.opened": ("notification.work", "intake.facts"),
     "release.recalled": ("notification.work", "intake.facts"),
     "request.issued": ("notification.work",),
+    "review.published": ("storage.facts",),
     "review.submitted": ("notification.work",),
     "review.waiting": ("notification.work",),
     "upload.received": ("intake.work",),

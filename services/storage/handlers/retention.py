@@ -18,9 +18,11 @@ from services.storage.domain.records import (
     DestructionState,
     KeyState,
     ObjectState,
+    PublicationFact,
     StoredObject,
 )
 from services.storage.domain.retention import (
+    RETENTION_OVER,
     Retention,
     Rules,
     check_destruction,
@@ -30,6 +32,7 @@ from services.storage.domain.retention import (
 )
 from services.storage.transparency.destruction_certificate import certificate
 from services.storage.transparency.log import Log
+from shared.domain.calendar import in_words
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
@@ -166,6 +169,11 @@ def _check(key_set: str, reason: str, rules: Rules, today: date, uow: UnitOfWork
     check_destruction(reason, standing(case, rules, today, uow=uow), sources=sources)
     if sources:
         check_sources(case, uow)
+    elif reason == RETENTION_OVER:
+        for one in uow.find(PublicationFact, id=case):
+            if today < one.keep_until:
+                until = in_words(one.keep_until)
+                raise Conflict("retention-not-over", f"The review must stay public until {until}.")
 
 
 def _sets(case: str) -> list[str]:
