@@ -23,6 +23,7 @@ from services.intake.review.handlers import answers, case_records, deadlines, ma
 from services.intake.review.handlers.dispatch import on_dispatch_changed
 from services.intake.review.handlers.owners import remind_owners
 from services.intake.review.handlers.panel import on_pack_sent
+from services.intake.review.handlers.publication import take_down_withdrawn
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
 from shared.contracts.envelope import Event
@@ -200,6 +201,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         Tick("intake.sweep-parts", SWEEP_SECONDS, sweep),
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),
         Tick("intake.reminders", CLOCK_SECONDS, remind),
+        Tick("intake.take-down-withdrawn", SWEEP_SECONDS, lambda: take_down_withdrawn(units, desk)),
         Tick("intake.check-texts", CLOCK_SECONDS, lambda: marks.check_the_rest(units, desk)),
         Tick("intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units)),
     )

@@ -12,6 +12,7 @@ from services.intake.review.api import (
     decisions,
     messages,
     panel_cases,
+    publication,
     recommendations,
     shared_texts,
     start,
@@ -32,4 +33,5 @@ def blueprint(front: Front) -> Blueprint:
     shared_texts.add(api, front)
     recommendations.add(api, front)
     panel_cases.add(api, front)
+    publication.add(api, front)
     return api

@@ -30,6 +30,7 @@ from services.intake.review.pages import (
     messages,
     notification_pack,
     panel_cases,
+    publication,
     rapid_review,
     recommendations,
     referrals,
@@ -41,6 +42,7 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    publication,
     breaches,
     panel_cases,
     help_page,

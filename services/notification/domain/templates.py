@@ -400,6 +400,11 @@ _TEMPLATES: dict[str, Words] = {
         "an answer. You will find it among the tasks of the case.",
         "/cases",
     ),
+    "review-taken-down": Words(
+        "A published review was taken down",
+        "A review is no longer on the public page. Open the case, then Publication, to see why.",
+        "/cases",
+    ),
     "answer-stopped": Words(
         "An answer to a reader is held back",
         "An answer may identify somebody, so its reader cannot see it. Open the case, then "

@@ -1,0 +1,66 @@
+"""What the public can read. Every request asks anew whether an edition still stands."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import dataclass
+from typing import Any
+
+from services.intake.domain.documents import (
+    Document,
+    DocumentState,
+    EditionFile,
+    EditionNote,
+    EditionState,
+)
+from services.intake.review.domain.cases import Case, CaseState
+from services.intake.review.domain.publication import Publication
+from shared.domain.audience import AudienceKind
+from shared.domain.errors import Corrupt
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, ObjectContext, Vault
+
+PUBLIC = AudienceKind.PUBLIC.value
+
+
+@dataclass(frozen=True, slots=True)
+class PublicEdition:
+    """A proved edition for the public, and the id of its document."""
+
+    document: str
+    file: EditionFile
+
+
+@dataclass(frozen=True, slots=True)
+class PublicReview:
+    """A publication that is online, and its edition."""
+
+    publication: Publication
+    edition: PublicEdition
+
+
+def standing(uow: UnitOfWork, **equals: Any) -> list[PublicEdition]:
+    """Editions proved for the public, of documents in force, on cases that are not destroyed."""
+    notes = uow.find(EditionNote, audience=PUBLIC, state=EditionState.PROVED, **equals)
+    documents = uow.find(Document, id=[one.document for one in notes], state=DocumentState.ACCEPTED)
+    cases = uow.find(Case, id=[one.case for one in documents], state=CaseState.OPEN)
+    good = {one.id for one in documents} | {one.id for one in cases}
+    kept = {one.id: one.document for one in notes if {one.document, one.case} <= good}
+    return [PublicEdition(kept[one.id], one) for one in uow.find(EditionFile, id=list(kept))]
+
+
+def online(uow: UnitOfWork, **equals: Any) -> list[PublicReview]:
+    """What is public now, newest first."""
+    found = uow.find(Publication, down_at=None, order_by="published_on", descending=True, **equals)
+    editions = {one.file.id: one for one in standing(uow, id=[one.edition for one in found])}
+    return [PublicReview(one, editions[one.edition]) for one in found if one.edition in editions]
+
+
+def content(edition: PublicEdition, vault: Vault) -> bytes:
+    """The bytes; raises Corrupt ``edition-mismatch`` unless they are those that were proved."""
+    file = edition.file
+    context = ObjectContext(file.case, edition.document, file.version, "edition", PUBLIC)
+    found = vault.read(file.object, context, Actor("intake", "public-read"))
+    if hashlib.sha256(found).hexdigest() != file.sha256:
+        raise Corrupt("edition-mismatch", "This is not the file that was published.")
+    return found

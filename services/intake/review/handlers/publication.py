@@ -1,0 +1,249 @@
+"""Publishing a review: what must come first, going online, and coming down again."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date
+
+from services.intake.domain.documents import EditionFile, WorkStage
+from services.intake.handlers.desk import SERVICE, Desk
+from services.intake.review.domain.cases import Case, CaseState
+from services.intake.review.domain.due_dates import earliest_publication, earliest_takedown
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.domain.publication import (
+    PUBLISHED_AS,
+    Outcome,
+    Publication,
+)
+from services.intake.review.handlers import proceedings
+from services.intake.review.handlers.case_records import Recording, holding
+from services.intake.review.handlers.commissioned import not_commissioned
+from services.intake.review.handlers.deadlines import NewFact, record_fact
+from services.intake.review.handlers.dispatch import (
+    Body,
+    Dispatch,
+    DispatchState,
+    call_off,
+    dispatch,
+    dispatches_of,
+)
+from services.intake.review.handlers.national import is_national
+from services.intake.review.handlers.notices import send_notice
+from services.intake.review.handlers.own_documents import last_good, sent_of
+from services.intake.review.handlers.public_reviews import online, standing
+from services.intake.review.handlers.reviewers import appointed
+from shared.domain.calendar import in_words, local_date
+from shared.domain.policy import Role
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+
+PLAN = "publication-plan"
+COPIES = "publication-copies"
+REASONS_SENT = "reasons-sent"
+TAKEDOWN = "takedown"
+IDENTIFIES = "somebody-can-be-identified"
+EDITION_WITHDRAWN = "document-withdrawn-or-changed"
+ENDED = "time-online-over"
+
+COPIED_TO = (Body.PANEL, Body.DFE, Body.OFSTED)
+_TOLD_OF_TAKEDOWN = (Body.PANEL, Body.DFE, Body.NSPCC)
+
+
+def published(case: str, uow: UnitOfWork) -> Publication | None:
+    """The case's publication, also after it came down."""
+    return next(iter(uow.find(Publication, id=case)), None)
+
+
+def while_online(at: Recording) -> str:
+    """Why what is published cannot be changed; empty if nothing is."""
+    if at.uow.count(Publication, id=at.case, down_at=None):
+        return "This review is published. To change it, take it down first."
+    return ""
+
+
+def planned(at: Recording) -> Outcome | None:
+    """What the plan says will be published."""
+    return next((Outcome(one.outcome) for one in holding(PLAN, at.case, at.uow)), None)
+
+
+def mailing(kind: str, about: str, at: Recording) -> list[Dispatch]:
+    """The notices of the record of this kind about an edition; none if one was called off."""
+    records = holding(kind, at.case, at.uow, about=about)
+    sent = [one for record in records for one in dispatches_of(record.id, at.uow)]
+    return [] if any(one.state is DispatchState.STOPPED for one in sent) else sent
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """The edition that the plan would publish, or in ``lacking`` why there is none."""
+
+    edition: EditionFile | None = None
+    lacking: str = ""
+
+
+def candidate(at: Recording) -> Candidate:
+    """The proved PUBLIC edition of the newest version of what is planned."""
+    outcome = planned(at)
+    if outcome is None:
+        return Candidate(lacking=not_commissioned(at) or "Plan the publication first.")
+    if outcome not in PUBLISHED_AS:
+        return Candidate(lacking="The plan is to publish nothing. Change the plan first.")
+    called = "report" if outcome is Outcome.REPORT else "learning"
+    sent = last_good(sent_of(at.case, PUBLISHED_AS[outcome], at.uow))
+    if sent is None:
+        return Candidate(lacking=f"Hand in the {called} first.")
+    proved = [one.file for one in standing(at.uow, document=sent.upload.document)]
+    if not proved or sent.stage is not WorkStage.PROVED:
+        return Candidate(
+            lacking=f"The newest version of the {called} must first be redacted, approved for the "
+            "public and checked."
+        )
+    if len(proved) > 1 or proved[0].file_type != "pdf":
+        return Candidate(
+            lacking=f"Hand in the {called} as one Word or PDF file, with no attachments."
+        )
+    if holding(TAKEDOWN, at.case, at.uow, about=proved[0].id, outcome=IDENTIFIES):
+        return Candidate(
+            lacking="This version was taken down because somebody could be identified. Hand in a "
+            "revised version."
+        )
+    return Candidate(proved[0])
+
+
+def first_lawful_day(copies: list[Dispatch], at: Recording) -> date | None:
+    """Seven working days after the last copy went; None until every body has one."""
+    gone = {one.body: one.sent_at for one in copies if one.sent_at}
+    if not gone.keys() >= set(COPIED_TO):
+        return None
+    return earliest_publication(local_date(max(gone.values())), at.desk.calendar(at.uow))
+
+
+def not_publishable(at: Recording) -> str:
+    """Why the review cannot be published today; empty if it can."""
+    found = candidate(at)
+    if found.edition is None:
+        return while_online(at) or found.lacking
+    return (
+        while_online(at)
+        or proceedings.holds(at.case, proceedings.PUBLICATION, at.uow)
+        or _copies_lacking(found.edition, at)
+        or _reasons_lacking(at)
+    )
+
+
+def _copies_lacking(edition: EditionFile, at: Recording) -> str:
+    copies = mailing(COPIES, edition.id, at)
+    if not copies:
+        return (
+            "Send copies of this version to the Panel, the Department for Education and Ofsted "
+            "first. Each new version needs new copies."
+        )
+    lawful = first_lawful_day(copies, at)
+    if lawful is None:
+        waiting = ", ".join(one.body.called for one in copies if not one.gone)
+        return f"Not every copy has gone yet. Still waiting: {waiting}. See Correspondence."
+    if at.desk.today() < lawful:
+        return (
+            "Seven working days must pass after the last copy went. The first day on which you "
+            f"can publish is {in_words(lawful)}."
+        )
+    return ""
+
+
+def _reasons_lacking(at: Recording) -> str:
+    if planned(at) is Outcome.REPORT or reasons_have_gone(at):
+        return ""
+    return "First send the reasons for not publishing the whole report."
+
+
+def reasons_have_gone(at: Recording) -> bool:
+    """Whether the Panel and the Department for Education were sent reasons for not publishing."""
+    mailings = (dispatches_of(one.id, at.uow) for one in holding(REASONS_SENT, at.case, at.uow))
+    return any(sent and all(one.gone for one in sent) for sent in mailings)
+
+
+def publish(edition: str, evidence: str, at: Recording) -> None:
+    """Put the planned edition online and send the NSPCC the same bytes."""
+    uow, today = at.uow, at.desk.today()
+    uow.save(uow.get(Case, at.case))  # a hold or a second publication at this moment must conflict
+    outcome, before = Outcome(holding(PLAN, at.case, uow)[0].outcome), published(at.case, uow)
+    if before:
+        now = replace(
+            before, outcome=outcome, edition=edition, revised_on=today, down_at=None, down_reason=""
+        )
+        uow.save(now)
+    else:
+        national = is_national(at.case, uow)
+        number = f"{today.year}-{uow.count(Publication, year=today.year) + 1}"
+        until = earliest_takedown(today, national=national)
+        now = Publication(at.case, number, today.year, national, outcome, edition, today, until)
+        uow.add(now)
+        days = {"published_on": today.isoformat(), "keep_until": until.isoformat()}
+        uow.emit("review.published", case=at.case, aggregate=f"{at.case}.publication", body=days)
+    _fact(FactKind.REPUBLISHED if before else FactKind.LCSPR_PUBLISHED, evidence, at)
+    details: dict[str, str | date] = {
+        "outcome": outcome.value,
+        "scope": "national" if now.national else "local",
+        "path": now.path,
+        "reviewer": reviewers_of(at),
+        "published_on": today,
+        "available_on": now.keep_until,
+    }
+    dispatch("published", [Body.NSPCC], at, about=edition, details=details, editions=[edition])
+
+
+def reviewers_of(at: Recording) -> str:
+    """The names of those who carry out the review, for the national bodies."""
+    people = {one.about for one in appointed(at.case, at.uow)}
+    return ", ".join(sorted(at.desk.staff.person_names(people, at.uow).values()))
+
+
+def take_down(reason: str, evidence: str, at: Recording) -> None:
+    """Stop serving the review, and tell everybody who may be passing it on."""
+    was = _offline(reason, at)
+    call_off(was.edition, at)
+    _fact(FactKind.TAKEN_DOWN, evidence, at)
+    details: dict[str, str | date] = {
+        "reason": reason,
+        "path": was.path,
+        "taken_down_on": at.desk.today(),
+    }
+    dispatch("taken-down", _TOLD_OF_TAKEDOWN, at, about=evidence, details=details)
+    send_notice(
+        "review-taken-down", at.case, evidence, at.uow, roles=[Role.MANAGER, Role.SIGNATORY]
+    )
+
+
+def end(at: Recording) -> None:
+    """Stop serving a review whose time online is over."""
+    _offline(ENDED, at)
+
+
+def _offline(reason: str, at: Recording) -> Publication:
+    was = at.uow.get(Publication, at.case)
+    at.uow.save(replace(was, down_at=was.down_at or at.desk.clock.now(), down_reason=reason))
+    return was
+
+
+def _fact(kind: FactKind, evidence: str, at: Recording) -> None:
+    fact = NewFact(kind, at.desk.clock.now(), evidence=evidence)
+    record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+
+
+def take_down_withdrawn(units: UnitOfWorkFactory, desk: Desk) -> None:
+    """Record and announce the takedown of each review whose edition no longer stands.
+
+    Serving it has stopped by itself. Of a destroyed case no notice can be written any more.
+    """
+    with units() as uow:
+        listed = {one.id for one in uow.find(Publication, down_at=None)}
+        lost = listed - {one.publication.id for one in online(uow)}
+    for case in sorted(lost):
+        with units() as uow:
+            at, was = Recording(case, SERVICE, uow, desk), uow.get(Publication, case)
+            if was.down_at or online(uow, id=case):
+                continue
+            if uow.get(Case, case).state is CaseState.DESTROYED:
+                _offline(EDITION_WITHDRAWN, at)
+            else:
+                take_down(EDITION_WITHDRAWN, f"{was.edition}.withdrawn", at)
+            uow.commit()

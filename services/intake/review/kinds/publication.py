@@ -1,0 +1,427 @@
+"""From the plan to publish to the end of a review's time online."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from services.intake.domain.documents import EditionNote, EditionState
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.domain.next_step import Status
+from services.intake.review.domain.publication import Outcome, Publication
+from services.intake.review.handlers import publication
+from services.intake.review.handlers.case_records import Kind, Link, Recording, holding, values_of
+from services.intake.review.handlers.commissioned import not_commissioned
+from services.intake.review.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.review.handlers.dispatch import Body, call_off, dispatch, went_another_way
+from services.intake.review.handlers.own_documents import last_good, sent_of
+from services.intake.review.handlers.publication import (
+    COPIED_TO,
+    COPIES,
+    PLAN,
+    REASONS_SENT,
+    candidate,
+    mailing,
+    planned,
+    published,
+    while_online,
+)
+from shared.domain.audience import AudienceKind
+from shared.domain.calendar import in_words, local_date, start_of_day
+from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED
+from shared.domain.policy import Action
+
+_SECTION = "publication"
+_CHECKS = (
+    ("agreed", "Those who commissioned the review have agreed this version"),
+    ("legal", "Legal advisers, and any police or coroner involved, have been asked"),
+    ("family", "The family and practitioners know the date, or the reason why not is recorded"),
+)
+
+
+def _not_open(at: Recording) -> str:
+    return not_commissioned(at) or while_online(at)
+
+
+def _check_plan(values: Values, at: Recording) -> None:
+    day = values["planned_on"]
+    if values["outcome"] == Outcome.NOT_PUBLISHED:
+        if day:
+            raise WrongFields({"planned_on": "Leave the date empty if nothing is published"})
+    elif not day:
+        raise WrongFields({"planned_on": "Enter when you plan to publish"})
+    elif date.fromisoformat(day) < at.desk.today():
+        raise WrongFields({"planned_on": "The date must be today or in the future"})
+
+
+def _plan(record: CaseRecord, values: Values, at: Recording) -> None:
+    if values["planned_on"]:
+        day = date.fromisoformat(values["planned_on"])
+        fact = NewFact(FactKind.PUBLICATION_PLANNED, record.recorded_at, "", record.id, day)
+        record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+
+
+def _edition(_: Values, at: Recording) -> str:
+    found = candidate(at).edition
+    return found.id if found else ""
+
+
+def _no_copies_to_send(at: Recording) -> str:
+    found = candidate(at)
+    if found.edition and mailing(COPIES, found.edition.id, at):
+        return "Copies of this version were sent. Correspondence shows where each stands."
+    return while_online(at) or found.lacking
+
+
+def _check_copies(values: Values, at: Recording) -> None:
+    if (values["way"] == "outside") != bool(values["sent_on"]):
+        wrong = "Leave the date empty" if values["sent_on"] else "Enter when the last copy went"
+        raise WrongFields({"sent_on": wrong})
+    before = published(at.case, at.uow)
+    began = timeline(at.case, at.uow).holding[0].happened_at
+    earliest = local_date(before.down_at if before and before.down_at else began)
+    if values["sent_on"] and date.fromisoformat(values["sent_on"]) < earliest:
+        since = "the last version came down" if before else "the case began"
+        raise WrongFields({"sent_on": f"The date cannot be before {since}: {in_words(earliest)}"})
+
+
+def _send_copies(record: CaseRecord, values: Values, at: Recording) -> None:
+    for earlier in at.uow.find(CaseRecord, case=at.case, record_kind=COPIES):
+        call_off(earlier.id, at)
+    (plan,) = values_of(holding(PLAN, at.case, at.uow), at.desk)
+    sent = dispatch(
+        "copy-before-publication",
+        COPIED_TO,
+        at,
+        about=record.id,
+        details={**plan, "reviewer": publication.reviewers_of(at)},
+        editions=[record.about],
+        fact=FactKind.COPIES_SENT,
+    )
+    if values["sent_on"]:
+        went_another_way(sent, start_of_day(date.fromisoformat(values["sent_on"])), at)
+
+
+def _copies_status(at: Recording) -> Status:
+    copies = mailing(COPIES, _edition({}, at), at)
+    if copies:
+        return Status.DONE if all(one.gone for one in copies) else Status.WAITING
+    return Status.LATER if _no_copies_to_send(at) else Status.TO_DO
+
+
+def _reasons(at: Recording) -> list[str]:
+    """The Panel's editions of the newest reasons."""
+    sent = last_good(sent_of(at.case, REASONS_NOT_PUBLISHED, at.uow))
+    if not (sent and sent.stands):
+        return []
+    proved = at.uow.find(
+        EditionNote,
+        document=sent.upload.document,
+        audience=AudienceKind.PANEL.value,
+        state=EditionState.PROVED,
+    )
+    return sorted(one.id for one in proved)
+
+
+def _reasons_about(_: Values, at: Recording) -> str:
+    return f"{_reasons(at)[0]}.{planned(at)}"
+
+
+def _no_reasons_to_send(at: Recording) -> str:
+    if planned(at) in {None, Outcome.REPORT}:
+        return not_commissioned(at) or "First plan to publish the learning alone, or nothing."
+    if not _reasons(at):
+        return "The reasons must first be handed in, redacted and approved for the Panel."
+    if mailing(REASONS_SENT, _reasons_about({}, at), at):
+        return "These reasons were sent. Correspondence shows where each notice stands."
+    return ""
+
+
+def _send_reasons(record: CaseRecord, values: Values, at: Recording) -> None:
+    nothing = planned(at) is Outcome.NOT_PUBLISHED
+    dispatch(
+        "not-published",
+        (Body.PANEL, Body.DFE),
+        at,
+        about=record.id,
+        details={"reason": values["why"], "outcome": "nothing" if nothing else "learning"},
+        editions=_reasons(at),
+        fact=FactKind.NOT_PUBLISHED if nothing else None,
+    )
+
+
+def _needed(kind: str, at: Recording, *outcomes: Outcome) -> Status:
+    if holding(kind, at.case, at.uow):
+        return Status.DONE
+    return Status.TO_DO if planned(at) in outcomes else Status.OPTIONAL
+
+
+def _check_publishing(values: Values, _: Recording) -> None:
+    if len(values["checks"]) < len(_CHECKS):
+        raise WrongFields({"checks": "Confirm all three before you publish"})
+
+
+def _publishing_status(at: Recording) -> Status:
+    found = published(at.case, at.uow)
+    if found:
+        fine = found.down_reason in {"", publication.ENDED}
+        return Status.DONE if fine else Status.URGENT
+    if planned(at) is Outcome.NOT_PUBLISHED:
+        return Status.OPTIONAL
+    return Status.LATER if publication.not_publishable(at) else Status.TO_DO
+
+
+def _not_online(at: Recording) -> str:
+    return "" if while_online(at) else "Nothing of this review is on the public page."
+
+
+def _published_edition(_: Values, at: Recording) -> str:
+    return at.uow.get(Publication, at.case).edition
+
+
+def _too_early_to_end(at: Recording) -> str:
+    found = published(at.case, at.uow)
+    if found is None or found.down_reason == publication.ENDED:
+        return _not_online(at)
+    if at.desk.today() < found.keep_until:
+        return (
+            f"The review must stay public. The first day on which you can end that is "
+            f"{in_words(found.keep_until)}. In an emergency, take it down."
+        )
+    return ""
+
+
+KINDS = (
+    Kind(
+        PLAN,
+        "Plan the publication",
+        "Publish the report unless that would be inappropriate. If it would, publish what can be "
+        "said about the improvements to be made. Copies must go 7 working days before.",
+        (
+            Field(
+                "outcome",
+                "What will be published?",
+                FieldType.CHOICE,
+                "Choose what will be published",
+                options=(
+                    (Outcome.REPORT.value, "The report"),
+                    (Outcome.LEARNING.value, "The learning alone", "You must give reasons"),
+                    (Outcome.NOT_PUBLISHED.value, "Nothing", "You must give reasons"),
+                ),
+            ),
+            Field(
+                "planned_on",
+                "When do you plan to publish?",
+                FieldType.DAY,
+                hint="For example, 27 3 2027. Leave it empty only if nothing is published.",
+                ahead=True,
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.REVIEW_SEE,
+        button="Save the plan",
+        done="The plan is saved.",
+        outcome="outcome",
+        barred=_not_open,
+        check=_check_plan,
+        then=_plan,
+        shown_on="/publishing",
+        section=_SECTION,
+        order=21,
+    ),
+    Kind(
+        IMPROVEMENTS,
+        "Hand in the learning to publish alone",
+        "Use this if the whole report will not be published. It is redacted and approved for the "
+        "public like any other document.",
+        (Field("file", "The learning", FieldType.FILE, "Choose a file", purpose=IMPROVEMENTS),),
+        writes=Action.REVIEW_CONDUCT,
+        reads=Action.REVIEW_SEE,
+        button="Hand it in",
+        done="The learning is handed in for redaction.",
+        barred=_not_open,
+        section=_SECTION,
+        order=22,
+        status=lambda at: _needed(IMPROVEMENTS, at, Outcome.LEARNING),
+    ),
+    Kind(
+        REASONS_NOT_PUBLISHED,
+        "Hand in the reasons for not publishing the report",
+        "They are redacted and approved for the Panel. They never appear on the public page.",
+        (
+            Field(
+                "file",
+                "The reasons",
+                FieldType.FILE,
+                "Choose a file",
+                purpose=REASONS_NOT_PUBLISHED,
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Hand them in",
+        done="The reasons are handed in for redaction.",
+        barred=not_commissioned,
+        section=_SECTION,
+        order=23,
+        status=lambda at: _needed(
+            REASONS_NOT_PUBLISHED, at, Outcome.LEARNING, Outcome.NOT_PUBLISHED
+        ),
+    ),
+    Kind(
+        REASONS_SENT,
+        "Send the reasons for not publishing the report",
+        "The approved reasons go to the Panel and the Department for Education. You must have "
+        "regard to their comments.",
+        (
+            Field(
+                "why",
+                "What is the main reason?",
+                FieldType.CHOICE,
+                "Choose the main reason",
+                options=(
+                    ("risk-of-harm", "It could harm a child or a vulnerable adult"),
+                    ("cannot-be-anonymised", "It cannot be written so that nobody is identified"),
+                    ("court-order", "A court order or reporting restriction forbids it"),
+                    ("other", "Another reason"),
+                ),
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Send the reasons",
+        done="The reasons are on their way.",
+        outcome="why",
+        about=_reasons_about,
+        barred=_no_reasons_to_send,
+        then=_send_reasons,
+        section=_SECTION,
+        order=24,
+        status=lambda at: _needed(REASONS_SENT, at, Outcome.LEARNING, Outcome.NOT_PUBLISHED),
+    ),
+    Kind(
+        COPIES,
+        "Send copies before publication",
+        "The Panel, the Department for Education and Ofsted get the very file that will be "
+        "published. You can publish 7 working days after the last copy goes.",
+        (
+            Field(
+                "way",
+                "How do the copies go?",
+                FieldType.CHOICE,
+                "Choose how the copies go",
+                options=(
+                    ("lockgate", "Send them now by email"),
+                    ("outside", "All three already have this version", "It went another way"),
+                ),
+            ),
+            Field("sent_on", "If they went another way, when did the last go?", FieldType.DAY),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.REVIEW_SEE,
+        button="Confirm",
+        done="The copies are on the record.",
+        outcome="way",
+        about=_edition,
+        barred=_no_copies_to_send,
+        check=_check_copies,
+        then=_send_copies,
+        section=_SECTION,
+        order=25,
+        status=_copies_status,
+    ),
+    Kind(
+        "publication",
+        "Publish the review",
+        "Anybody can read it at once, and the NSPCC gets the same file for its national "
+        "collection. A local review stays public for at least a year, a national one for 3.",
+        (
+            Field(
+                "checks",
+                "Confirm before you publish",
+                FieldType.CHOICES,
+                "Confirm all three before you publish",
+                options=_CHECKS,
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.REVIEW_SEE,
+        button="Publish now",
+        done="The review is published.",
+        about=_edition,
+        barred=publication.not_publishable,
+        check=_check_publishing,
+        then=lambda record, _, at: publication.publish(record.about, record.id, at),
+        again="Publish it again",
+        section=_SECTION,
+        order=26,
+        status=_publishing_status,
+    ),
+    Kind(
+        publication.TAKEDOWN,
+        "Take the review down in an emergency",
+        "It leaves the public page at once. The Panel, the Department for Education and the NSPCC "
+        "are told. Copies that people have already saved stay with them.",
+        (
+            Field(
+                "why",
+                "Why must it come down?",
+                FieldType.CHOICE,
+                "Choose why it must come down",
+                options=(
+                    (publication.IDENTIFIES, "Somebody can be identified"),
+                    ("risk-of-harm", "It puts somebody at risk in another way"),
+                    ("legal-order", "A court, the police or a coroner requires it"),
+                    ("serious-error", "It has a serious error"),
+                ),
+            ),
+            Field(
+                "reason",
+                "What happened?",
+                FieldType.TEXT,
+                "Enter what happened",
+                hint="Only the manager and the partners read this.",
+            ),
+        ),
+        writes=Action.REVIEW_WRITE,
+        reads=Action.DECISION_SEE,
+        button="Take it down now",
+        done="The review is no longer public.",
+        outcome="why",
+        about=_published_edition,
+        barred=_not_online,
+        then=lambda record, _, at: publication.take_down(record.outcome, record.id, at),
+        again="Take it down again",
+    ),
+    Kind(
+        "publication-ended",
+        "End the publication",
+        "Once its time online is over, you may take the review off the public page. Until you "
+        "do, it stays there.",
+        (Field("note", "Note", FieldType.TEXT),),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="End the publication",
+        done="The publication has ended.",
+        facts={"": FactKind.PUBLICATION_ENDED},
+        barred=_too_early_to_end,
+        then=lambda _record, _values, at: publication.end(at),
+    ),
+)
+
+LINKS = (
+    Link(
+        "See where publication stands, or take the review down",
+        "/cases/{}/publishing",
+        Action.REVIEW_SEE,
+        _SECTION,
+        27,
+        _publishing_status,
+    ),
+)
