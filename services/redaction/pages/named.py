@@ -8,7 +8,7 @@ from services.redaction.desk import Desk
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.spans import BY_HAND, Category
 from shared.domain.audience import Audience, AudienceKind
-from shared.domain.document_names import RAPID_REVIEW
+from shared.domain.document_names import IMPROVEMENTS, RAPID_REVIEW, REASONS_NOT_PUBLISHED, REPORT
 from shared.web.titles import DocumentTitle, titles_of
 
 _FIXED = (AudienceKind.REVIEWER, AudienceKind.PANEL, AudienceKind.PARTNER)
@@ -49,6 +49,9 @@ def recipients_of(desk: Desk, review: Review) -> list[tuple[str, str]]:
     """Whom this document may be approved for: a letter only for the relative it is written to."""
     only = desk.addressee(review.id)
     every = audiences_named([Audience.parse(only)] if only else desk.family(review.case))
+    with desk.units() as uow:
+        if titles_of([review.id], uow)[review.id].purpose in {REPORT, IMPROVEMENTS}:
+            every.append((str(AudienceKind.PUBLIC), Audience(AudienceKind.PUBLIC).called))
     return [one for one in every if only in {"", one[0]}]
 
 
@@ -58,6 +61,10 @@ def meant_for(desk: Desk, review: Review) -> list[str]:
         title = titles_of([review.id], uow)[review.id]
     if title.purpose == RAPID_REVIEW:
         return [str(AudienceKind.PANEL), str(AudienceKind.PARTNER)]
+    if title.purpose == IMPROVEMENTS:
+        return [str(AudienceKind.PUBLIC)]
+    if title.purpose == REASONS_NOT_PUBLISHED:
+        return [str(AudienceKind.PANEL)]
     return [title.audience] if title.audience else []
 
 
