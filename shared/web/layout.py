@@ -43,6 +43,7 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Redaction", "/redaction/", frozenset({_R.REDACTION_OFFICER, _R.REDACTION_APPROVER})),
     Item("Your bundles", "/library/", frozenset({_R.REVIEWER})),
     Item("Your documents", "/library/", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),
+    Item("Your choices", "/taking-part", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),
     Item("Releases", "/library/releases", frozenset({_R.MANAGER})),
     Item("Retention", "/library/retention", frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR})),
     Item("People", "/people", frozenset({_R.ADMINISTRATOR})),

@@ -61,12 +61,17 @@ def reached(services: list[Tested], role: Role, bound_to: str) -> dict[str, set[
 
 
 def test_a_relative_reaches_their_own_bundle_and_nothing_else(services):
-    """Besides their first page, their messages and staying signed in."""
+    """Besides their first page, their messages, their choices and staying signed in."""
     found = reached(services, Role.FAMILY, CASE)
     bundle = {path for path in found if path.startswith("storage") and "/rel-own" in path}
     messages = {f"intake {api}/cases/{CASE}/messages" for api in ("", "/api/v1")}
-    lists = {"storage /", "storage /api/v1/releases", "intake /messages"}
-    assert found.keys() - bundle == {*STAYING, *lists, *messages}
+    lists = {"storage /", "storage /api/v1/releases", "intake /messages", "intake /taking-part"}
+    choices = {
+        f"intake {api}/cases/{CASE}/taking-part{step}"
+        for api in ("", "/api/v1")
+        for step in ("", "/choice", "/way", "/advocate", "/contribution")
+    }
+    assert found.keys() - bundle == {*STAYING, *lists, *messages, *choices}
     assert set().union(*(found[path] for path in bundle)) == {Action.RELEASE_READ}
 
 

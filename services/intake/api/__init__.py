@@ -14,8 +14,10 @@ from services.intake.review.api import (
     panel_cases,
     publication,
     recommendations,
+    report_drafts,
     shared_texts,
     start,
+    taking_part,
 )
 
 
@@ -30,6 +32,8 @@ def blueprint(front: Front) -> Blueprint:
     guests.add(api, front)
     decisions.add(api, front)
     messages.add(api, front)
+    report_drafts.add(api, front)
+    taking_part.add(api, front)
     shared_texts.add(api, front)
     recommendations.add(api, front)
     panel_cases.add(api, front)

@@ -34,14 +34,18 @@ from services.intake.review.pages import (
     rapid_review,
     recommendations,
     referrals,
+    report_drafts,
     shared_texts,
     signatories,
+    taking_part,
     threshold,
 )
 from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    report_drafts,
+    taking_part,
     publication,
     breaches,
     panel_cases,

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from services.intake.domain.documents import ReleaseNote
 from services.intake.people.handlers.directory import members_of, names_of
+from services.intake.people.relatives import Advocate
 from services.intake.review.domain.case_records import CaseRecord, Values, WrongFields
 from services.intake.review.domain.decisions import (
     Decision,
@@ -73,8 +74,10 @@ class Telling:
 
 
 def relatives_of(at: Recording) -> list[Relative]:
-    """The family members on the case, in the order in which they were added."""
-    held = members_of(at.case, uow=at.uow, role=Role.FAMILY.value)
+    """The family members on the case, in the order in which they were added; no advocates."""
+    advocates = {one.id for one in at.uow.find(Advocate, case=at.case)}
+    members = members_of(at.case, uow=at.uow, role=Role.FAMILY.value)
+    held = [one for one in members if one.person not in advocates]
     names = names_of({one.person for one in held}, uow=at.uow, vault=at.desk.vault)
     found: dict[str, Relative] = {}
     for one in held:
