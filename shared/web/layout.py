@@ -55,6 +55,8 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Dead letters", "/deliveries/dead-letters", frozenset({_R.ADMINISTRATOR})),
     Item("Packs", "/deliveries/packs", frozenset({_R.PANEL})),
     Item("Rapid reviews", "/panel/cases", frozenset({_R.PANEL})),
+    Item("National reviews", "/national-reviews", frozenset({_R.PANEL}), Action.NATIONAL_OPEN),
+    Item("Reviewer pool", "/reviewer-pool", frozenset({_R.PANEL}), Action.NATIONAL_OPEN),
     Item(
         "Messages", "/messages", frozenset({_R.FAMILY, _R.REVIEWER, _R.PANEL}), Action.OWN_BUNDLES
     ),

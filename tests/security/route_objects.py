@@ -203,7 +203,10 @@ def intake(world: World) -> Tested:
         "message": _pair("msg"),
     }
     tested = _tested(
-        world, service, things, {"section": "equality", "kind": "aware", "holiday": "hol-1"}
+        world,
+        service,
+        things,
+        {"section": "equality", "kind": "aware", "holiday": "hol-1", "reviewer": "pool-1"},
     )
     return replace(tested, enrol=_enrol_directly(units, vault, now))
 

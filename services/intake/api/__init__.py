@@ -11,6 +11,7 @@ from services.intake.review.api import (
     cases,
     decisions,
     messages,
+    national,
     panel_cases,
     publication,
     recommendations,
@@ -32,6 +33,7 @@ def blueprint(front: Front) -> Blueprint:
     guests.add(api, front)
     decisions.add(api, front)
     messages.add(api, front)
+    national.add(api, front)
     report_drafts.add(api, front)
     taking_part.add(api, front)
     shared_texts.add(api, front)

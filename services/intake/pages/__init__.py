@@ -28,8 +28,10 @@ from services.intake.review.pages import (
     family,
     holidays,
     messages,
+    national,
     notification_pack,
     panel_cases,
+    pool,
     publication,
     rapid_review,
     recommendations,
@@ -44,6 +46,8 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    national,
+    pool,
     report_drafts,
     taking_part,
     publication,

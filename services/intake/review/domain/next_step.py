@@ -124,7 +124,7 @@ def next_step(now: CaseNow) -> Step:
 def tasks(now: CaseNow) -> tuple[Task, ...]:
     """Every task that applies to the case."""
     national = now.clock(ClockCode.C10).national
-    found = [] if national else list(_start(now))
+    found = list(_national(now) if national else _start(now))
     if not national and not now.clock(ClockCode.C3).applies:
         found += [*_gathering(now), *_review(now), *_afterwards(now), *_panel(now)]
     if now.clock(ClockCode.C10).state is not ClockState.NOT_STARTED:
@@ -208,6 +208,16 @@ def _start(now: CaseNow) -> Iterator[Task]:
         yield _lacked(now, "threshold", f"{duty}: first decide on the threshold", past=sent)
     yield _lacked(now, "notification", f"{duty}: first prepare the notification", past=sent)
     yield _task("notify", f"{duty}, then record the reference and the time", done=sent, due=aware)
+
+
+def _national(now: CaseNow) -> Iterator[Task]:
+    """A national review needs a team. It may have a register and requests of its own."""
+    yield _lacked(now, "team", "Add a redaction officer and a second reader")
+    for task in _gathering(now):
+        if task.name in {"register", "ask"} and task.status is not Status.DONE:
+            yield replace(task, status=Status.OPTIONAL)
+        elif task.name in {"register", "ask", "returns", "redact"}:
+            yield task
 
 
 def _gathering(now: CaseNow) -> Iterator[Task]:

@@ -28,3 +28,10 @@ def reviews_of(case: str, uow: UnitOfWork) -> list[Case]:
 def pool(uow: UnitOfWork, today: date) -> list[PoolReviewer]:
     """Who is in the pool of reviewers on this day, by name."""
     return [one for one in uow.find(PoolReviewer, order_by="name") if one.in_pool(today)]
+
+
+def all_reviews(uow: UnitOfWork) -> list[tuple[Case, list[Case]]]:
+    """Every national review with its cases, newest first."""
+    ids = tuple(review for (review,) in uow.tally(LinkedCase, ("review",)))
+    found = uow.find(Case, id=ids, order_by="reference", descending=True)
+    return [(one, linked(one.id, uow)) for one in found]

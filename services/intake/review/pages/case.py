@@ -14,6 +14,7 @@ from services.intake.review.domain.facts import FACTS
 from services.intake.review.domain.next_step import tasks
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
 from services.intake.review.handlers.deadlines import REASON
+from services.intake.review.handlers.national import linked, reviews_of
 from services.intake.review.pages.task_list import address_of, task_lists
 from shared.domain.policy import Action
 from shared.web.guard import guarded
@@ -45,6 +46,7 @@ def _page(front: Front, cache: CasePageCache, case: str) -> str:
         )
         managers, seats = front.staff.managers(case, uow), front.staff.signatories(case, uow)
         recorders = [one.recorded_by for one in page.facts]
+        its_cases, its_reviews = linked(case, uow), reviews_of(case, uow)
         names = front.staff.person_names({*managers, *dict(seats), *recorders}, uow)
     sealed = {one.id: one.sealed_reason for one in page.facts if one.sealed_reason}
     opened = front.desk.open_texts(case, REASON, list(sealed.values()))
@@ -54,7 +56,17 @@ def _page(front: Front, cache: CasePageCache, case: str) -> str:
         page=page,
         document_ways=_ways,
         moved_names=_moved_names(page),
-        facts=FACTS,
+        facts=(
+            FACTS
+            | {
+                FactKind.LCSPR_DECIDED: "Review commissioned",
+                FactKind.LCSPR_PUBLISHED: "Review published",
+            }
+        )
+        if its_cases
+        else FACTS,
+        its_cases=its_cases,
+        its_reviews=its_reviews,
         reasons=reasons,
         recorders=names,
         managers=[names[one] for one in managers],
