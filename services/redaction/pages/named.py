@@ -8,7 +8,15 @@ from services.redaction.desk import Desk
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.spans import BY_HAND, Category
 from shared.domain.audience import Audience, AudienceKind
-from shared.domain.document_names import IMPROVEMENTS, RAPID_REVIEW, REASONS_NOT_PUBLISHED, REPORT
+from shared.domain.document_names import (
+    BRIEFING,
+    IMPROVEMENTS,
+    MEETING_PAPER,
+    RAPID_REVIEW,
+    REASONS_NOT_PUBLISHED,
+    REPORT,
+    TERMS,
+)
 from shared.web.titles import DocumentTitle, titles_of
 
 _FIXED = (AudienceKind.REVIEWER, AudienceKind.PANEL, AudienceKind.PARTNER)
@@ -65,6 +73,8 @@ def meant_for(desk: Desk, review: Review) -> list[str]:
         return [str(AudienceKind.PUBLIC)]
     if title.purpose == REASONS_NOT_PUBLISHED:
         return [str(AudienceKind.PANEL)]
+    if title.purpose in {TERMS, BRIEFING, MEETING_PAPER}:
+        return [str(AudienceKind.REVIEWER), str(AudienceKind.PARTNER)]
     return [title.audience] if title.audience else []
 
 
