@@ -16,6 +16,7 @@ from services.intake.review.api import (
     publication,
     recommendations,
     report_drafts,
+    review_tasks,
     shared_texts,
     start,
     taking_part,
@@ -28,6 +29,7 @@ def blueprint(front: Front) -> Blueprint:
     cases.add(api, front)
     start.add(api, front)
     case_records.add(api, front)
+    review_tasks.add(api, front)
     requests.add(api, front)
     uploads.add(api, front)
     guests.add(api, front)

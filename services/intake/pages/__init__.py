@@ -37,6 +37,7 @@ from services.intake.review.pages import (
     recommendations,
     referrals,
     report_drafts,
+    review_tasks,
     shared_texts,
     signatories,
     taking_part,
@@ -46,6 +47,7 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    review_tasks,
     national,
     pool,
     report_drafts,

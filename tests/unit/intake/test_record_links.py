@@ -50,19 +50,19 @@ def read(scene, who, kind):
 def test_typed_text_reaches_the_reviewer_only_while_it_identifies_nobody(scene):
     """Not before the check, not as an option of a form, and not once the register knows it."""
     here = f"/cases/{scene.case}"
-    made = add(scene, scene.manager, "point", words="She was called our little sparrowhawk.").json
+    made = add(scene, scene.manager, "point", words="Was there quillwort in the pond?").json
     for page in ("point", "retort"):
-        assert "sparrowhawk" not in scene.reviewer.get(f"{here}/{page}").text
+        assert "quillwort" not in scene.reviewer.get(f"{here}/{page}").text
     assert add(scene, scene.reviewer, "retort", to=made["id"], words="No").status_code == 422
     assert "Being checked" in scene.manager.get(f"{here}/point").text
     scene.work()
-    assert "sparrowhawk" in scene.reviewer.get(f"{here}/point").text
-    scene.register({"label": "Child B", "kind": "person", "names": ["Sparrowhawk"]})
+    assert "quillwort" in scene.reviewer.get(f"{here}/point").text
+    scene.register({"label": "Child B", "kind": "person", "names": ["Quillwort"]})
     scene.hear()
     assert read(scene, scene.reviewer, "point") == []
     scene.work()
     assert read(scene, scene.reviewer, "point") == []
-    assert "<mark>sparrowhawk</mark>" in scene.manager.get(f"{here}/point").text
+    assert "<mark>quillwort</mark>" in scene.manager.get(f"{here}/point").text
     (check,) = read(scene, scene.manager, "point")[0]["checks"]
     assert add(scene, scene.manager, "passed-words", check=check["id"]).status_code == 409
     assert scene.told("record-held-back") == [[Role.MANAGER]]
@@ -131,3 +131,24 @@ def test_a_form_takes_a_file_only_with_good_answers_and_the_api_takes_its_id(sce
     paper = who.api("POST", papers + MEETING_PAPER, data=b"%PDF-2").json["id"]
     assert add(scene, who, "minute", paper=REPORT, words="No").status_code == 422
     assert add(scene, who, "minute", paper=paper, words="Notes").status_code == 201
+
+
+def test_the_task_list_shows_each_person_their_steps_and_forms_lead_back_to_it(scene):
+    """A reviewer gets there from the navigation, and never by the case page."""
+    here, who = f"/cases/{scene.case}/review", scene.reviewer
+
+    def standing():
+        return {one["title"]: one["status"] for one in who.api("GET", here).json["tasks"]}
+
+    assert f'href="{here}"' in who.get("/reviews").text
+    assert [one["id"] for one in who.api("GET", "/own-reviews").json] == [scene.case]
+    assert 'href="/reviews"' in who.get(here).text
+    assert (standing()["Points"], standing()["Retorts"]) == ("Not done", "Not due yet")
+    add(scene, who, "point", words=PLAIN)
+    assert (standing()["Points"], standing()["Retorts"]) == ("Completed", "To do")
+    assert "The Panel's answer" not in standing()
+    assert who.send(f"/cases/{scene.case}/jot", {"words": "Mine"}).location == here
+    assert scene.mother.get(here).status_code == 404
+    for person in (who, scene.manager):
+        for task in person.api("GET", here).json["tasks"]:
+            assert person.get(task["address"]).status_code == 200, task

@@ -109,6 +109,10 @@ def test_a_duty_is_named_while_a_local_review_runs_and_returns_are_owed(site):
     record(
         site, case, "family-not-told", who="family", reason="The police ask for time", again=again
     )
+    assert upcoming(site, case) == "Agree terms of reference and appoint a reviewer"
+    site.add_person("per-reviewer")
+    with site.unit() as uow:
+        site.desk.staff.grant(case, "per-reviewer", Role.REVIEWER, "REVIEWER", by=MANAGER, uow=uow)
     assert upcoming(site, case) == "Waiting for 1 return from agencies"
     site.clock.move(days=20)
     assert upcoming(site, case) == "Chase 1 overdue return"

@@ -128,7 +128,7 @@ def tasks(now: CaseNow) -> tuple[Task, ...]:
     if not national and not now.clock(ClockCode.C3).applies:
         found += [*_gathering(now), *_review(now), *_afterwards(now), *_panel(now)]
     if now.clock(ClockCode.C10).state is not ClockState.NOT_STARTED:
-        found.append(_local_review(now.clock(ClockCode.C10)))
+        found.append(_local_review(now))
     if now.over:
         found = [replace(one, status=Status.OPTIONAL) if _is_due(one) else one for one in found]
     if now.messages:  # a reader is owed an answer also when the case is over
@@ -332,12 +332,26 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
     yield _lacked(now, "family", words, due=sent, past=review.needless)
 
 
-def _local_review(clock: ClockView) -> Task:
+def _local_review(now: CaseNow) -> Task:
+    """The review as one task, in the words of what it needs next; its own list has the steps."""
+    clock = now.clock(ClockCode.C10)
     if clock.due is None or not clock.is_open:
         return Task("publish", Status.OPTIONAL if clock.needless else Status.DONE)
-    late = clock.state is ClockState.LATE
-    words = f"Complete and publish the local review by {in_words(clock.due.due_on)}"
-    return Task("publish", Status.URGENT if late else Status.WAITING, words)
+    notice, copies, check = map(now.clock, (ClockCode.C9, ClockCode.C11, ClockCode.C16))
+    pressing = {ClockState.LATE, ClockState.DUE_TODAY}
+    urgent = next((one.title for one in (copies, notice, check) if one.state in pressing), "")
+    which = "national" if clock.national else "local"
+    words = f"Complete and publish the {which} review by {in_words(clock.due.due_on)}"
+    return _first(
+        "publish",
+        Place.CLOCKS,
+        (clock.state is ClockState.LATE, Status.URGENT, words),
+        (urgent, Status.URGENT, urgent),
+        (copies.is_open, Status.TO_DO, copies.title),
+        (notice.is_open, Status.WAITING, "Waiting for the notices of the reviewer to go"),
+        ("reviewer" in now.lacks, Status.TO_DO, "Agree terms of reference and appoint a reviewer"),
+        (clock.state, Status.WAITING, words),
+    )
 
 
 def _closing(now: CaseNow, others: Sequence[Task]) -> Task:

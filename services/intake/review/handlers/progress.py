@@ -105,6 +105,7 @@ class Progress:
             "safety": (case, "safety-action") in self.recorded,
             "signed": times.fact(FactKind.SIGNED_OFF),
             "acknowledged": times.fact(FactKind.PANEL_RECEIVED),
+            "reviewer": (case, Role.REVIEWER.value) in self.roles,
             "family": self._family_told(case),
             "close": times.fact(FactKind.CASE_CLOSED),
         }

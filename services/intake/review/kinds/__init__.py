@@ -4,11 +4,21 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
+from types import ModuleType
 
-from services.intake.review.handlers.case_records import Kind
+from services.intake.review.handlers.case_records import Kind, Link
 
 
 def declared() -> tuple[Kind, ...]:
     """Every kind."""
-    modules = (f"{__name__}.{one.name}" for one in pkgutil.iter_modules(__path__))
-    return tuple(kind for name in modules for kind in importlib.import_module(name).KINDS)
+    return tuple(kind for module in _modules() for kind in module.KINDS)
+
+
+def links() -> tuple[Link, ...]:
+    """Every page on the review's task list that is no kind's, from the modules' ``LINKS``."""
+    return tuple(link for module in _modules() for link in getattr(module, "LINKS", ()))
+
+
+def _modules() -> list[ModuleType]:
+    names = (f"{__name__}.{one.name}" for one in pkgutil.iter_modules(__path__))
+    return [importlib.import_module(name) for name in names]

@@ -40,7 +40,7 @@ from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.kinds import declared
 from services.intake.review.pages.record_cards import Card, cards_of, held_back
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action, Target
+from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
 from shared.web.guard import guarded, mark_of, may, subject
 from shared.web.layout import uk_date, uk_time
@@ -134,7 +134,15 @@ def _way_back(kind: Kind, at: Recording, target: Target) -> str:
     case, review = f"/cases/{at.case}", f"/cases/{at.case}/review"
     owners = [f"/requests/{at.request}", case] if at.request else [case]
     ways = [one + kind.shown_on for one in owners] if kind.shown_on or at.request else []
-    ways += [review, case] if kind.section else [case, review]
+    secretariat = "/panel/cases"
+    if kind.section and Role.PANEL in at.subject.roles and not at.manages:
+        ways.append(secretariat)
+    ways += [review, case] if kind.section else [case, secretariat, review]
+    return first_open(ways, target)
+
+
+def first_open(ways: Sequence[str], target: Target) -> str:
+    """The first of these addresses that who asks may open; else their first page."""
     return next((one for one in ways if _opens(one, target)), "/")
 
 

@@ -51,12 +51,14 @@ SECTIONS: dict[str, dict[str, Entry]] = {
         "panel-answer": Entry("The Panel's answer", "/cases/{}/panel-answer", _SEE),
         "further": Entry("Make a further decision", "/cases/{}/decision", _SEE),
         "messages": Entry("Messages from readers", "/cases/{}/questions"),
-        "publish": Entry("Record publication", "/cases/{}/facts/lcspr-published"),
+        "publish": Entry(
+            "The review and its publication", "/cases/{}/review", Action.REVIEW_TASKS_SEE
+        ),
         "close": Entry("Close the case", "/cases/{}/closing"),
     },
 }
 _ENTRIES = {name: entry for section in SECTIONS.values() for name, entry in section.items()}
-_COLOURS = {Status.URGENT: "red", Status.TO_DO: "blue", Status.WAITING: "yellow"}
+COLOURS = {Status.URGENT: "red", Status.TO_DO: "blue", Status.WAITING: "yellow"}
 
 
 def address_of(task: str, case: str) -> str:
@@ -81,5 +83,5 @@ def _row(task: Task, case: str) -> dict[str, Any]:
         "href": address_of(task.name, case),
         "hint": said,
         "status": task.status,
-        "colour": _COLOURS.get(task.status, ""),
+        "colour": COLOURS.get(task.status, ""),
     }
