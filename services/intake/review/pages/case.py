@@ -10,7 +10,7 @@ from services.intake.front import Front
 from services.intake.pages.paging import page_number, pagination
 from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.clocks import ClockCode
-from services.intake.review.domain.facts import FACTS
+from services.intake.review.domain.facts import FACTS, FactKind
 from services.intake.review.domain.next_step import tasks
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
 from services.intake.review.handlers.deadlines import REASON
