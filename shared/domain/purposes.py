@@ -23,6 +23,7 @@ _WORDS = MappingProxyType(
         "accept": "accept it",
         "assemble-pack": "put the pack together",
         "see-recipient": "see whom an email is for",
+        "whole-record": "put it in the whole record for an inspector",
     }
 )
 

@@ -38,6 +38,12 @@ class Item:
 NAVIGATION: tuple[Item, ...] = (
     Item("Decisions", "/decisions", frozenset({_R.SIGNATORY})),
     Item("Cases", "/cases", frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR})),
+    Item(
+        "Dashboard",
+        "/dashboard",
+        frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR}),
+        Action.BOARD_SEE,
+    ),
     Item("Requests", "/requests", frozenset({_R.AGENCY_OFFICER})),
     Item("Refer a case", "/refer", frozenset({_R.AGENCY_OFFICER})),
     Item("Redaction", "/redaction/", frozenset({_R.REDACTION_OFFICER, _R.REDACTION_APPROVER})),

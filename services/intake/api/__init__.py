@@ -10,6 +10,7 @@ from services.intake.review.api import (
     case_records,
     cases,
     decisions,
+    figures,
     messages,
     national,
     panel_cases,
@@ -42,4 +43,5 @@ def blueprint(front: Front) -> Blueprint:
     recommendations.add(api, front)
     panel_cases.add(api, front)
     publication.add(api, front)
+    figures.add(api, front)
     return api

@@ -26,6 +26,7 @@ from services.intake.review.pages import (
     decision,
     facts,
     family,
+    figures,
     holidays,
     messages,
     national,
@@ -47,6 +48,7 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    figures,
     review_tasks,
     national,
     pool,

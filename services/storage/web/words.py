@@ -73,6 +73,7 @@ KINDS = {
     "edition-blocked": "Redacted copy stopped",
     "edition-withdrawn": "Redacted copy withdrawn",
     "record-added": "Record made on a case",
+    "export-made": "Figures, deadlines or a whole record downloaded",
     "record-checked": "Record checked for identifiers",
     "record-words-passed": "Marked words of a record passed",
 }

@@ -37,13 +37,13 @@ from services.intake.review.handlers.case_records import (
     recording,
 )
 from services.intake.review.handlers.own_documents import Sending, send_file
+from services.intake.review.handlers.record_words import answer_in_words
 from services.intake.review.kinds import declared
 from services.intake.review.pages.record_cards import Card, cards_of, held_back
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
 from shared.web.guard import guarded, mark_of, may, subject
-from shared.web.layout import uk_date, uk_time
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -203,19 +203,6 @@ def _as_typed(fields: Sequence[Field], values: Values) -> dict[str, Any]:
             day = date.fromisoformat(value)
             typed |= {f"{field.name}-{part}": str(getattr(day, part)) for part in PARTS}
     return typed
-
-
-def answer_in_words(field: Field, value: Any) -> str:
-    """A kept value as people read it; empty for none."""
-    if not value:
-        return ""
-    if field.type is FieldType.FILE:
-        return "A file was sent"
-    if field.type is FieldType.DAY:
-        return uk_date(date.fromisoformat(value))
-    if field.type is FieldType.INSTANT:
-        return uk_time(datetime.fromisoformat(value))
-    return "; ".join(map(field.words, value if isinstance(value, list) else [value]))
 
 
 def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | None = None) -> str:

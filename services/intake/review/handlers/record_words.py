@@ -1,0 +1,22 @@
+"""The values of a record as people read them."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from typing import Any
+
+from services.intake.review.domain.case_records import Field, FieldType
+from shared.web.layout import uk_date, uk_time
+
+
+def answer_in_words(field: Field, value: Any) -> str:
+    """A kept value as people read it; empty for none."""
+    if not value:
+        return ""
+    if field.type is FieldType.FILE:
+        return "A file was sent"
+    if field.type is FieldType.DAY:
+        return uk_date(date.fromisoformat(value))
+    if field.type is FieldType.INSTANT:
+        return uk_time(datetime.fromisoformat(value))
+    return "; ".join(map(field.words, value if isinstance(value, list) else [value]))
