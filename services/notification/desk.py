@@ -13,6 +13,7 @@ from services.notification.domain.records import (
     Delivery,
     DeliveryKind,
     DeliveryState,
+    Notice,
     Pack,
     PackState,
 )
@@ -98,10 +99,12 @@ class Desk:
         return {case.id: case.reference for case in found}
 
     def rehearsed(self, deliveries: Sequence[Delivery]) -> set[str]:
-        """The packs of these deliveries that went only to something that stood in for the Panel."""
+        """The packs and notices of these deliveries that went only to a stand-in."""
+        notices = [one.id for one in deliveries if one.kind is DeliveryKind.NOTICE]
         packs = [one.subject for one in deliveries if one.kind is DeliveryKind.PANEL_PACK]
         with self.units() as uow:
-            return {pack.id for pack in uow.find(Pack, id=packs, rehearsed=True)}
+            kept = {one.id for one in uow.find(Notice, id=notices, rehearsed=True)}
+            return kept | {pack.id for pack in uow.find(Pack, id=packs, rehearsed=True)}
 
     def recipients(self, deliveries: Sequence[Delivery]) -> dict[str, str]:
         """The names of those whose e-mail is parked, by id.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
-from services.notification import pack_pages
+from services.notification import notice_files, pack_pages
 from services.notification.case_pack import PackDesk
 from services.notification.desk import Desk
 from services.notification.domain.templates import reason_of, subject_of
@@ -47,6 +47,7 @@ def blueprint(desk: Desk, packs: PackDesk | None = None) -> Blueprint:
     if packs:
         pack_pages.add(pages, packs)
     _pack_pages(pages, desk, packs.mailbox if packs else "")
+    notice_files.add(pages, desk)
     _dead_letter_pages(pages, desk)
     return pages
 

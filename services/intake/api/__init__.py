@@ -9,6 +9,7 @@ from services.intake.front import Front
 from services.intake.review.api import (
     case_records,
     cases,
+    correspondence,
     decisions,
     figures,
     messages,
@@ -44,4 +45,5 @@ def blueprint(front: Front) -> Blueprint:
     panel_cases.add(api, front)
     publication.add(api, front)
     figures.add(api, front)
+    correspondence.add(api, front)
     return api

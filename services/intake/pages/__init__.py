@@ -23,6 +23,7 @@ from services.intake.review.pages import (
     breaches,
     case,
     case_records,
+    correspondence,
     decision,
     facts,
     family,
@@ -48,6 +49,7 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    correspondence,
     figures,
     review_tasks,
     national,

@@ -726,7 +726,7 @@ _REASONS = {
     "mail-refused": "The mail server refuses this email. Tell an administrator.",
     "panel-certificate": "The certificate of the Panel's gateway cannot be verified. Tell an "
     "administrator.",
-    "mail-tls": "The mail server offers no encrypted connection, and the pack does not leave "
+    "mail-tls": "The mail server offers no encrypted connection, and this does not leave "
     "without one. Tell an administrator.",
     "smime-certificate": "The certificate that the pack is encrypted to has expired or cannot be "
     "used. Tell an administrator.",

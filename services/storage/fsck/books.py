@@ -13,7 +13,7 @@ Every row and finding is in one class.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
@@ -60,6 +60,7 @@ class Books:
     objects: dict[str, Row] = field(default_factory=dict)
     destroyed: frozenset[str] = frozenset()
     findings: list[Finding] = field(default_factory=list)
+    family_held: set[str] = field(default_factory=set)
 
     def say(
         self, found: Class, what: str, row_id: str, reason: str, case: str = "", document: str = ""
@@ -88,15 +89,28 @@ def read_books(
     """Read every table; the entries of the log are boiled down to sealings as they pass."""
     sealed: dict[str, list[tuple[int, dict[str, Any]]]] = defaultdict(list)
     tables: dict[layout.Table, list[Row]] = {}
+    held: set[str] = set()
     for table in layout.TABLES:
         if table is layout.LOG_LEAF:
-            for index, facts in sealed_objects(rows(table)):
+            for index, facts in sealed_objects(_noting_holds(rows(table), held)):
                 sealed[str(facts.get("object", ""))].append((index, facts))
         else:
             tables[table] = list(rows(table))
     destroyed = frozenset(r["id"] for r in tables[layout.CASE_KEY] if r["state"] != "active")
     objects = {row["id"]: row for row in tables[layout.OBJECT]}
-    return Books(blobs, receivers, deep, running, tables, dict(sealed), objects, destroyed)
+    return Books(
+        blobs, receivers, deep, running, tables, dict(sealed), objects, destroyed, [], held
+    )
+
+
+def _noting_holds(leaves: Iterable[Row], held: set[str]) -> Iterator[Row]:
+    """The log's entries; after the last, ``held`` are the cases whose family gets nothing new."""
+    for leaf in leaves:
+        if leaf["entry_kind"] == "family-hold.set":
+            held.add(leaf["case"])
+        elif leaf["entry_kind"] == "family-hold.lifted":
+            held.discard(leaf["case"])
+        yield leaf
 
 
 def groups(rows: Iterable[Row], *columns: str) -> dict[Any, list[Row]]:

@@ -24,6 +24,8 @@ def check_releases(books: Books) -> None:
         counted = Counter(item["edition"] for item in held)
         for item in held:
             _item(books, release, item, counted, editions, documents)
+        if release["audience"].startswith("FAMILY") and release["case"] in books.family_held:
+            continue
         if release["state"] == "open" and release["audience"] != "PANEL":  # only what a pack holds
             for edition in due[release["case"], release["audience"]]:
                 if edition["id"] not in counted:

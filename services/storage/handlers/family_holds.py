@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from services.storage.domain.reader_records import FamilyHold
 from services.storage.domain.records import ItemState, Release, ReleaseItem
-from services.storage.domain.releases import is_readable
+from services.storage.domain.releases import STORAGE, is_readable
 from services.storage.handlers.releases import is_family, say_open, settle
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
+from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import LogEntry
 
 
 def on_family_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
@@ -20,6 +22,11 @@ def on_family_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock
         uow.add(heard)
     elif heard.sequence > known[0].sequence:
         uow.save(heard)
+    else:
+        return
+    if heard.held != any(one.held for one in known):
+        kind = "family-hold.set" if heard.held else "family-hold.lifted"
+        log.append(uow, LogEntry(new_id("log"), kind, event.case, {"actor": STORAGE}))
     theirs = [one for one in uow.find(Release, case=event.case) if is_family(one.audience)]
     before = {one.id: _items(one, uow) for one in theirs}
     settle(event.case, uow=uow, log=log, clock=clock)

@@ -142,6 +142,7 @@ def _open(
 
 
 def say_open(release: Release, items: int, uow: UnitOfWork) -> None:
+    """Have its recipient told that documents are ready, unless they read by their office."""
     if release.audience in BY_OFFICE.values():
         return
     uow.emit(

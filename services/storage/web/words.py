@@ -33,6 +33,8 @@ KINDS = {
     "release.opened": "Release opened",
     "release.item-added": "Document released",
     "release.item-removed": "Document taken back",
+    "family-hold.set": "New documents held back from the family",
+    "family-hold.lifted": "Hold on the family's documents lifted",
     "release.recalled": "Release recalled",
     "release.expiry-changed": "Last day changed",
     "release.expired": "Release ended",

@@ -6,7 +6,7 @@ A notice holds references, codes, dates and the reviewer's name, and nothing els
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
@@ -64,6 +64,20 @@ class Dispatch:
     def title(self) -> str:
         """What the notice is called."""
         return NOTICES[self.notice][0]
+
+
+@dataclass(frozen=True, slots=True)
+class Mailing:
+    """The words of a notice, and where it stands with each body."""
+
+    subject: str
+    text: str
+    dispatches: Sequence[Dispatch]
+
+    @property
+    def hashes(self) -> tuple[str, ...]:
+        """Those of its files, once they are known."""
+        return max(one.hashes for one in self.dispatches)
 
 
 NOTICES = {

@@ -109,6 +109,8 @@ class Kind:
     due: str = ""
     """The field with the day on which ``reminds`` goes, if the record still holds."""
     reminds: Notice | None = None
+    reminds_while: Callable[[Recording], bool] | None = None
+    """Whether the reminder is still wanted when its day comes."""
     asks: Callable[[Recording], tuple[Field, ...]] | None = None
     """The fields where they depend on the case: the same names, with options of its own."""
     about: Callable[[Values, Recording], str] | None = None
@@ -367,9 +369,13 @@ def recording(
 def remind(kinds: Sequence[Kind], *, uow: UnitOfWork, desk: Desk) -> None:
     """Send the reminder of every record whose day has come, once."""
     notices = {kind.name: kind.reminds for kind in kinds if kind.reminds}
+    wanted = {kind.name: kind.reminds_while for kind in kinds}
     for record in uow.find(CaseRecord, record_kind=tuple(notices), holds=True, reminded=False):
         if record.due_on and record.due_on <= desk.today():
             uow.save(replace(record, reminded=True))
+            still = wanted[record.record_kind]
+            if still and not still(Recording(record.case, record.recorded_by, uow, desk)):
+                continue
             closed = timeline(record.case, uow).fact(FactKind.CASE_CLOSED)
             if not closed and uow.get(Case, record.case).state is CaseState.OPEN:
                 _tell(notices[record.record_kind], record, uow, desk)

@@ -19,13 +19,14 @@ from services.intake.review.domain.dispatch import (
     UNSENT,
     Dispatch,
     DispatchState,
+    Mailing,
     detail_in_words,
     written,
 )
 from services.intake.review.domain.facts import ClockFact, FactKind
 from services.intake.review.handlers.deadlines import REASON, keep_fact, open_case_record, timeline
 from shared.contracts.envelope import Event, canonical
-from shared.domain.bodies import Body
+from shared.domain.bodies import SITE, Body
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
@@ -41,6 +42,7 @@ __all__ = [
     "call_off",
     "dispatch",
     "dispatches_of",
+    "mailings_of",
     "on_dispatch_changed",
     "stand",
     "went_another_way",
@@ -56,7 +58,7 @@ def dispatch(  # noqa: PLR0913
     at: Recording,
     *,
     about: str,
-    details: Mapping[str, str | date] | None = None,
+    details: Mapping[str, str | date | None] | None = None,
     editions: Sequence[str] = (),
     fact: FactKind | None = None,
 ) -> list[Dispatch]:
@@ -126,6 +128,22 @@ def words_of(dispatches: Sequence[Dispatch], desk: Desk) -> list[dict[str, Any]]
     sealed = [one.sealed for one in dispatches]
     opened = desk.open_texts(dispatches[0].case, _PURPOSE, sealed) if sealed else []
     return [json.loads(one) for one in opened]
+
+
+def mailings_of(case: str, site: str, uow: UnitOfWork, desk: Desk) -> list[Mailing]:
+    """Every notice of a case with its words, oldest first; ``site`` is this site's address."""
+    together: dict[str, list[Dispatch]] = {}
+    for one in uow.find(Dispatch, case=case, order_by="created_at"):
+        together.setdefault(one.mailing, []).append(one)
+    opened = words_of([each[0] for each in together.values()], desk)
+    return [
+        Mailing(
+            words["subject"],
+            words["text"].replace(SITE, site.rstrip("/")),
+            sorted(each, key=lambda one: list(Body).index(one.body)),
+        )
+        for each, words in zip(together.values(), opened, strict=True)
+    ]
 
 
 def call_off(about: str, at: Recording) -> None:
