@@ -1,0 +1,304 @@
+"""Parallel proceedings, delay notices, and a notice that a person sent another way."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime
+
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    FieldType,
+    Values,
+    WrongFields,
+)
+from services.intake.review.domain.cases import Case
+from services.intake.review.domain.clocks import ClockCode
+from services.intake.review.domain.dispatch import UNSENT, Dispatch, DispatchState
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.domain.next_step import Status
+from services.intake.review.handlers import proceedings
+from services.intake.review.handlers.case_records import Kind, Link, Notice, Recording, holding
+from services.intake.review.handlers.commissioned import not_commissioned
+from services.intake.review.handlers.deadlines import clocks_of, timeline
+from services.intake.review.handlers.dispatch import call_off, dispatch, stand, went_another_way
+from services.intake.review.handlers.proceedings import BOTH, FAMILY, NOTHING, PUBLICATION
+from shared.domain.bodies import Body
+from shared.domain.calendar import add_months, local_date
+from shared.domain.policy import Action, Role
+
+_DELAY = "delay-notice"
+_MONTHS_TO_THE_NEXT = 3
+_CONCLUDED = "concluded"
+
+
+def _in_words(day: date) -> str:
+    return f"{day.day} {day:%B %Y}"
+
+
+def _concluded_holds_nothing(values: Values, _: Recording) -> None:
+    if values["status"] == _CONCLUDED and values["holds"] != NOTHING:
+        raise WrongFields({"holds": "Proceedings that have concluded hold nothing back"})
+
+
+def _holding_back(at: Recording) -> Status:
+    found = holding(proceedings.PROCEEDINGS, at.case, at.uow)
+    if any(one.outcome != NOTHING for one in found):
+        return Status.WAITING
+    return Status.DONE if found else Status.OPTIONAL
+
+
+def _nothing_to_delay(at: Recording) -> str:
+    if timeline(at.case, at.uow).first((FactKind.LCSPR_PUBLISHED, FactKind.NOT_PUBLISHED)):
+        return "The review has ended, so there is no delay to explain."
+    return not_commissioned(at)
+
+
+def _due_on(at: Recording) -> date | None:
+    clocks = clocks_of(at.uow.get(Case, at.case), at.uow, at.desk)
+    return next((one.due.due_on for one in clocks if one.code is ClockCode.C10 and one.due), None)
+
+
+def _check_delay(values: Values, at: Recording) -> None:
+    today, due_on, errors = at.desk.today(), _due_on(at), {}
+    forecast = date.fromisoformat(values["forecast_on"])
+    if forecast <= today:
+        errors["forecast_on"] = "The date must be in the future"
+    elif due_on and forecast <= due_on:
+        errors["forecast_on"] = f"The date must be after {_in_words(due_on)}, when it is due"
+    if values["again"] and date.fromisoformat(values["again"]) <= today:
+        errors["again"] = "The date must be in the future"
+    if errors:
+        raise WrongFields(errors)
+
+
+def _send_delay(record: CaseRecord, values: Values, at: Recording) -> None:
+    """Only the newest notice still goes, and only it leads to a reminder."""
+    for one in at.uow.find(CaseRecord, case=at.case, record_kind=_DELAY):
+        if one.id == record.id:
+            usual = add_months(at.desk.today(), _MONTHS_TO_THE_NEXT)
+            at.uow.save(replace(one, due_on=one.due_on or usual))
+        else:
+            at.uow.save(replace(one, reminded=True))
+            call_off(one.id, at)
+    details = {name: values[name] for name in ("reason", "forecast_on")} | {"due_on": _due_on(at)}
+    to = (Body.PANEL, Body.DFE)
+    dispatch(_DELAY, to, at, about=record.id, details=details, fact=FactKind.DELAY_NOTICE)
+
+
+def _delayed(at: Recording) -> Status:
+    sent = holding(_DELAY, at.case, at.uow)
+    if _nothing_to_delay(at):
+        return Status.DONE if sent else Status.OPTIONAL
+    if not sent:
+        due_on = _due_on(at)
+        return Status.URGENT if due_on and due_on < at.desk.today() else Status.OPTIONAL
+    if sent[-1].due_on and sent[-1].due_on <= at.desk.today():
+        return Status.TO_DO
+    return (
+        Status.WAITING if at.uow.count(Dispatch, about=sent[-1].id, state=UNSENT) else Status.DONE
+    )
+
+
+def _unsent(at: Recording) -> list[Dispatch]:
+    found = at.uow.find(Dispatch, case=at.case, state=UNSENT, order_by="created_at")
+    return [one for one in found if stand(one.editions, at.case, one.body, at.uow)]
+
+
+_NOTICES = Field("notices", "Which did you send?", FieldType.CHOICES, "Choose what you sent")
+_HOW = (
+    Field("sent_at", "When was it sent?", FieldType.INSTANT, "Enter when it was sent"),
+    Field(
+        "way",
+        "How was it sent?",
+        FieldType.CHOICE,
+        "Choose how it was sent",
+        options=(
+            ("email", "By secure email"),
+            ("file-transfer", "By a secure file transfer or portal"),
+            ("post", "By post or in person"),
+        ),
+    ),
+)
+
+
+def _asks_which(at: Recording) -> tuple[Field, ...]:
+    options = [
+        (one.id, f"{one.title}: {one.body.called}", _in_words(local_date(one.created_at)))
+        for one in _unsent(at)
+    ]
+    return (replace(_NOTICES, options=options), *_HOW)
+
+
+def _sent(_: CaseRecord, values: Values, at: Recording) -> None:
+    chosen = at.uow.find(Dispatch, id=values["notices"])
+    written, when = max(one.created_at for one in chosen), datetime.fromisoformat(values["sent_at"])
+    if when < written.replace(second=0, microsecond=0):
+        raise WrongFields({"sent_at": "The time must be after the notice was written"})
+    went_another_way(chosen, max(when, written), at)
+
+
+def _all_gone(at: Recording) -> Status:
+    states = {state for (state,) in at.uow.tally(Dispatch, ("state",), case=at.case)}
+    if DispatchState.STUCK in states:
+        return Status.URGENT
+    if DispatchState.WAITING in states:
+        return Status.WAITING
+    return Status.DONE if states else Status.LATER
+
+
+KINDS = (
+    Kind(
+        proceedings.PROCEEDINGS,
+        "Parallel proceedings",
+        "A trial, an inquest or a family court case can hold back publication, or anything new "
+        "for the family. Relatives keep what they have and are not told why. To lift a hold, "
+        "change its entry. A hold does not pause the six months: send a delay notice.",
+        (
+            Field(
+                "type",
+                "What kind of proceedings?",
+                FieldType.CHOICE,
+                "Choose the kind of proceedings",
+                options=(
+                    ("criminal", "Criminal investigation or trial"),
+                    ("inquest", "Inquest"),
+                    ("family-court", "Family court"),
+                    ("other", "Another investigation or review"),
+                ),
+            ),
+            Field(
+                "contact",
+                "Who is the contact?",
+                missing="Enter who the contact is",
+                hint="For example, the senior investigating officer and their phone number.",
+            ),
+            Field(
+                "status",
+                "Where do they stand?",
+                FieldType.CHOICE,
+                "Choose where the proceedings stand",
+                options=(
+                    ("ongoing", "Ongoing"),
+                    ("adjourned", "Adjourned"),
+                    (_CONCLUDED, "Concluded"),
+                ),
+            ),
+            Field(
+                "holds",
+                "What do they hold back?",
+                FieldType.CHOICE,
+                "Choose what the proceedings hold back",
+                options=(
+                    (NOTHING, "Nothing"),
+                    (FAMILY, "Anything new for the family", "This includes letters to them."),
+                    (PUBLICATION, "Publication"),
+                    (BOTH, "Publication, and anything new for the family"),
+                ),
+            ),
+            Field(
+                "restriction",
+                "What must not be disclosed, and who asked for this?",
+                FieldType.TEXT,
+                hint="For example, a reporting restriction, or a request from the police.",
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        many=True,
+        done="The proceedings are on the record.",
+        again="Add other proceedings",
+        outcome="holds",
+        check=_concluded_holds_nothing,
+        then=lambda _record, _values, at: proceedings.tell_storage(at.case, at.uow),
+        section="publication",
+        order=10,
+        status=_holding_back,
+    ),
+    Kind(
+        _DELAY,
+        "Delay notices",
+        "If the review will not be published within six months, tell the Panel and the Secretary "
+        "of State why. Lockgate emails them the reason that you choose and the new date. The "
+        "review still counts as late, with your reason beside it.",
+        (
+            Field(
+                "reason",
+                "Why is it delayed?",
+                FieldType.CHOICE,
+                "Choose why it is delayed",
+                options=(
+                    ("criminal-proceedings", "Criminal proceedings"),
+                    ("inquest", "Inquest"),
+                    ("family-court-proceedings", "Family court proceedings"),
+                    ("other-investigation", "Other investigation"),
+                    ("change-of-reviewer", "Change of reviewer"),
+                    ("complexity-of-the-review", "Complexity of the review"),
+                ),
+            ),
+            Field(
+                "forecast_on",
+                "When do you now expect to publish?",
+                FieldType.DAY,
+                "Enter when you now expect to publish",
+                ahead=True,
+            ),
+            Field(
+                "evidence",
+                "What shows this?",
+                FieldType.TEXT,
+                hint="For example, the trial date. This is kept here and is not sent.",
+            ),
+            Field(
+                "again",
+                "When should we remind you of the next notice?",
+                FieldType.DAY,
+                hint="Leave this empty for three months from today, which is local practice.",
+                ahead=True,
+            ),
+        ),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        many=True,
+        button="Send the delay notice",
+        done="The delay notice is being sent. Correspondence shows when it has gone.",
+        again="Send another delay notice",
+        outcome="reason",
+        due="again",
+        reminds=Notice("delay-notice-due", (Role.MANAGER,)),
+        reminds_while=lambda at: not _nothing_to_delay(at),
+        barred=_nothing_to_delay,
+        check=_check_delay,
+        then=_send_delay,
+        section="publication",
+        order=11,
+        status=_delayed,
+    ),
+    Kind(
+        "sent-another-way",
+        "Record that a notice went another way",
+        "Lockgate will not send what you record here. A deadline counts as met once every body "
+        "has its notice.",
+        (_NOTICES, *_HOW),
+        writes=Action.CASE_MANAGE,
+        reads=Action.DECISION_SEE,
+        button="Record as sent",
+        done="It is on the record that this went another way.",
+        outcome="way",
+        asks=_asks_which,
+        about=lambda values, _: values["notices"][0],
+        barred=lambda at: "" if _unsent(at) else "No notice is waiting to be sent.",
+        then=_sent,
+        shown_on="/correspondence",
+    ),
+)
+LINKS = (
+    Link(
+        "Correspondence with national bodies",
+        "/cases/{}/correspondence",
+        Action.DECISION_SEE,
+        "panel",
+        order=90,
+        status=_all_gone,
+    ),
+)
