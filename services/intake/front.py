@@ -38,7 +38,8 @@ class Front:
         with self.units() as uow:
             case = uow.get(Case, args["case"]).id
             asks = Role.PANEL in subject().roles  # nobody else's rights depend on it
-            sent = asks and uow.count(ClockFact, case=case, kind=WITH_THE_PANEL) > 0
+            kinds = uow.tally(ClockFact, ("kind",), case=case) if asks else {}
+            sent = any(kind in WITH_THE_PANEL for (kind,) in kinds)
         return Target(case=case, submitted=sent)
 
     def of_request(self, args: Mapping[str, Any]) -> Target:
