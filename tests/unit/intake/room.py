@@ -223,12 +223,10 @@ class Room:
         self.check(upload)
         return self.get(Document, self.get(Upload, upload).document)
 
-    def take_back(self, document: Document) -> None:
+    def take_back(self, document: Document, reason=WithdrawReason.WRONG_CHILD) -> None:
         """The agency's officer withdraws a document."""
         with self.unit() as uow:
-            documents.withdraw_document(
-                document.id, WithdrawReason.WRONG_CHILD, by=document.person, **self.ports(uow)
-            )
+            documents.withdraw_document(document.id, reason, by=document.person, **self.ports(uow))
 
     def appoint_all(self, case: str) -> None:
         """Somebody for each seat."""

@@ -269,12 +269,12 @@ def test_a_signed_decision_whose_annex_is_gone_must_be_written_anew(room, replac
     version = room.open_for_signature(case, annexes=(annex.id,))
     for person in (LA, ICB, POLICE):
         room.sign(version, person)
-    room.take_back(other)
+    room.take_back(other, WithdrawReason.WRONG_DOCUMENT)
     assert rows(room)[0].next.words == "Waiting for the Panel's receipt"
     if replaced:
         room.document(request, b"corrected", replaces=annex.id)
     else:
-        room.take_back(annex)
+        room.take_back(annex, WithdrawReason.WRONG_DOCUMENT)
     said = "Write a new decision: an annex was taken back or replaced"
     assert rows(room)[0].next.words == said
 

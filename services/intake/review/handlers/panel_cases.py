@@ -26,8 +26,8 @@ class PanelCase:
 
 def panel_cases(uow: UnitOfWork) -> list[PanelCase]:
     """Those without an answer first, then the newest first."""
-    facts = uow.find(ClockFact, kind=WITH_THE_PANEL, order_by="happened_at", descending=True)
-    sent = {one.case: local_date(one.happened_at) for one in facts}
+    facts = sorted(uow.tally(ClockFact, ("happened_at", "case", "kind")), reverse=True)
+    sent = {case: local_date(at) for at, case, kind in facts if kind in WITH_THE_PANEL}
     records = by(
         "case", uow.find(CaseRecord, record_kind=KINDS, holds=True, order_by="recorded_at")
     )

@@ -24,7 +24,7 @@ from services.intake.review.handlers.deadlines import NewFact, record_fact, time
 from services.intake.review.handlers.notices import send_notice
 from shared.domain.calendar import local_date, start_of_day
 from shared.domain.document_names import PANEL_LETTER
-from shared.domain.policy import Action, Role
+from shared.domain.policy import Action
 
 _DAY = Field("answered_on", "What is its date?", FieldType.DAY, "Enter the date")
 _LETTER = Field("letter", "The Panel's letter", FieldType.FILE, purpose=PANEL_LETTER)
@@ -39,7 +39,7 @@ def _with_letter(fields: tuple[Field, ...], at: Recording) -> tuple[Field, ...]:
     """The manager has to show the letter; the secretariat speaks for itself."""
     if _manages(at):
         return (*fields[:-1], replace(_LETTER, missing="Choose the file of the Panel's letter"))
-    return fields[:-1] if Role.PANEL in at.subject.roles else fields
+    return fields
 
 
 def _not_sent(at: Recording) -> str:

@@ -143,7 +143,7 @@ def _way_back(kind: Kind, at: Recording, target: Target) -> str:
 
 def first_open(ways: Sequence[str], target: Target) -> str:
     """The first of these addresses that who asks may open; else their first page."""
-    return next((one for one in ways if _opens(one, target)), "/")
+    return next((one for one in (*ways, "/panel/cases") if _opens(one, target)), "/")
 
 
 def _opens(address: str, target: Target) -> bool:
