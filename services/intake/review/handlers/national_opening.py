@@ -68,7 +68,8 @@ DECISION = Kind(
 
 def linkable(uow: UnitOfWork) -> list[Case]:
     """The cases whose pack the Panel has, newest first."""
-    sent = tuple(case for (case,) in uow.tally(ClockFact, ("case",), kind=WITH_THE_PANEL))
+    facts = uow.tally(ClockFact, ("case", "kind"))
+    sent = tuple({case for case, kind in facts if kind in WITH_THE_PANEL})
     return uow.find(Case, id=sent, state=CaseState.OPEN, order_by="reference", descending=True)
 
 
