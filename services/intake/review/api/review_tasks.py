@@ -21,6 +21,7 @@ class ReviewTaskSchema(Schema):
     title = fields.String()
     address = fields.String()
     status = fields.String(allow_none=True)
+    words = fields.String()
 
 
 class ReviewTasksSchema(Schema):

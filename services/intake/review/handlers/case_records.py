@@ -134,8 +134,8 @@ class Kind:
     section: str = ""
     """Where it stands on the review's task list; ``order`` is its place there."""
     order: int = 0
-    status: Callable[[Recording], Status] | None = None
-    """Where the task stands; else it is completed once there is a record."""
+    status: Callable[[Recording], Status | tuple[Status, str]] | None = None
+    """Where the task stands, perhaps with a hint; else it is completed once there is a record."""
 
     def __post_init__(self) -> None:
         _KINDS[self.name] = self
@@ -182,7 +182,7 @@ class Link:
     action: Action
     section: str
     order: int = 0
-    status: Callable[[Recording], Status] | None = None
+    status: Callable[[Recording], Status | tuple[Status, str]] | None = None
 
 
 def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = "") -> CaseRecord:

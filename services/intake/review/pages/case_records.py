@@ -6,9 +6,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 
-from flask import Blueprint, current_app, flash, redirect, render_template, request
+from flask import Blueprint, flash, redirect, render_template, request
 from werkzeug.datastructures import MultiDict
-from werkzeug.exceptions import HTTPException
 
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front, actor
@@ -40,10 +39,11 @@ from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.handlers.record_words import answer_in_words
 from services.intake.review.kinds import declared
 from services.intake.review.pages.record_cards import Card, cards_of, held_back
+from services.intake.review.pages.task_list import first_open
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
-from shared.web.guard import guarded, mark_of, may, subject
+from shared.web.guard import guarded, may, subject
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -62,8 +62,8 @@ def add(pages: Blueprint, front: Front) -> None:
             uow.commit()
         flash("The words are passed. The entry is being checked once more.", "success")
         here = request.form.get("page", "")
-        known = here.startswith(("/cases/", "/requests/")) and _opens(here, Target(case=case))
-        return redirect(here if known else f"/cases/{case}", 303)
+        ways = [here] if here.startswith(("/cases/", "/requests/")) else []
+        return redirect(first_open([*ways, f"/cases/{case}"], Target(case=case)), 303)
 
 
 def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
@@ -139,20 +139,6 @@ def _way_back(kind: Kind, at: Recording, target: Target) -> str:
         ways.append(secretariat)
     ways += [review, case] if kind.section else [case, secretariat, review]
     return first_open(ways, target)
-
-
-def first_open(ways: Sequence[str], target: Target) -> str:
-    """The first of these addresses that who asks may open; else their first page."""
-    return next((one for one in (*ways, "/panel/cases") if _opens(one, target)), "/")
-
-
-def _opens(address: str, target: Target) -> bool:
-    try:
-        endpoint, _ = current_app.url_map.bind("").match(address.partition("#")[0], "GET")
-    except HTTPException:  # no such page, or none to get
-        return False
-    mark = mark_of(current_app.view_functions[endpoint], "GET")
-    return mark is not None and may(mark.action, target)
 
 
 def sent_as_typed(

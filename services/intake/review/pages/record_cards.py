@@ -6,6 +6,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from services.intake.domain.documents import DocumentState, WorkStage
+from services.intake.domain.requests import AgencyRequest
+from services.intake.people.records import Agency
 from services.intake.review.domain.case_records import CaseRecord, Field, FieldType, typed_text
 from services.intake.review.domain.text_checks import TextCheck
 from services.intake.review.handlers.case_records import (
@@ -17,7 +19,9 @@ from services.intake.review.handlers.case_records import (
     within_reach,
 )
 from services.intake.review.handlers.own_documents import sent_as
+from services.intake.review.handlers.progress import AGENCY, sides
 from services.intake.review.pages.own_documents import Shown, shown
+from shared.domain.document_names import sender_of
 from shared.domain.policy import Target
 from shared.web.guard import may
 
@@ -44,6 +48,8 @@ class Card:
     files: dict[str, Shown]
     checks: list[TextCheck]
     change: str
+    agency: str = ""
+    """Away from its request, what stands for the officer who wrote it."""
     answers: tuple[Answers, ...] = ()
 
     @property
@@ -117,8 +123,21 @@ def _cards(kind: Kind, at: Recording, target: Target) -> list[Card]:
         change = f"{form}?change={record.id}#form" if changes and listed else ""
         told = [one for one in checks if one.record == record.id and (own or at.reads_unchecked)]
         found = {name: one for name, one in files.items() if one}
-        cards.append(Card(kind, record, asked, values, found, told, change))
+        cards.append(
+            Card(kind, record, asked, values, found, told, change, _agency(kind, record, at))
+        )
     return cards
+
+
+def _agency(kind: Kind, record: CaseRecord, at: Recording) -> str:
+    if at.request or not kind.of_request or sides([record], at.uow) != [AGENCY]:
+        return ""
+    request = at.uow.get(CaseRecord, record.about).about if kind.answers else record.about
+    asked = at.uow.find(AgencyRequest, id=request)
+    if not asked:
+        return "An agency"
+    agency = at.uow.get(Agency, asked[0].agency)
+    return agency.name if at.reads_unchecked else sender_of(agency.kind.value)
 
 
 def _file(document: str, at: Recording) -> Shown | None:

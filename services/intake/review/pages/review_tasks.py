@@ -21,8 +21,7 @@ from services.intake.review.handlers.case_records import (
 )
 from services.intake.review.handlers.deadlines import all_clocks_of
 from services.intake.review.kinds import declared, links
-from services.intake.review.pages.case_records import first_open
-from services.intake.review.pages.task_list import COLOURS
+from services.intake.review.pages.task_list import COLOURS, first_open
 from shared.domain.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.guard import guarded, may, subject
@@ -48,6 +47,7 @@ class ReviewTask:
     title: str
     address: str
     status: Status | None
+    words: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,11 +77,12 @@ def review_tasks(front: Front, case: str) -> ReviewTasks:
 
 
 def _task(step: Kind | Link, at: Recording, target: Target) -> ReviewTask:
-    status = step.status(at) if step.status else None
+    said = step.status(at) if step.status else None
+    status, words = said if isinstance(said, tuple) else (said, "")
     if isinstance(step, Link):
-        return ReviewTask(step.section, step.title, step.address.format(at.case), status)
+        return ReviewTask(step.section, step.title, step.address.format(at.case), status, words)
     address = f"/cases/{at.case}/{step.name}"
-    return ReviewTask(step.section, step.title, address, status or _status(step, at, target))
+    return ReviewTask(step.section, step.title, address, status or _status(step, at, target), words)
 
 
 def _status(kind: Kind, at: Recording, target: Target) -> Status:
@@ -135,6 +136,7 @@ def _row(number: int, task: ReviewTask) -> dict[str, Any]:
         "name": number,
         "title": task.title,
         "href": task.address,
+        "hint": task.words,
         "status": task.status or "",
         "colour": COLOURS.get(task.status) if task.status else "",
     }

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from flask import current_app
+from werkzeug.exceptions import HTTPException
+
 from services.intake.review.domain.next_step import Status, Task
 from shared.domain.policy import Action, Target
-from shared.web.guard import may
+from shared.web.guard import mark_of, may
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,3 +88,17 @@ def _row(task: Task, case: str) -> dict[str, Any]:
         "status": task.status,
         "colour": COLOURS.get(task.status, ""),
     }
+
+
+def first_open(ways: Sequence[str], target: Target) -> str:
+    """The first of these addresses that who asks may open; else their first page."""
+    return next((one for one in (*ways, "/panel/cases") if _opens(one, target)), "/")
+
+
+def _opens(address: str, target: Target) -> bool:
+    try:
+        endpoint, _ = current_app.url_map.bind("").match(address.partition("#")[0], "GET")
+    except HTTPException:  # no such page, or none to get
+        return False
+    mark = mark_of(current_app.view_functions[endpoint], "GET")
+    return mark is not None and may(mark.action, target)
