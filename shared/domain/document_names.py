@@ -18,6 +18,14 @@ MEETING_PAPER = "meeting-paper"
 CONTRIBUTION = "family-contribution"
 EVIDENCE = "evidence"
 
+LASTING = frozenset(
+    {TERMS, REPORT, IMPROVEMENTS, BRIEFING, REASONS_NOT_PUBLISHED}
+    | {PANEL_LETTER, MEETING_PAPER, CONTRIBUTION, EVIDENCE}
+)
+"""The documents of a review. They belong to the case's lasting record, and are no annexes."""
+LASTING_DOCUMENT, LASTING_UPLOAD = "paper", "pupl"
+"""What their ids begin with: every sealed object is bound to one, so storage needs no list."""
+
 SIDE_BY_SIDE = frozenset({OTHER_PAPER, PANEL_LETTER, MEETING_PAPER, CONTRIBUTION, EVIDENCE})
 """A case has many of these. Of any other purpose a later document replaces the one before."""
 

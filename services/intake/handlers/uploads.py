@@ -33,6 +33,7 @@ from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
 from services.intake.review.domain.cases import check_key
 from services.intake.review.handlers.deadlines import open_case_record
+from shared.domain.document_names import LASTING, LASTING_DOCUMENT, LASTING_UPLOAD
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id, scattered_id
 from shared.ports.retry import commit_with_retry
@@ -105,6 +106,8 @@ def start_own_upload(
     open_case_record(case, uow)
     _check_replaces(given.replaces, case, PARTNERSHIP, uow)
     upload = _new(given, case, PARTNERSHIP, name, person, desk)
+    if purpose in LASTING:
+        upload = replace(upload, id=scattered_id(LASTING_UPLOAD), document=new_id(LASTING_DOCUMENT))
     uow.add(upload)
     uow.add(OwnDocument(upload.document, case, purpose, audience, upload.id))
     return upload

@@ -8,11 +8,21 @@ the case, or that id with ``-sources``. The id of a key tells which set it belon
 
 from __future__ import annotations
 
+from shared.domain.document_names import LASTING_DOCUMENT, LASTING_UPLOAD
+
 SOURCE_KINDS = frozenset({"original", "part", "upload-part", "reading", "rendition"})
 """What an agency supplied, and what is the same in another form: its text, its drawn pages."""
 
 _SOURCES = "-sources"
 _SOURCE_KEY, _CASE_KEY = "src", "key"
+
+
+def is_source(kind: str, document: str) -> bool:
+    """Whether an object goes with the source documents; those of a review's own papers do not."""
+    return kind in SOURCE_KINDS and document.partition("-")[0] not in {
+        LASTING_DOCUMENT,
+        LASTING_UPLOAD,
+    }
 
 
 def sources_of(case: str) -> str:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from services.storage.domain.key_sets import SOURCE_KINDS, case_of, is_sources, sources_of
+from services.storage.domain.key_sets import case_of, is_source, is_sources, sources_of
 from services.storage.domain.records import (
     CaseDestruction,
     CaseEnd,
@@ -155,7 +155,7 @@ def check_sources(case: str, uow: UnitOfWork) -> None:
     sharing = uow.find(
         StoredObject, case=case, key_id=[own.key_id, *own.previous], state=ObjectState.STORED
     )
-    if any(one.kind in SOURCE_KINDS for one in sharing):
+    if any(is_source(one.kind, one.document) for one in sharing):
         raise Conflict(
             "sources-sealed-together",
             "Some source documents share their keys with the case. Have the case sealed anew on "

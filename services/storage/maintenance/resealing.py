@@ -109,7 +109,7 @@ class Resealing(CaseWork):
         """The object's description with a new blob, written and measured."""
         row = self._turns.read(
             lambda uow: (
-                case_keys.for_kind(uow, record.case, record.kind)
+                case_keys.for_kind(uow, record.case, record.kind, record.document)
                 or case_keys.active(uow, record.case)
             )
         )

@@ -19,8 +19,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from services.storage.domain.key_sets import (
-    SOURCE_KINDS,
     case_of,
+    is_source,
     is_sources,
     key_prefix,
     set_of_key,
@@ -206,12 +206,12 @@ def active(uow: UnitOfWork, key_set: str) -> CaseKey:
     return found
 
 
-def for_kind(uow: UnitOfWork, case: str, kind: str) -> CaseKey | None:
+def for_kind(uow: UnitOfWork, case: str, kind: str, document: str = "") -> CaseKey | None:
     """The key set that seals objects of a kind; None for sources before the first of them.
 
     Raises as ``active`` does.
     """
-    return _active(uow, sources_of(case)) if kind in SOURCE_KINDS else active(uow, case)
+    return _active(uow, sources_of(case)) if is_source(kind, document) else active(uow, case)
 
 
 def of_key(uow: UnitOfWork, case: str, key_id: str) -> CaseKey:

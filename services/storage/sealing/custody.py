@@ -172,14 +172,14 @@ class Custody:
             )
         )
 
-    def _case_key(self, case: str, kind: str = "") -> OpenKey:
+    def _case_key(self, case: str, kind: str = "", document: str = "") -> OpenKey:
         """The key that seals objects of a kind, or values."""
         if case == DIRECTORY:
             self.create_case(case)
-        found = self.turns.read(lambda uow: case_keys.for_kind(uow, case, kind))
+        found = self.turns.read(lambda uow: case_keys.for_kind(uow, case, kind, document))
         if found is None:
             self._make(sources_of(case))
-            return self._case_key(case, kind)
+            return self._case_key(case, kind, document)
         return self.ring.open(case, found.key_id)
 
 

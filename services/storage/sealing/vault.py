@@ -77,7 +77,7 @@ class StorageVault(Custody):
         known = self.turns.read(lambda uow: objects.known(uow, object_id, context))
         if known is not None:
             return known
-        key = self._case_key(context.case, context.kind)
+        key = self._case_key(context.case, context.kind, context.document)
         plain = chunks if isinstance(chunks, Measured) else Measured(chunks)
         sealed = Measured(ahead(crypto.seal_object(key.key, key.id, context, plain)))
         blob = objects.blob_key(object_id)
@@ -124,7 +124,7 @@ class StorageVault(Custody):
         except Conflict as error:
             if error.code != "case-key-rotated":
                 raise
-            current = self._case_key(record.case, record.kind)
+            current = self._case_key(record.case, record.kind, record.document)
             anew = rewrapped(record, self.blobs, self.ring, current)
             return self._record(anew, context, actor, facts)
         self._step("seal:committed")

@@ -134,7 +134,7 @@ def test_the_api_takes_a_document_or_a_text(at):
 
 def test_forms_and_letters_are_never_annexes(at):
     """They are not offered, and are refused when named."""
-    for purpose in (AGENCY_FORM, FAMILY_LETTER):
+    for purpose in (AGENCY_FORM, FAMILY_LETTER, "review-report", "panel-letter"):
         document = at.own_document(purpose)
         assert document not in at.form()
         with pytest.raises(Invalid, match="annex-not-for-panel"):

@@ -9,6 +9,7 @@ from services.intake.review import kinds
 from services.intake.review.domain.case_records import CaseRecord, Field, FieldType
 from services.intake.review.handlers.case_records import Kind, cleared, unanswered
 from services.redaction import bootstrap
+from services.storage.domain.key_sets import is_source
 from shared.domain.document_names import MEETING_PAPER, REPORT
 from shared.domain.policy import Action, Role
 from tests.unit.intake.site import Site
@@ -123,6 +124,8 @@ def test_a_form_takes_a_file_only_with_good_answers_and_the_api_takes_its_id(sce
     assert "Kept" in who.upload(here, {"words": "Kept"}, of=here).text
     assert upload(words="Agenda").status_code == 303
     (own,) = scene.site.find(OwnDocument)
+    assert not is_source("original", own.id)
+    assert not is_source("upload-part", own.upload)
     assert read(scene, who, "minute")[0]["values"] == {"paper": own.id, "words": "Agenda"}
     assert "Meeting paper" in who.get(here).text
 

@@ -90,6 +90,20 @@ def rows(room: Room) -> list[StoredObject]:
         return uow.find(StoredObject)
 
 
+def test_the_papers_of_a_review_stay_and_more_can_be_added(full: Room):
+    """Their originals and readings are sealed under the case's own keys."""
+    full.vault.seal("report", context(document="paper-1"), [b"report"], ACTOR)
+    full.vault.seal("text", context(document="paper-1.0", kind="reading"), [b"text"], ACTOR)
+    destroyed(full)
+    full.vault.seal("late", context(document="pupl-2", kind="upload-part"), [b"evidence"], ACTOR)
+    assert [opens(full, one) for one in ("obj-1", "report", "text", "late")] == [
+        False,
+        True,
+        True,
+        True,
+    ]
+
+
 def test_nothing_is_taken_in_once_they_are_gone(full: Room):
     """A late upload is refused with the reason; what belongs to the record is sealed."""
     destroyed(full)

@@ -18,9 +18,11 @@ from services.intake.domain.documents import (
 from services.intake.handlers.naming import names_of
 from services.intake.review.domain.signed_texts import PanelCopy
 from shared.domain.audience import AudienceKind
-from shared.domain.document_names import AGENCY_FORM, FAMILY_LETTER, RAPID_REVIEW
+from shared.domain.document_names import AGENCY_FORM, FAMILY_LETTER, LASTING, RAPID_REVIEW
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork
+
+_NO_ANNEXES = (AGENCY_FORM, FAMILY_LETTER, *sorted(LASTING))
 
 
 class PanelStage(StrEnum):
@@ -59,18 +61,19 @@ def current_review(case: str, uow: UnitOfWork) -> str:
 
 def annex_choices(case: str, uow: UnitOfWork) -> list[str]:
     """The documents that may go with the rapid review."""
-    never = _own(case, (RAPID_REVIEW, AGENCY_FORM, FAMILY_LETTER), uow)
+    never = _own(case, (RAPID_REVIEW, *_NO_ANNEXES), uow)
     return [one for one in _accepted(case, uow) if one not in never]
 
 
 def check_annexes(case: str, annexes: tuple[str, ...], uow: UnitOfWork) -> None:
     """Raises Invalid ``annex-unknown`` for one that is not, or no longer, an accepted document.
 
-    And ``annex-not-for-panel`` for a form for agencies or a letter to the family.
+    And ``annex-not-for-panel`` for a form for agencies, a letter to the family or a review's paper.
     """
-    if not _own(case, (AGENCY_FORM, FAMILY_LETTER), uow).isdisjoint(annexes):
+    if not _own(case, _NO_ANNEXES, uow).isdisjoint(annexes):
         raise Invalid(
-            "annex-not-for-panel", "Forms for agencies and letters to the family are no annexes."
+            "annex-not-for-panel",
+            "Forms for agencies, letters to the family and a review's papers are no annexes.",
         )
     if not set(_accepted(case, uow)).issuperset(annexes):
         raise Invalid(
