@@ -169,7 +169,7 @@ def _check(key_set: str, reason: str, rules: Rules, today: date, uow: UnitOfWork
     check_destruction(reason, standing(case, rules, today, uow=uow), sources=sources)
     if sources:
         check_sources(case, uow)
-    elif reason == RETENTION_OVER:
+    if reason == RETENTION_OVER:  # sources too: a changed register is checked against the report's
         for one in uow.find(PublicationFact, id=case):
             if today < one.keep_until:
                 until = in_words(one.keep_until)

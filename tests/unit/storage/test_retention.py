@@ -175,6 +175,22 @@ def test_without_a_proposal_there_is_nothing_to_confirm_or_download(full: Room):
 # --- holds --------------------------------------------------------------------------------------
 
 
+def test_publication_starts_retention_and_keeps_the_case_for_its_time_online(full: Room):
+    """Also where an earlier end is recorded afterwards; an order to erase still wins."""
+    desk = desk_of(full)
+    today = desk.today()
+    for _ in range(2):
+        full.hear("review.published", published_on=today.isoformat(), keep_until="2099-01-05")
+    ended = desk.case("case-1").ended
+    assert (ended.event, ended.ended_on) == ("published", today)
+    desk.record_end("case-1", "closed", date(1980, 1, 1), A)
+    with pytest.raises(Conflict, match="retention-not-over") as refused:
+        desk.propose("case-1", "retention-over", A)
+    assert "5 January 2099" in refused.value.message
+    desk.propose("case-1", "erasure-ordered", A)
+    assert desk.case("case-1").state == "proposed"
+
+
 def test_a_hold_beats_retention_and_destruction(full: Room):
     """Under a hold nothing is proposed or confirmed; lifted, it is; both reasons are logged."""
     desk, proposal = proposed(full)

@@ -20,6 +20,7 @@ from services.intake.handlers import uploads
 from services.intake.handlers.naming import names_of
 from services.intake.people.records import CaseMembership
 from services.intake.review.domain.drafts import SentDraft
+from services.intake.review.domain.publication import PUBLISHED_AS, Publication
 from services.intake.review.handlers.case_records import Recording
 from services.intake.review.handlers.word_files import Passage, fingerprint_of, word_file
 from shared.domain.audience import AudienceKind
@@ -157,6 +158,11 @@ def send_file(
 
 def _begin(sending: Sending, name: str, made_of: str, at: Recording) -> Upload:
     uow, desk = at.uow, at.desk
+    for public in uow.find(Publication, id=at.case, down_at=None):
+        if sending.purpose == PUBLISHED_AS[public.outcome]:
+            raise Conflict(
+                "review-published", "This is published. To change it, take it down first"
+            )
     versions = sending.purpose not in SIDE_BY_SIDE
     before = sent_of(at.case, sending.purpose, uow, sending.audience) if versions else []
     if any(map(_being_checked, before)):
