@@ -66,7 +66,7 @@ def test_typed_text_reaches_the_reviewer_only_while_it_identifies_nobody(scene):
     assert "<mark>quillwort</mark>" in scene.manager.get(f"{here}/point").text
     (check,) = read(scene, scene.manager, "point")[0]["checks"]
     assert add(scene, scene.manager, "passed-words", check=check["id"]).status_code == 409
-    assert scene.told("record-held-back") == [[Role.MANAGER]]
+    assert scene.told("record-held-back") == [["per-manager", Role.MANAGER]]
     with scene.site.units() as uow:
         assert not cleared(uow.get(CaseRecord, made["id"]), "REVIEWER", uow)
 

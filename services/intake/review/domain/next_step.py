@@ -340,6 +340,7 @@ def _local_review(now: CaseNow) -> Task:
     notice, copies, check = map(now.clock, (ClockCode.C9, ClockCode.C11, ClockCode.C16))
     pressing = {ClockState.LATE, ClockState.DUE_TODAY}
     urgent = next((one.title for one in (copies, notice, check) if one.state in pressing), "")
+    to_set_up = "reviewer" in now.lacks and (clock.national or now.done(ClockCode.C5))
     which = "national" if clock.national else "local"
     words = f"Complete and publish the {which} review by {in_words(clock.due.due_on)}"
     return _first(
@@ -349,7 +350,7 @@ def _local_review(now: CaseNow) -> Task:
         (urgent, Status.URGENT, urgent),
         (copies.is_open, Status.TO_DO, copies.title),
         (notice.is_open, Status.WAITING, "Waiting for the notices of the reviewer to go"),
-        ("reviewer" in now.lacks, Status.TO_DO, "Agree terms of reference and appoint a reviewer"),
+        (to_set_up, Status.TO_DO, "Agree terms of reference and appoint a reviewer"),
         (clock.state, Status.WAITING, words),
     )
 
