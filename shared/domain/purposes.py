@@ -13,6 +13,7 @@ _WORDS = MappingProxyType(
         REDACTED_COPY: "read a redacted copy",
         "release-read": "read what was shared with them",
         "review": "redact it or check the redaction",
+        "fact-check": "check the facts in a redacted copy",
         "approve": "approve it",
         "register": "work on the register",
         "register-change": "change the register",

@@ -25,7 +25,8 @@ from services.intake.own_requests import visible_requests
 from services.intake.pages.documents import REASONS  # noqa: F401 - a name of 0.1.0
 from services.intake.review.domain.cases import Case
 from services.intake.review.handlers import board
-from services.intake.review.handlers.case_records import holding, values_of
+from services.intake.review.handlers.case_records import Recording, holding, values_of
+from services.intake.review.handlers.fact_checks import FactCheck, fact_check
 from services.intake.review.kinds.chasing import CHASE, ESCALATION
 from services.intake.review.kinds.questions import QUESTION, waited_for
 from services.intake.words import number_called, role_called
@@ -49,9 +50,14 @@ def add(pages: Blueprint, front: Front) -> None:
         with front.units() as uow:
             cases = uow.find(Case, id=tuple({one.request.case for one in found}))
             asked = {key: side for one in cases for key, side in waited_for(one.id, uow).items()}
+            checks = {one.request.id: _fact_check(front, one.request, uow) for one in found}
         references = {one.id: one.reference for one in cases}
         return render_template(
-            "intake/requests.html", requests=found, references=references, asked=asked
+            "intake/requests.html",
+            requests=found,
+            references=references,
+            asked=asked,
+            checks=checks,
         )
 
     @pages.get("/requests/<request_id>", endpoint="request_page")
@@ -85,6 +91,10 @@ def add(pages: Blueprint, front: Front) -> None:
         return _sign_nil(front, request_id)
 
 
+def _fact_check(front: Front, found: AgencyRequest, uow: UnitOfWork) -> FactCheck | None:
+    return fact_check(Recording(found.case, actor(), uow, front.desk, found.id))
+
+
 def _reads_returns(case: str) -> bool:
     return may(Action.RETURN_READ, Target(case=case))
 
@@ -106,6 +116,7 @@ def request_page(front: Front, request_id: str, errors: Mapping[str, str]) -> st
             sheet=_sheet(front, found, uow),
             forms=agency_forms.attached_forms(found, uow),
             asked=desk.open_text(found.case, requests.ASKED, found.sealed_asked),
+            check=_fact_check(front, found, uow),
             legal_basis=LEGAL_BASIS,
             returns=[ReturnType(kind).called for kind in found.return_types],
             nils=uow.find(NilReturn, request=request_id, superseded_by=""),

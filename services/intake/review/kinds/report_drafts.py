@@ -36,7 +36,7 @@ _AGENCIES = Field(
     "Which agencies?",
     FieldType.CHOICES,
     "Choose at least one agency",
-    hint="Each reads the whole draft as redacted for the partners. One that you untick no longer can.",
+    hint="Each reads the whole draft as redacted for the partners, until you untick it.",
 )
 _BY = Field("by", "Reply by", FieldType.DAY, "Enter the date to reply by", ahead=True)
 _COMMENT = (

@@ -25,11 +25,6 @@ def _on(front: Front, **address: str) -> Iterator[Recording]:
 def add(pages: Blueprint, front: Front) -> None:
     """The routes."""
 
-    @pages.app_template_global()
-    def fact_check_on(request_id: str) -> fact_checks.FactCheck | None:
-        with _on(front, request_id=request_id) as at:
-            return fact_checks.fact_check(at)
-
     @pages.get("/cases/<case>/drafts")
     @guarded(Action.REVIEW_SEE, target=front.of_case)
     def drafts_page(case: str) -> str:
