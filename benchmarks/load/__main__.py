@@ -12,7 +12,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from benchmarks.load import backlog, board, cost, growth, soak, uploads
+from benchmarks.load import backlog, board, cost, dashboard, growth, soak, uploads
 from benchmarks.load.estate import Estate, estate
 from benchmarks.load.people import browsers, give_cases
 from benchmarks.load.report import OBJECTS, page
@@ -42,7 +42,7 @@ _FEW = 30
 _SOAK = {"quick": 120, "whole": 1800}
 Found = dict[str, dict[str, Any]]
 """The figures of each scenario by their names."""
-SCENARIOS = ("board", "cost", "uploads", "growth", "backlog", "soak", "receipts")
+SCENARIOS = ("board", "cost", "uploads", "growth", "dashboard", "backlog", "soak", "receipts")
 """In the order in which they are played: the last leaves thousands of files to be read."""
 RATES = {"receipts": 4.0, "uploads": 3.0}
 """Files a second without and with the reading of them; at 6, two cores make receipts wait 3 s."""
@@ -94,6 +94,7 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
         "cost": lambda: cost.run(running, count=size["files"]),
         "uploads": lambda: send("uploads"),
         "growth": look,
+        "dashboard": lambda: dashboard.run(running, people[0]),
         "backlog": drain,
         "soak": lambda: soak.run(running, people, seconds=_SOAK["quick" if quick else "whole"]),
         "receipts": receipts,
@@ -102,9 +103,10 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
         if name == "board":
             growth.fill(running, cases=_FEW, documents=_FEW * 100)
             cases += give_cases(running.lockgate, len(people))
-        if name in {"growth", "backlog"} and not documents:
+        if name in {"growth", "dashboard", "backlog"} and not documents:
+            many = size["documents" if {"growth", "backlog"} & {*chosen} else "cases"]
             documents += growth.fill(
-                running, cases=size["cases"], documents=size["documents"], first=_FEW
+                running, cases=size["cases"], documents=many, first=_FEW, reviews=True
             )
         running.settle()
         found[name] = plays[name]() | {OBJECTS: "SeaweedFS" if running.store else "a folder"}
@@ -114,7 +116,8 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
 
 def _people(chosen: list[str], most: int) -> int:
     """How many must be signed in for these scenarios."""
-    return most if {"board", "growth"} & {*chosen} else soak.PEOPLE if "soak" in chosen else 0
+    needed = {"board": most, "growth": most, "soak": soak.PEOPLE, "dashboard": 1}
+    return max(needed.get(name, 0) for name in chosen)
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from benchmarks.load.estate import Estate
@@ -14,13 +14,26 @@ from services.intake.domain.documents import Document, DocumentProgress, WorkSta
 from services.intake.domain.requests import LEGAL_BASIS_VERSION, AgencyRequest, RequestState
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.people.records import Agency
+from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Case, Guidance
 from services.intake.review.domain.clocks import ClockFact, FactKind
+from services.intake.review.handlers import learning
 from shared.domain.calendar import local_date
 from shared.ports.unit_of_work import UnitOfWorkFactory
 
 _BATCH = 2_000
 _YEARS = 4
+_REVIEW = (
+    FactKind.LCSPR_DECIDED,
+    FactKind.PANEL_ANSWERED,
+    FactKind.REVIEWER_APPOINTED,
+    FactKind.REVIEWER_NOTIFIED,
+    FactKind.REVIEW_CHECKED,
+    FactKind.REVIEW_CHECKED,
+    FactKind.PUBLICATION_PLANNED,
+    FactKind.COPIES_SENT,
+    FactKind.LCSPR_PUBLISHED,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,11 +45,14 @@ class _Plan:
     now: datetime
 
 
-def fill(estate: Estate, *, cases: int, documents: int, first: int = 0) -> list[str]:
+def fill(
+    estate: Estate, *, cases: int, documents: int, first: int = 0, reviews: bool = False
+) -> list[str]:
     """So many cases with so many documents in all, spread over four years; the older half done.
 
-    They are numbered from ``first``. Returns the documents' ids once clocks are reckoned, events
-    heard and reminders sent: years do not come at once.
+    They are numbered from ``first``. With ``reviews`` each that is done had a local review. Returns
+    the documents' ids once clocks are reckoned, events heard and reminders sent: years do not come
+    at once.
     """
     with as_service(estate.lockgate, "intake") as settings:
         desk = open_people(settings)
@@ -49,6 +65,8 @@ def fill(estate: Estate, *, cases: int, documents: int, first: int = 0) -> list[
         vault.create_case(key)
         name = vault.seal_value(key, FILE_NAME, b"chronology.pdf")
         records = _case(key, (number - first) / cases, name, plan)
+        if reviews and (number - first) / cases > 0.5:
+            _add_review(records, number, name)
         records[Case] = [_head(key, number, plan)]
         _add(units, records)
         made += [one.id for one in records[Document] if isinstance(one, Document)]
@@ -91,6 +109,30 @@ def _case(key: str, share: float, name: bytes, plan: _Plan) -> dict[type, list[o
     progress = [DocumentProgress(one.id, key, stage, began) for one in documents]
     found = (facts, requests, documents, progress)
     return {type(one[0]): list(one) for one in found if one}
+
+
+def _add_review(records: dict[type, list[object]], number: int, sealed: bytes) -> None:
+    """A published review at a pace of its own: three themes, five recommendations, three done."""
+    aware = records[ClockFact][0]
+    assert isinstance(aware, ClockFact)
+    key, pace = aware.case, timedelta(days=8 + number % 23)
+    for step, kind in enumerate(_REVIEW, 1):
+        at = aware.happened_at + step * pace
+        fact = ClockFact(f"{key}-fact-{step}", key, kind, at, at, "intake")
+        if kind is FactKind.PUBLICATION_PLANNED:
+            fact = replace(fact, forecast_on=local_date(at + 2 * pace))
+        records[ClockFact].append(fact)
+    codes, due = list(learning.THEMES), local_date(at + 30 * pace)
+    themes = " ".join(codes[(number + n) % len(codes)] for n in range(3))
+    made = [
+        *((learning.RECOMMENDATION, "", "intake", due) for _ in range(5)),
+        *((learning.PROGRESS, f"{key}-rec-{n}", learning.State.DONE.value, None) for n in range(3)),
+        (learning.CASE_THEMES, "", themes, None),
+    ]
+    records[CaseRecord] = [
+        CaseRecord(f"{key}-rec-{n}", key, *one, sealed, at, "intake", reminded=True)
+        for n, one in enumerate(made)
+    ]
 
 
 def _document(key: str, number: int, at: datetime, name: bytes, plan: _Plan) -> Document:

@@ -30,6 +30,8 @@ _AIMS = {
     ("board", "p95"): "below 0.3",
     ("board", "case page p95"): "below 0.3",
     ("growth", "p95"): "at most 1.5 times that with 30 cases",
+    ("dashboard", "seconds, the first time"): "below 1",
+    ("dashboard", "seconds, slowest after that"): "below 1",
     ("backlog", "drained a second"): "800 or more",
 }
 _CALLED = {
@@ -38,6 +40,7 @@ _CALLED = {
     "uploads": "Files of 500 KB for ten minutes, while each is read for redaction",
     "board": "People looking at a board of 30 cases, a page every 10 s each, one in five a case",
     "growth": "The same, with 2,000 cases and 200,000 documents more in the database",
+    "dashboard": "One person opening the dashboard; half of the cases had a local review",
     "backlog": "A backlog of events about documents, worked off",
     "soak": "Memory over time",
 }
