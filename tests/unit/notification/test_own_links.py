@@ -36,3 +36,17 @@ def test_a_guest_who_is_to_get_no_emails_raises_no_alarm(room: Room):
     [delivery] = room.deliveries()
     assert (delivery.state, delivery.reason) == (DeliveryState.STOPPED, "guest-without-email")
     assert (room.mail.sent, room.sent("delivery.failed")) == ([], [])
+
+
+def test_no_email_goes_to_a_relative_who_wants_none_until_they_change_their_mind(room: Room):
+    """One that was waiting stops too, and an older choice heard late changes nothing."""
+    tell_guest(room, "guest@example.org")
+    room.hear("request.issued", **REQUEST)
+    room.hear("emails.chosen", person="per-1", wanted=False, number=2)
+    room.hear("emails.chosen", person="per-1", wanted=True, number=1)
+    room.turn()
+    assert (len(room.mail.sent), room.sent("delivery.failed")) == (1, [])
+    room.hear("emails.chosen", person="per-1", wanted=True, number=3)
+    room.hear("request.issued", **REQUEST)
+    room.turn()
+    assert len(room.mail.sent) == 2

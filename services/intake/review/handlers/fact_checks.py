@@ -9,6 +9,7 @@ from services.intake.domain.documents import EditionFile, EditionNote, EditionSt
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.people.records import Agency
 from services.intake.review.domain.case_records import CaseRecord
+from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.facts import FactKind
 from services.intake.review.handlers.case_records import Recording, cleared, holding, values_of
 from services.intake.review.handlers.deadlines import timeline
@@ -55,7 +56,7 @@ def files_of(document: str, uow: UnitOfWork) -> list[EditionFile]:
 def fact_check(at: Recording) -> FactCheck | None:
     """The check of the case; on a request, only if that agency is asked."""
     records = holding(ASKED, at.case, at.uow)[-1:]
-    if not records:
+    if not records or at.uow.get(Case, at.case).state is CaseState.DESTROYED:
         return None
     [values] = values_of(records, at.desk)
     asked = at.uow.find(AgencyRequest, id=values["agencies"], order_by="issued_at")

@@ -1,0 +1,199 @@
+"""A relative chooses whether and how to take part, and who helps them."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.intake.domain.documents import OwnDocument
+from services.intake.review.domain.facts import FactKind
+from services.intake.review.handlers.deadlines import NewFact, record_fact
+from shared.domain.policy import Role
+from tests.plain_words import jargon_in, said
+from tests.unit.intake.room import MANAGER
+from tests.unit.intake.site import Site
+from tests.unit.intake.test_guests import Phone, Scene, _link_on
+from tests.unit.intake.writers import logged, standing, word_of
+
+ANN = {"wish": "add", "name": "Ann Reed", "reach": "01632 960002"}
+AGAIN = {"who": "family", "reason": "The police ask for time", "again": "2027-06-01"}
+
+
+def commission(site: Site, case: str) -> None:
+    """The partners have decided on a local review."""
+    with site.unit() as uow:
+        fact = NewFact(FactKind.LCSPR_DECIDED, site.clock.now())
+        record_fact(case, fact, by=MANAGER, uow=uow, desk=site.desk)
+
+
+class Family(Scene):
+    """A review, with a mother who has come in by her link and a father with an account."""
+
+    def __init__(self, site: Site) -> None:
+        super().__init__(site, None)
+        commission(site, self.case)
+        self.mother, self.her = self.let_in(), self.guest().id
+        self.here, self.all = (
+            f"/cases/{self.case}/{one}" for one in ("taking-part", "family-part")
+        )
+        site.add_person("per-father")
+        with site.unit() as uow:
+            site.desk.staff.grant(
+                self.case, "per-father", Role.FAMILY, "FAMILY:Father A", by=MANAGER, uow=uow
+            )
+        self.father = site.browser("per-father")
+
+    def record(self, kind: str, **values: str):
+        """The manager records something, about the mother unless it says who."""
+        return self.manager.api(
+            "POST", f"/cases/{self.case}/{kind}", json={"who": self.her, **values}
+        )
+
+    def choose(self, step: str, **typed: str):
+        """The mother sends a form of her page."""
+        return self.mother.send(f"{self.here}/{step}", of=self.here, **typed)
+
+    def chosen(self) -> str:
+        """The record of her last wish about an advocate."""
+        records = self.manager.api("GET", f"/cases/{self.case}/family-advocate").json
+        return next(one["id"] for one in records if one["holds"])
+
+    def confirm(self, chosen: str, email: str = "ann@example.org"):
+        """The manager lets an advocate in."""
+        return self.manager.send(
+            f"{self.all}/advocate", {"chosen": chosen, "email": email}, of=self.all
+        )
+
+    def advocate(self) -> Phone:
+        """Her advocate, who has come in."""
+        self.choose("advocate", **ANN)
+        phone = Phone(self.site, _link_on(self.confirm(self.chosen()).text))
+        guest = logged(self.site, "advocate-confirmed")[-1]["person"]
+        self.page = f"/cases/{self.case}/guests/{guest}"
+        assert phone.enter(self.read_out()).status_code == 303
+        return phone
+
+    def emails(self) -> list[bool]:
+        """What notification was told of her wish for emails."""
+        return [one.body["wanted"] for one in self.site.events("emails.chosen")]
+
+
+@pytest.fixture
+def family(tmp_path):
+    """Intake, with a review and its family."""
+    site = Site(tmp_path)
+    yield Family(site)
+    site.close()
+
+
+def test_a_relative_is_invited_declines_and_changes_their_mind(family):
+    """Before the invitation their page speaks of no review; a refusal stops the emails."""
+    assert "review" not in said(family.mother.get("/taking-part").text)
+    assert family.choose("choice", part="yes").status_code == 422
+    assert family.record("family-invitation", email="yes").status_code == 201
+    assert "It is fine to say no" in family.mother.get(family.here).text
+    family.choose("choice", part="no")
+    assert "Declined" in family.manager.get(family.all).text
+    family.record("family-invitation", email="yes")
+    assert family.notices().count("family-invited") == 1
+    family.choose("choice", part="yes")
+    page = family.mother.get(family.here).text
+    assert "You are taking part" in page
+    assert jargon_in(page) == jargon_in(family.manager.get(family.all).text) == []
+    assert (family.emails(), family.notices().count("family-chose")) == ([False, True], 2)
+
+
+def test_nobody_is_invited_who_is_not_to_be_told_yet(family):
+    """The reason on record for the whole family covers each of them."""
+    assert family.record("family-not-told", **AGAIN).status_code == 201
+    assert family.record("family-invitation", email="yes").status_code == 422
+
+
+def test_emails_go_only_where_they_cannot_contradict_a_choice(family):
+    """Another way, a safe time and a new address each stop them, on the page of the link too."""
+    family.choose("way", way="email")
+    family.choose("way", way="email", safe_time="When he is at work")
+    family.choose("way", way="email", where="new@example.org")
+    family.record("family-way", way="phone", safe_time="Not while Kofi is there")
+    assert family.emails() == [True, False, False, False]
+    assert "Not while Kofi is there" in family.manager.get(family.all).text
+    assert "Kofi" not in family.mother.get(family.here).text
+    assert b"Kofi" not in family.site.database()
+    refused = family.choose("way", safe_time="Mornings")
+    assert (refused.status_code, 'value="Mornings"' in refused.text) == (422, True)
+    assert "They get no emails" in family.press("renew").text
+
+
+def test_an_advocate_comes_in_once_confirmed_and_is_out_at_once_when_removed(family):
+    """They choose nothing for the relative, and are no relative in letters or lists."""
+    ann = family.advocate()
+    assert "You are here as an advocate" in ann.get(family.here).text
+    for step, body in (
+        ("choice", {"part": "no"}),
+        ("advocate", ANN),
+        ("contribution", {"words": "x"}),
+    ):
+        assert ann.api("POST", f"{family.here}/{step}", json=body).status_code == 409
+    assert "Ann Reed" not in family.manager.get(f"/cases/{family.case}/family").text
+    assert "They can read your documents" in family.mother.get(family.here).text
+    assert family.choose("advocate", **ANN).status_code == 422
+    assert ann.is_in
+    family.choose("advocate", wish="remove")
+    assert (ann.is_in, family.mother.is_in) == (False, True)
+    assert len(family.site.events("membership.revoked")) == 1
+
+
+def test_an_advocate_leaves_with_the_relative(family):
+    """One whose link the manager stopped can be chosen again, and must be confirmed again."""
+    hers, first = family.page, family.advocate()
+    family.press("revoke")
+    assert "Add an advocate" in family.mother.get(family.here).text
+    second = family.advocate()
+    assert (first.is_in, second.is_in) == (False, True)
+    family.page = hers
+    family.press("revoke")
+    assert not second.is_in
+
+
+def test_only_the_advocate_whom_the_relative_still_wants_is_let_in(family):
+    """A wrong address is kept as typed, and makes no link."""
+    family.record("family-advocate", **ANN)
+    chosen = family.chosen()
+    wrong = family.confirm(chosen, "ann at home")
+    assert (wrong.status_code, "ann at home" in wrong.text) == (422, True)
+    family.choose("advocate", wish="remove")
+    assert family.confirm(chosen).status_code == 422
+    assert len(logged(family.site, "guest-link-made")) == 1
+
+
+def test_a_contribution_is_a_document_for_the_reviewer_alone(family):
+    """Sent twice it is kept once; the manager can take one down by telephone."""
+    assert family.choose("contribution", words="She sang.").status_code == 422
+    family.record("family-invitation", email="no")
+    assert [family.choose("contribution", words="She sang.").status_code for _ in "12"] == [
+        303,
+        303,
+    ]
+    document = standing(family.site, family.case, "family-contribution", "REVIEWER")
+    assert "She sang." in [one.text for one in word_of(family.site, document).paragraphs]
+    assert family.record("family-part/contribution", words="She danced.").status_code == 201
+    assert [one.audience for one in family.site.find(OwnDocument)] == ["REVIEWER"] * 2
+    assert "We got your last words" in family.mother.get(family.here).text
+
+
+def test_one_relative_learns_nothing_of_another(family):
+    """The father's page and answer are the same, whatever the mother does; he cannot act as her."""
+
+    def his():
+        return said(family.father.get(family.here).text), family.father.api("GET", family.here).json
+
+    family.record("family-invitation", who="per-father", email="no")
+    before = his()
+    family.record("family-invitation", email="no")
+    family.choose("way", way="letter", where="The refuge")
+    family.choose("contribution", words="She sang.")
+    family.advocate()
+    assert his() == before
+    family.father.send(f"{family.here}/choice", {"who": family.her, "part": "no"}, of=family.here)
+    assert family.mother.api("GET", family.here).json["part"] == ""
+    for page in ("family-part", "family-way", "family-advocate"):
+        assert family.father.get(f"/cases/{family.case}/{page}").status_code in {403, 404}
