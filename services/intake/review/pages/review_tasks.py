@@ -102,8 +102,9 @@ def _status(kind: Kind, at: Recording, target: Target) -> Status:
 def own_reviews(uow: UnitOfWork) -> list[Case]:
     """The cases that who asks reviews, and those of theirs that are past the rapid review."""
     held = [one for one in subject().memberships if may(Action.REVIEW_SEE, Target(case=one.case))]
-    begun = uow.tally(ClockFact, ("case",), case=tuple({one.case for one in held}), kind=_BEGUN)
-    own = {one.case for one in held if one.role is Role.REVIEWER or (one.case,) in begun}
+    facts = uow.find(ClockFact, case=tuple({one.case for one in held}), kind=_BEGUN)
+    begun = {one.case for one in facts}
+    own = {one.case for one in held if one.role is Role.REVIEWER or one.case in begun}
     return uow.find(Case, id=tuple(own), state=CaseState.OPEN, order_by="reference")
 
 
