@@ -81,7 +81,9 @@ def on_dispatch_closed(event: Event, uow: UnitOfWork) -> None:
 
 def stop_stale(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
     """Stop the case's unsent notices of which an edition no longer stands; tell its managers."""
-    for delivery in uow.find(Delivery, case=event.case, kind=DeliveryKind.NOTICE, state=_UNSENT):
+    for delivery in uow.find(Delivery, case=event.case, state=_UNSENT):
+        if delivery.kind is not DeliveryKind.NOTICE:
+            continue
         notice = uow.get(Notice, delivery.id)
         if not notice.sent and _is_stale(_heard_of(notice, uow), uow):
             _stop(delivery, _GONE, uow)
