@@ -1,7 +1,7 @@
 """All that crosses between a national review and its cases.
 
 The cases' managers and partners read the decision and the terms. The Panel reads the partners'
-answers, and a comment once it is checked against the register of the case that it comes from.
+answers, and a comment once it is checked against the register of every linked case.
 """
 
 from __future__ import annotations
@@ -11,7 +11,8 @@ from typing import Any
 
 from services.intake.review.domain.case_records import CaseRecord
 from services.intake.review.domain.cases import Case, CaseState
-from services.intake.review.handlers.case_records import Recording, cleared, holding, values_of
+from services.intake.review.domain.text_checks import TextCheck
+from services.intake.review.handlers.case_records import Recording, holding, values_of
 from services.intake.review.handlers.national import linked, reviews_of
 from services.intake.review.handlers.national_opening import DECISION
 from services.intake.review.handlers.terms import terms_of
@@ -82,6 +83,7 @@ def _shared(review: Case, cases: list[Case], at: Recording) -> Shared:
 
 
 def _answer(record: CaseRecord, case: Case, at: Recording) -> Answer:
-    shown = case.id == at.case or cleared(record, AUDIENCE, at.uow)
+    checks = at.uow.find(TextCheck, record=record.id)
+    shown = case.id == at.case or (bool(checks) and all(one.clear for one in checks))
     comment = values_of([record], at.desk)[0]["comment"] if shown else ""
     return Answer(case.reference, record.outcome, comment, held=not shown)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import UTC, date, datetime, time
 
 from services.intake.handlers.desk import Desk
 from services.intake.log_entries import log_made_again
@@ -17,17 +18,27 @@ from services.intake.review.domain.cases import Case, CaseState, Guidance
 from services.intake.review.domain.facts import WITH_THE_PANEL, ClockFact, FactKind
 from services.intake.review.domain.national import LinkedCase
 from services.intake.review.handlers.case_records import Kind, Recording, add_record
-from services.intake.review.handlers.deadlines import NewFact, record_fact
+from services.intake.review.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.review.handlers.national import is_national, linked
 from services.intake.review.handlers.notices import send_notice
 from services.intake.review.handlers.opening import found_or_opened
 from services.intake.review.handlers.reading import allow_names
+from shared.domain.calendar import local_date
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 
 MOST_CASES = 100
+
+
+def _same_day(values: Values, at: Recording) -> None:
+    """A correction changes the words; the clocks keep their day."""
+    decided = timeline(at.case, at.uow).fact(FactKind.NATIONAL_REVIEW)
+    if decided and values["decided_on"] not in {"", str(local_date(decided.happened_at))}:
+        raise WrongFields({"decided_on": "The day of the decision cannot be changed"})
+
+
 CASES = Field(
     "cases",
     "Which cases is the review about?",
@@ -59,9 +70,16 @@ DECISION = Kind(
             FieldType.TEXT,
             "Enter the reasons for a national review",
         ),
+        Field(
+            "decided_on",
+            "When did the Panel decide?",
+            FieldType.DAY,
+            hint="Leave it empty for today. The six months for the review run from this day.",
+        ),
     ),
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
+    check=_same_day,
     barred=lambda at: "" if is_national(at.case, at.uow) else "This case is no national review.",
 )
 
@@ -110,8 +128,11 @@ def open_review(
     at = Recording(review.id, by, uow, desk)
     allow_names(at)
     decision = add_record(DECISION, values, at)
+    decided = decision.recorded_at
+    if values["decided_on"] not in {"", str(desk.today())}:
+        decided = datetime.combine(date.fromisoformat(values["decided_on"]), time(12), UTC)
     for kind in (FactKind.NATIONAL_REVIEW, FactKind.LCSPR_DECIDED):
-        fact = NewFact(kind, decision.recorded_at, evidence=decision.id)
+        fact = NewFact(kind, decided, evidence=decision.id)
         record_fact(review.id, fact, by=by, uow=uow, desk=desk)
     for case in cases:
         facts = {"actor": by, "review": review.id}

@@ -4,9 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.intake.review.domain.case_records import CaseRecord, Field, Values, WrongFields
+from services.intake.review.domain.case_records import (
+    CaseRecord,
+    Field,
+    Values,
+    WrongFields,
+    typed_text,
+)
+from services.intake.review.handlers import text_checks
 from services.intake.review.handlers.case_records import Kind, Recording, add_record
-from services.intake.review.handlers.national import is_national
+from services.intake.review.handlers.national import is_national, linked
 from services.intake.review.handlers.national_links import ANSWER, AUDIENCE, shared_with
 from services.intake.review.handlers.national_opening import DECISION
 from services.intake.review.handlers.terms import CHANGE
@@ -37,9 +44,15 @@ def _check(values: Values, _: Recording) -> None:
         raise WrongFields({"comment": "Enter what should change"})
 
 
-def _pass_on(_: CaseRecord, values: Values, at: Recording) -> None:
-    """The answer counts on the review's own terms. The comment stays on this case."""
+def _pass_on(record: CaseRecord, values: Values, at: Recording) -> None:
+    """The answer counts on the review's own terms. The comment stays on this case.
+
+    A partner may know the children of the other cases too, so it is checked against them all.
+    """
     review = at.uow.get(CaseRecord, values["version"]).case
+    if len(linked(review, at.uow)) > 1:
+        text = typed_text(TERMS_AGREED.fields, values)
+        text_checks.begin(replace(record, case=review), text, AUDIENCE, at.uow, at.desk)
     answer = {**values, "comment": _ELSEWHERE if values["comment"] else ""}
     add_record(TERMS_AGREED, answer, replace(at, case=review))
 

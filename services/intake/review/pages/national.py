@@ -13,7 +13,7 @@ from services.intake.review.handlers.national import all_reviews, is_national
 from services.intake.review.handlers.national_links import shared_with
 from services.intake.review.handlers.national_opening import DECISION, open_review, questions
 from services.intake.review.kinds.terms import TERMS_OF_REFERENCE
-from services.intake.review.pages.case_records import sent_as_typed
+from services.intake.review.pages.case_records import sent_as_typed, sent_values
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
@@ -44,7 +44,11 @@ def add(pages: Blueprint, front: Front) -> None:
             with front.units() as uow:
                 typed = {_KEY: new_id("key"), **sent_as_typed(questions(uow))}
                 made = open_review(
-                    typed, idempotency_key=typed[_KEY], by=actor(), uow=uow, desk=front.desk
+                    sent_values(questions(uow), front.desk.clock.now()),
+                    idempotency_key=typed[_KEY],
+                    by=actor(),
+                    uow=uow,
+                    desk=front.desk,
                 )
                 uow.commit()
         except WrongFields as error:
