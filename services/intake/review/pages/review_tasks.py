@@ -102,8 +102,8 @@ def _status(kind: Kind, at: Recording, target: Target) -> Status:
 def own_reviews(uow: UnitOfWork) -> list[Case]:
     """The cases that who asks reviews, and those of theirs that are past the rapid review."""
     held = [one for one in subject().memberships if may(Action.REVIEW_SEE, Target(case=one.case))]
-    facts = uow.find(ClockFact, case=tuple({one.case for one in held}), kind=_BEGUN)
-    begun = {one.case for one in facts}
+    facts = uow.tally(ClockFact, ("case", "kind"), case=tuple({one.case for one in held}))
+    begun = {case for case, kind in facts if kind in _BEGUN}
     own = {one.case for one in held if one.role is Role.REVIEWER or one.case in begun}
     return uow.find(Case, id=tuple(own), state=CaseState.OPEN, order_by="reference")
 
