@@ -7,6 +7,7 @@ import pytest
 from services.intake.domain.documents import OwnDocument
 from services.intake.review.domain.facts import FactKind
 from services.intake.review.handlers.deadlines import NewFact, record_fact
+from shared.contracts.envelope import Event
 from shared.domain.policy import Role
 from tests.plain_words import jargon_in, said
 from tests.unit.intake.room import MANAGER
@@ -197,3 +198,22 @@ def test_one_relative_learns_nothing_of_another(family):
     assert family.mother.api("GET", family.here).json["part"] == ""
     for page in ("family-part", "family-way", "family-advocate"):
         assert family.father.get(f"/cases/{family.case}/{page}").status_code in {403, 404}
+
+
+def test_a_recall_of_the_relatives_bundle_shuts_their_advocate_out(family):
+    """Nor can another be let in while it lasts."""
+    ann, site = family.advocate(), family.site
+    body = {
+        "release": "rel-1",
+        "audience": "FAMILY:Mother",
+        "person": family.her,
+        "reason": "safety",
+    }
+    event = Event(
+        "evt-1", "release.recalled", 1, "storage", site.clock.now(), family.case, "rel-1", 1, body
+    )
+    with site.unit() as uow:
+        site.service.consumers[event.type](event, uow)
+    assert not ann.is_in
+    family.record("family-advocate", **ANN)
+    assert "are recalled" in family.confirm(family.chosen()).text

@@ -5,8 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import timedelta
 
-from services.intake.domain.documents import EditionNote, EditionState
+from services.intake.domain.documents import EditionNote, EditionState, ReleaseNote
 from services.intake.domain.uploads import UploadState
+from services.intake.handlers import projections
+from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.people.handlers import directory, guest_links
 from services.intake.people.handlers.guest_links import Details, MadeLink
 from services.intake.people.ports import Desk as PeopleDesk
@@ -27,11 +29,13 @@ from services.intake.review.handlers.family import relatives_of
 from services.intake.review.handlers.notices import send_notice
 from services.intake.review.handlers.own_documents import Sending, Sent, send_file, sent_of
 from services.intake.review.handlers.word_files import Passage, fingerprint_of, word_file
+from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import CONTRIBUTION, REPORT
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
+from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
 INVITATION, CHOICE = "family-invitation", "family-choice"
@@ -169,13 +173,18 @@ def let_advocate_in(
 ) -> MadeLink:
     """Make the link of the advocate whom the record ``chosen`` names.
 
-    Raises Conflict ``advocate-changed`` or ``case-destroyed``, and what a relative's link raises.
+    Raises Conflict ``advocate-changed``, ``release-recalled`` or ``case-destroyed``, and what a
+    relative's link raises.
     """
     open_case_record(at.case, at.uow)
     waiting = {one.said[ADVOCATE][0].id: one for one in participants(at) if one.advocate_waits}
     if chosen not in waiting:
         raise Conflict("advocate-changed", "The choice of advocate has changed. Read it again.")
     relative = waiting[chosen]
+    if _is_recalled(relative.person, at):
+        raise Conflict(
+            "release-recalled", "This relative's documents are recalled. Open them again first."
+        )
     who = Details(relative.advocate_name, email, mobile)
     made = guest_links.for_relative(at.case, relative.label, who, by=at.by, uow=at.uow, desk=desk)
     at.uow.add(Advocate(made.guest.id, at.case, relative.person, made.guest.membership, chosen))
@@ -191,6 +200,18 @@ def shut_advocate_out(person: str, at: Recording) -> None:
         directory.revoke(
             one.membership, uow=at.uow, vault=at.desk.vault, clock=at.desk.clock, by=at.by
         )
+
+
+def _is_recalled(person: str, at: Recording) -> bool:
+    return any(one.recalled_at for one in at.uow.find(ReleaseNote, case=at.case, person=person))
+
+
+def on_release_recalled(event: Event, uow: UnitOfWork, desk: Desk) -> None:
+    """``release.recalled``: keep it; what a relative may not read, nor may their advocate."""
+    projections.release_recalled(event, uow)
+    at = Recording(event.case, SERVICE, uow, desk)
+    if _is_recalled(event.body["person"], at):
+        shut_advocate_out(event.body["person"], at)
 
 
 def contribute(relative: Participant, untrusted: str, at: Recording) -> str:
