@@ -136,9 +136,10 @@ def add_kind(api: Blueprint, front: Front, kind: Kind) -> None:
     @api.doc(summary=f"{kind.title}: what is on record, oldest first.")
     @api.response(200, CaseRecordSchema(many=True))
     def see(**address: str) -> Any:
+        asked_about = target(address)
         with front.units() as uow:
             at = case_records.recording(address, actor(), uow, front.desk, subject())
-            return [_of_card(one) for one in cards_of(kind, at, target(address))]
+            return [_of_card(one) for one in cards_of(kind, at, asked_about)]
 
     @api.post(path, endpoint=f"add-{kind.name}")
     @guarded(kind.writes, target=target)
