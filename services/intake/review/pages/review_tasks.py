@@ -81,22 +81,24 @@ def _task(step: Kind | Link, at: Recording, target: Target) -> ReviewTask:
     status, words = said if isinstance(said, tuple) else (said, "")
     if isinstance(step, Link):
         return ReviewTask(step.section, step.title, step.address.format(at.case), status, words)
+    status = status or _status(step, at)
+    if status is Status.TO_DO and not may(step.writes, target):
+        status = Status.WAITING
     address = f"/cases/{at.case}/{step.name}"
-    return ReviewTask(step.section, step.title, address, status or _status(step, at, target), words)
+    return ReviewTask(step.section, step.title, address, status, words)
 
 
-def _status(kind: Kind, at: Recording, target: Target) -> Status:
+def _status(kind: Kind, at: Recording) -> Status:
     """Where a kind stands that does not say so itself; one of many is nobody's duty."""
-    owed = Status.TO_DO if may(kind.writes, target) else Status.WAITING
     if kind.parent:
         asked = {one.id for one in within_reach(kind.parent, at) if one.holds}
         answered = {one.about for one in holding(kind.name, at.case, at.uow)}
-        return owed if asked - answered else Status.DONE if asked else Status.LATER
+        return Status.TO_DO if asked - answered else Status.DONE if asked else Status.LATER
     if any(one.holds for one in within_reach(kind, at)):
         return Status.DONE
     if kind.barred and kind.barred(at):
         return Status.LATER
-    return Status.OPTIONAL if kind.many else owed
+    return Status.OPTIONAL if kind.many else Status.TO_DO
 
 
 def own_reviews(uow: UnitOfWork) -> list[Case]:
