@@ -7,6 +7,7 @@ from datetime import date
 
 from services.intake.domain.documents import EditionFile, WorkStage
 from services.intake.handlers.desk import SERVICE, Desk
+from services.intake.people.handlers.directory import names_of
 from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.due_dates import earliest_publication, earliest_takedown
 from services.intake.review.domain.facts import FactKind
@@ -27,6 +28,7 @@ from services.intake.review.handlers.dispatch import (
     dispatch,
     dispatches_of,
 )
+from services.intake.review.handlers.learning import themes
 from services.intake.review.handlers.national import is_national
 from services.intake.review.handlers.notices import send_notice
 from services.intake.review.handlers.own_documents import last_good, sent_of
@@ -87,6 +89,10 @@ def candidate(at: Recording) -> Candidate:
         return Candidate(lacking=not_commissioned(at) or "Plan the publication first.")
     if outcome not in PUBLISHED_AS:
         return Candidate(lacking="The plan is to publish nothing. Change the plan first.")
+    return _newest(outcome, at)
+
+
+def _newest(outcome: Outcome, at: Recording) -> Candidate:
     called = "report" if outcome is Outcome.REPORT else "learning"
     sent = last_good(sent_of(at.case, PUBLISHED_AS[outcome], at.uow))
     if sent is None:
@@ -185,6 +191,7 @@ def publish(edition: str, evidence: str, at: Recording) -> None:
         "scope": "national" if now.national else "local",
         "path": now.path,
         "reviewer": reviewers_of(at),
+        "themes": ",".join(one.code for one in themes(uow) if one.case == at.case),
         "published_on": today,
         "available_on": now.keep_until,
     }
@@ -194,7 +201,7 @@ def publish(edition: str, evidence: str, at: Recording) -> None:
 def reviewers_of(at: Recording) -> str:
     """The names of those who carry out the review, for the national bodies."""
     people = {one.about for one in appointed(at.case, at.uow)}
-    return ", ".join(sorted(at.desk.staff.person_names(people, at.uow).values()))
+    return ", ".join(sorted(names_of(people, uow=at.uow, vault=at.desk.vault).values()))
 
 
 def take_down(reason: str, evidence: str, at: Recording) -> None:

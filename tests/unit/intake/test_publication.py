@@ -1,0 +1,232 @@
+"""No publication without copies, the proceedings' leave and a proved PUBLIC edition."""
+
+import hashlib
+
+import pytest
+
+from services.intake.review.domain.cases import Case
+from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED, REPORT
+from tests.unit.intake.publication_kit import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
+from tests.unit.intake.review_kit import APPOINTMENT, REVIEWER
+from tests.unit.intake.room import LA
+
+PLAN = {"outcome": "report", "planned_on": "2027-04-07"}
+
+
+@pytest.fixture
+def at(tmp_path):
+    """A commissioned review on 24 March 2027."""
+    made = Publishing(tmp_path)
+    made.on(2027, 3, 24)
+    yield made
+    made.close()
+
+
+def test_no_publication_without_a_proved_public_edition(at):
+    """Nor with another audience's, another document's, a withdrawn one, or one of several."""
+
+    def refused():
+        assert at.refused("publication-copies", BY_EMAIL)
+        return at.refused("publication", CHECKS)
+
+    assert "Plan the publication" in refused()
+    assert "in the future" in at.refused("publication-plan", {**PLAN, "planned_on": "2027-03-01"})
+    at.adds("publication-plan", PLAN)
+    at.prove(at.hand_in(REASONS_NOT_PUBLISHED))
+    assert "Hand in the report" in refused()
+    document = at.hand_in()
+    at.prove(document, audience="PANEL")
+    assert "approved for the public" in refused()
+    editions = [at.prove(document), at.prove(document)]
+    assert "no attachments" in refused()
+    for one in editions:
+        at.tell("edition.withdrawn", edition=one, document=document, audience="PUBLIC", reason="x")
+    assert "approved for the public" in refused()
+    assert at.is_gone()
+
+
+def test_no_publication_before_seven_working_days_after_the_last_copy(at):
+    """Ofsted's copy goes a day late, on 25 March; over Easter that makes it 7 April."""
+    at.adds("publication-plan", {**PLAN, "planned_on": "2027-04-06"})
+    assert at.due("C11") == "2027-03-24"
+    edition = at.prove(at.hand_in())
+    assert "Send copies" in at.refused("publication", CHECKS)
+    at.adds("publication-copies", BY_EMAIL)
+    assert "were sent" in at.refused(
+        "publication-copies", {"way": "outside", "sent_on": "2027-01-04"}
+    )
+    at.deliver("panel", "dfe")
+    assert "Still waiting: Ofsted" in at.refused("publication", CHECKS)
+    at.on(2027, 3, 25)
+    at.deliver()
+    at.on(2027, 4, 6)
+    assert "7 April 2027" in at.refused("publication", CHECKS)
+    assert at.reads("publishing")["first_lawful_on"] == "2027-04-07"
+    assert at.is_gone()
+    at.on(2027, 4, 7)
+    assert "all three" in at.refused("publication", {"checks": ["agreed"]})
+    assert at.call("POST", "publication", CHECKS, LA).status_code == 404
+    at.adds("publication", CHECKS)
+    copies = [(body, (edition,)) for body in ("dfe", "ofsted", "panel")]
+    assert at.mailed("copy-before-publication") == copies
+    assert at.mailed("published") == [("nspcc", (edition,))]
+    assert "is published" in at.refused("publication", CHECKS)
+
+
+def test_no_publication_of_other_bytes_than_those_copied(at):
+    """A new version needs new copies, and its own seven days."""
+    at.copied()
+    at.on(2027, 4, 7)
+    at.prove(at.hand_in(), b"%PDF the second version")
+    assert "new copies" in at.refused("publication", CHECKS)
+    at.adds("publication-copies", BY_EMAIL)
+    at.deliver()
+    assert "16 April 2027" in at.refused("publication", CHECKS)
+
+
+def test_no_publication_while_proceedings_hold_it(at):
+    """It goes ahead once the hold is lifted."""
+    at.copied()
+    trial = {"type": "criminal", "contact": "The officer", "status": "ongoing"}
+    held = at.adds("proceedings", {**trial, "holds": "publication"})
+    at.on(2027, 4, 7)
+    assert "Parallel proceedings" in at.refused("publication", CHECKS)
+    at.adds("proceedings", {**trial, "status": "concluded", "holds": "nothing", "replaces": held})
+    at.adds("publication", CHECKS)
+
+
+def test_copies_that_went_another_way_count_from_their_day(at):
+    """The day is given, has passed, and lies within the case."""
+    at.adds("publication-plan", {**PLAN, "planned_on": "2027-03-24"})
+    at.prove(at.hand_in())
+    for day in ("", "2026-01-05", "2027-03-26"):
+        assert "sent_on" in at.refused("publication-copies", {"way": "outside", "sent_on": day})
+    at.adds("publication-copies", {"way": "outside", "sent_on": "2027-03-15"})
+    assert "on time" in at.clock_of("C11")["headline"]
+    at.adds("publication", CHECKS)
+
+
+def test_the_public_gets_the_file_and_nothing_of_the_case(at):
+    """No cookie, nothing to cache, no id; other addresses lead nowhere; the log does not fill."""
+    document, edition = at.published()
+    (review,) = at.listed()
+    assert review["title"] == "Local child safeguarding practice review 2027-1"
+    assert review["sha256"] == hashlib.sha256(FIRST).hexdigest()
+    own = (at.case, at.get(Case, at.case).reference, document, edition, "SIN-", "Doyle", "per-")
+    for path in ("/public/reviews", "/public/reviews.json", review["page"], review["download"]):
+        answer = at.public.get(path)
+        assert (answer.status_code, answer.headers["Cache-Control"]) == (200, "no-store")
+        assert "Set-Cookie" not in answer.headers
+        assert not [one for one in own if one in f"{answer.headers}{answer.text}"]
+    assert at.public.get(review["download"]).data == FIRST
+    assert [one for one, _ in at.vault.openings].count(edition) == 1
+    for other in (*own, "%00", "2027-2", f"../../cases/{at.case}", "2027-1/certificate"):
+        for end in ("", "/download"):
+            assert at.public.get(f"/public/reviews/{other}{end}").status_code == 404
+    assert at.public.get(f"/cases/{at.case}/publishing").location.startswith("/sign-in")
+    routes = [one for one in at.app.url_map.iter_rules() if one.rule.startswith("/public")]
+    assert {method for one in routes for method in one.methods} == {"GET", "HEAD"}
+    assert {name for one in routes for name in one.arguments} == {"number"}
+
+
+def test_a_file_that_is_not_the_proved_one_is_not_served(at):
+    """Its hash is checked before any byte leaves."""
+    at.published(sha256="0" * 64)
+    answer = at.public.get("/public/reviews/2027-1/download")
+    assert answer.status_code >= 500
+    assert FIRST not in answer.data
+
+
+def test_it_stays_for_its_year_and_can_then_be_ended(at):
+    """Neither ending it nor a new draft takes it down earlier, and storage is told the day."""
+    at.published()
+    (told,) = at.events("review.published")
+    assert dict(told.body) == {"published_on": "2027-04-07", "keep_until": "2028-04-07"}
+    assert at.paper(REPORT).json["code"] == "review-published"
+    at.on(2028, 4, 6)
+    assert "7 April 2028" in at.refused("publication-ended", {})
+    at.on(2028, 4, 7)
+    assert at.listed()
+    at.adds("publication-ended", {})
+    assert at.is_gone()
+    assert at.mailed("taken-down") == []
+
+
+def test_a_national_review_stays_for_three_years(at):
+    """The Panel is its publisher."""
+    at.case = at.national_review(at.case)
+    at.published()
+    (review,) = at.listed()
+    assert (review["level"], review["keep_until"]) == ("national", "2030-04-07")
+    assert review["publisher"] == at.desk.partnership.panel
+    at.on(2030, 4, 5)
+    assert "7 April 2030" in at.refused("publication-ended", {})
+
+
+@pytest.mark.parametrize("cause", ["document", "register", "destruction"])
+def test_it_comes_down_by_itself_when_its_edition_no_longer_stands(at, cause):
+    """Serving stops at once, though the file was read before; the timer tells everybody, once."""
+    document, edition = at.published()
+    assert at.public.get("/public/reviews/2027-1/download").data == FIRST
+    if cause == "document":
+        path = f"/documents/{document}/withdraw"
+        assert at.manager.api("POST", path, json={"reason": "wrong-document"}).status_code < 300
+    elif cause == "register":
+        about = {"edition": edition, "document": document, "audience": "PUBLIC"}
+        at.tell("edition.withdrawn", reason="register-changed", **about)
+    else:
+        at.tell("case.destroyed", key="key-1")
+    assert at.is_gone()
+    at.sweep()
+    at.sweep()
+    told = cause != "destruction"
+    assert (len(at.mailed("taken-down")), len(at.notices("review-taken-down"))) == (3 * told, told)
+
+
+def test_the_learning_alone_needs_the_reasons_too(at):
+    """The report stays unpublished, though it has an edition for the public."""
+    at.prove(at.hand_in())
+    at.adds("publication-plan", {**PLAN, "outcome": "learning"})
+    learning = at.hand_in(IMPROVEMENTS)
+    at.adds("improvements", {"file": learning})
+    at.prove(learning, b"%PDF the learning")
+    at.adds("publication-copies", {"way": "outside", "sent_on": "2027-03-01"})
+    assert "reasons" in at.refused("publication", CHECKS)
+    at.prove(at.hand_in(REASONS_NOT_PUBLISHED), audience="PANEL")
+    at.adds("reasons-sent", {"why": "risk-of-harm"})
+    at.deliver()
+    at.adds("publication", CHECKS)
+    (review,) = at.listed()
+    assert review["title"].startswith("Learning from local")
+    assert at.public.get(review["download"]).data == b"%PDF the learning"
+
+
+def test_reasons_for_not_publishing_go_to_the_panel_and_the_department_only(at):
+    """Once they have gone the six months stop, and nothing is public."""
+    at.adds("publication-plan", {"outcome": "not-published"})
+    reasons = at.hand_in(REASONS_NOT_PUBLISHED)
+    at.adds("reasons-not-published", {"file": reasons})
+    assert "approved for the Panel" in at.refused("reasons-sent", {"why": "risk-of-harm"})
+    edition = at.prove(reasons, audience="PANEL")
+    at.prove(reasons)
+    at.adds("reasons-sent", {"why": "risk-of-harm"})
+    assert at.mailed("not-published") == [("dfe", (edition,)), ("panel", (edition,))]
+    assert "done" not in at.clock_of("C10")["headline"]
+    at.deliver()
+    assert "done" in at.clock_of("C10")["headline"]
+    assert "publish nothing" in at.refused("publication", CHECKS)
+    assert at.is_gone()
+
+
+def test_the_nspcc_gets_the_details_and_the_reviewer_no_reason_for_a_takedown(at):
+    """What was typed stays with the manager and the partners."""
+    at.adds("reviewer-appointed", APPOINTMENT)
+    at.adds("themes", {"themes": ["neglect"]})
+    at.published()
+    for detail in (f"Name of {REVIEWER}", "Neglect", "/public/reviews/2027-1", "7 April 2028"):
+        assert detail in at.words("published")
+    assert at.call("POST", "takedown", BLOG, REVIEWER).status_code == 404
+    at.adds("takedown", BLOG)
+    assert at.call("GET", "takedown", None, REVIEWER).status_code == 404
+    assert "Doyle" not in at.browser(REVIEWER).get(f"/cases/{at.case}/publishing").text
+    assert b"Doyle family" not in at.database()
