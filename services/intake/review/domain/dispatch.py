@@ -87,34 +87,46 @@ NOTICES = {
     ),
     "reviewer-removed": (
         "Reviewer removed",
-        "We have removed the reviewer of this child safeguarding practice review. We will tell "
-        "you who takes their place.",
+        (
+            "We have removed the reviewer of this child safeguarding practice review. We will tell "
+            "you who takes their place."
+        ),
     ),
     "delay-notice": (
         "Delay notice",
-        "We do not expect to publish this child safeguarding practice review within six months of "
-        "the decision to commission it. Please send us any comments.",
+        (
+            "We do not expect to publish this child safeguarding practice review within six months "
+            "of the decision to commission it. Please send us any comments."
+        ),
     ),
     "copy-before-publication": (
         "Copy before publication",
-        "Here is your copy of what we plan to publish about this child safeguarding practice "
-        "review. Please keep it confidential until then, and send us any comments before that day.",
+        (
+            "Here is your copy of what we plan to publish about this child safeguarding practice "
+            "review. Please keep it confidential until then, and send us any comments first."
+        ),
     ),
     "not-published": (
         "Decision not to publish",
-        "We have decided not to publish the report of this child safeguarding practice review. "
-        "We will have regard to your comments.",
+        (
+            "We have decided not to publish the report of this child safeguarding practice review. "
+            "We will have regard to your comments."
+        ),
     ),
     "published": (
         "Review published",
-        "We have published this child safeguarding practice review. Please add it to the national "
-        "collection of case reviews. The attached copy is the one we published, byte for byte.",
+        (
+            "We have published this child safeguarding practice review. Please add it to the "
+            "national collection of case reviews. The attached copy is the one that we published."
+        ),
     ),
     "taken-down": (
         "Review taken down",
-        "We have taken down this published child safeguarding practice review. Please stop "
-        "sharing any copy that you hold, and take it out of any public collection. We will tell "
-        "you if we publish a revised version.",
+        (
+            "We have taken down this published child safeguarding practice review. Please stop "
+            "sharing any copy that you hold, and take it out of any public collection. We will "
+            "tell you if we publish a revised version."
+        ),
     ),
     "national-review": (
         "National review",

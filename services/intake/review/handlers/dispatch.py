@@ -52,7 +52,7 @@ __all__ = [
 _PURPOSE = "dispatch"
 
 
-def dispatch(  # noqa: PLR0913
+def dispatch(
     notice: str,
     bodies: Iterable[Body],
     at: Recording,
