@@ -174,14 +174,21 @@ def make_buckets() -> None:
     help="What each recipient received is written here.",
 )
 @click.option("--data", type=click.Path(path_type=Path), help="Data folder of the running one.")
-def demo(url: str, out: Path, data: Path | None) -> None:
-    """Play a whole review, from an agency's upload to the Panel's receipt."""
+@click.option(
+    "--story",
+    type=click.Choice(["rapid-review", "whole"]),
+    default="rapid-review",
+    show_default=True,
+    help="To the Panel's receipt, or on to publication and a national review.",
+)
+def demo(url: str, out: Path, data: Path | None, story: str = "rapid-review") -> None:
+    """Play a review with made-up records, and check what each recipient got."""
     from services.commands.demo import extra
 
     extra.require()
     from services.commands.demo.command import play
 
-    sys.exit(play(url, out, data))
+    sys.exit(play(url, out, data, story))
 
 
 @cli.command()

@@ -62,8 +62,10 @@ def check_promises(
 def _nothing_leaks(out: Path) -> Verdict:
     """P1 in what the recipients hold: the verifier, with the register of the story."""
     found, looked = 0, 0
-    for key, audience in {**READERS, "panel": "PANEL"}.items():
+    for key, audience in {**READERS, "panel": "PANEL", "public": "PUBLIC"}.items():
         files = sorted(path for path in (out / key).rglob("*") if path.suffix in _SHARED)
+        if not files and key == "public":  # only the whole story publishes
+            continue
         looked += len(files)
         report = verify_files(
             cast.register_json(), [(path.name, path) for path in files], audience=audience

@@ -28,14 +28,15 @@ from services.commands.demo.free_port import free_port
 from services.commands.demo.pack import arrivals, unzipped
 from services.commands.demo.people import PLAYERS, sign_ins
 from services.commands.demo.story import Story
+from services.commands.demo.whole_story import STORIES
 from shared.settings import Settings, load_settings
 
 _PROJECT = Path(__file__).resolve().parents[3]
 START_SECONDS = 300.0
 
 
-def play(url: str, out: Path, data: Path | None) -> int:
-    """Play and check; returns the exit status."""
+def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> int:
+    """Play the story of this name and check it; returns the exit status."""
     console = Console()
     settings = load_settings()
     with _site(url, data, settings, console) as known:
@@ -46,7 +47,7 @@ def play(url: str, out: Path, data: Path | None) -> int:
                 f"[dim]{time.monotonic() - started:6.1f} s[/dim]  {line}", highlight=False
             )
 
-        story = Story(players(known), told)
+        story = STORIES[name](players(known), told)
         try:
             story.play()
         except StoryError as error:
@@ -140,6 +141,7 @@ def write_received(story: Story, settings: Settings, out: Path) -> None:
     received = {key: unzipped(bundle) for key, bundle in story.bundles.items()}
     for pack in arrivals(settings, story.case) or ([unzipped(story.pack)] if story.pack else []):
         received["panel"] = pack
+    received["public"] = {f"review-{n}.pdf": one for n, one in enumerate(story.published, start=1)}
     for key, files in received.items():
         shutil.rmtree(out / key, ignore_errors=True)
         for name, content in files.items():

@@ -94,6 +94,21 @@ def custody_scan() -> bytes:
     return out.getvalue()
 
 
+def report() -> bytes:
+    """A reviewer's report, which still names the child and her mother."""
+    document = Document()
+    for heading, text in (
+        ("The child's experience", "Tilly Doyle was often hungry, and told her teacher so."),
+        ("Why things happened", "Each agency heard from Rebecca Ashworth alone. None compared."),
+        ("Improvements", "Schools and health should agree one way to share worries."),
+    ):
+        document.add_heading(heading, level=1)
+        document.add_paragraph(text)
+    out = io.BytesIO()
+    document.save(out)
+    return out.getvalue()
+
+
 def hospital_letter() -> bytes:
     """A Word letter with a header, a comment, a tracked insertion and a tracked deletion."""
     document = Document()

@@ -79,6 +79,7 @@ class Story:
     mailed: int = 0
     rehearsed: bool = False
     pack: bytes = b""
+    published: list[bytes] = field(default_factory=list)
 
     def play(self) -> None:
         """The whole story."""
@@ -116,6 +117,11 @@ class Story:
         made = ensure("case", opened, lambda: manager.api("POST", "/api/v1/cases", json=body))
         self.case, self.reference = made["id"], made["reference"]
         self.told(f"Case {self.reference} is open; the clock for the notification runs")
+        self.notify()
+
+    def notify(self) -> None:
+        """The manager records the notification that was sent to the Panel."""
+        manager = self.players["manager"]
         sent = {"reference": f"SIN-{self.reference}", "sent_at": datetime.now(UTC).isoformat()}
         ensure(
             "notification",
@@ -128,7 +134,7 @@ class Story:
         return self.players["manager"].api("GET", "/api/v1/board")
 
     def _clock(self, code: str) -> Any:
-        clocks = self.players["manager"].api("GET", f"/api/v1/cases/{self.case}/clocks")
+        clocks = self.players["manager"].api("GET", f"/api/v1/cases/{self.case}/clocks?all=true")
         return next((c for c in clocks if c["code"] == code and c["state"] != "not-started"), None)
 
     def invite(self) -> None:
@@ -141,16 +147,17 @@ class Story:
         names = {agency.name: agency.key for agency in AGENCIES}
         found = wait_for("agencies", lambda: self.players["manager"].api("GET", "/api/v1/agencies"))
         self.agencies = {names[one["name"]]: one["id"] for one in found if one["name"] in names}
-        self._grant("redaction-officer", "redaction-officer")
-        self._grant("approver", "redaction-approver")
-        self._grant("panel", "panel-secretariat")
+        self.grant("redaction-officer", "redaction-officer")
+        self.grant("approver", "redaction-approver")
+        self.grant("panel", "panel-secretariat")
         for key, audience in READERS.items():
-            self._grant(key, "reviewer" if key == "reviewer" else "family", audience)
+            self.grant(key, "reviewer" if key == "reviewer" else "family", audience)
         for key, seat in SEATS.items():
-            self._appoint(key, seat)
+            self.appoint(key, seat)
         self.told("Redaction officer, second reader, reviewer, family and partners are on the case")
 
-    def _grant(self, key: str, role: str, audience: str = "") -> None:
+    def grant(self, key: str, role: str, audience: str = "") -> None:
+        """The manager gives somebody a role on the case."""
         body = {"person": self.people[key], "role": role, "audience": audience}
         path = f"/api/v1/cases/{self.case}/members"
         manager = self.players["manager"]
@@ -164,7 +171,8 @@ class Story:
             lambda: manager.api("POST", path, json=body),
         )
 
-    def _appoint(self, key: str, seat: str) -> None:
+    def appoint(self, key: str, seat: str) -> None:
+        """The manager names who signs for a seat."""
         manager, person = self.players["manager"], self.people[key]
         members = f"/api/v1/cases/{self.case}/members"
         role = "delegated-safeguarding-partner"

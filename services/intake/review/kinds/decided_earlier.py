@@ -1,0 +1,48 @@
+"""The six months count from the decision, which a meeting may have taken before it was signed."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from services.intake.review.domain.case_records import Field, FieldType, Values, WrongFields
+from services.intake.review.domain.facts import ClockFact, FactKind
+from services.intake.review.domain.next_step import Status
+from services.intake.review.handlers.case_records import Kind, Recording, holding
+from services.intake.review.handlers.commissioned import not_commissioned
+from shared.domain.policy import Action
+
+_NAME = "decided-earlier"
+
+
+def _check(values: Values, at: Recording) -> None:
+    """The date can only move back: nobody gains time by it."""
+    facts = at.uow.find(ClockFact, case=at.case)
+    signed = max(one.happened_at for one in facts if one.kind is FactKind.LCSPR_DECIDED)
+    if datetime.fromisoformat(values["decided_at"]) >= signed:
+        raise WrongFields({"decided_at": "The time must be before the decision on record"})
+
+
+KINDS = (
+    Kind(
+        _NAME,
+        "Record an earlier date for the decision",
+        "The six months count from the decision to start the review. If it was taken before it "
+        "was signed or entered here, record when. The deadlines come sooner.",
+        (
+            Field("decided_at", "When was it decided?", FieldType.INSTANT, "Enter when it was"),
+            Field("reason", "Why is it only recorded now?", FieldType.TEXT, "Enter the reason"),
+        ),
+        writes=Action.CLOCK_RECORD,
+        reads=Action.DECISION_SEE,
+        button="Record the date",
+        done="The six months count from that date.",
+        happened="decided_at",
+        facts={"": FactKind.LCSPR_DECIDED},
+        barred=not_commissioned,
+        check=_check,
+        shown_on="/review",
+        section="terms",
+        order=90,
+        status=lambda at: Status.DONE if holding(_NAME, at.case, at.uow) else Status.OPTIONAL,
+    ),
+)
