@@ -31,6 +31,7 @@ from tests.unit.intake.site import Browser, Site
 from tests.unit.redaction.service.room import FakeProof
 
 APPROVER = "per-approver"
+RESTS = {"version": 1, "object": "obj-1", "sha256": "0" * 64, "file_type": "pdf"}
 _SECRET = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"
 FORM = {
     "outcome": CONTENT.outcome.value,
@@ -130,7 +131,7 @@ class Deciding:
     def approve(self, document: str, audience: str = "PANEL") -> str:
         """A copy of a document is approved and proved; answers the edition's id."""
         edition, about = new_id("edn"), {"document": document, "audience": audience}
-        self.tell("edition.proved", edition=edition, **about)
+        self.tell("edition.proved", edition=edition, **about, **RESTS)
         self.tell("document.proved", editions=[edition], **about)
         return edition
 

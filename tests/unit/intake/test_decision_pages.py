@@ -15,7 +15,7 @@ from shared.domain.document_names import AGENCY_FORM, FAMILY_LETTER
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
 from tests.plain_words import jargon_in, said
-from tests.unit.intake.decision_kit import FORM, Deciding
+from tests.unit.intake.decision_kit import FORM, RESTS, Deciding
 from tests.unit.intake.room import CONTENT, ICB, LA, POLICE
 from tests.unit.intake.start_kit import summary
 
@@ -149,7 +149,7 @@ def test_an_annex_shows_the_stage_of_the_panels_copy(at):
     assert "The Panel's copy is not approved yet" in said(at.reads())
     at.tell("edition.blocked", edition="edn-1", document=annex, audience="PANEL", reason="found")
     assert "The Panel's copy is held up" in said(at.reads())
-    at.tell("edition.proved", edition="edn-2", document=annex, audience="PANEL")
+    at.tell("edition.proved", edition="edn-2", document=annex, audience="PANEL", **RESTS)
     assert "as=panel" not in at.reads()
     at.approve(annex)
     assert "The Panel's copy is approved" in said(at.reads())
