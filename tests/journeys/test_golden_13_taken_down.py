@@ -102,7 +102,7 @@ def test_a_real_edition_is_public_until_the_register_learns_a_word_in_it(lockgat
     manager, path = story.players["manager"], f"/api/v1/cases/{story.case}"
     plan = {"outcome": "report", "planned_on": str(local_date(now + timedelta(days=1)))}
     manager.api("POST", f"{path}/publication-plan", json=plan)
-    proved_for_the_public(story, "Nobody asked Tilly Doyle why she was called sparrowhawk.")
+    proved_for_the_public(story, "Nobody asked Tilly Doyle about the sparrowhawk in her drawing.")
     copies = {"way": "outside", "sent_on": str(local_date(now - timedelta(days=21)))}
     manager.api("POST", f"{path}/publication-copies", json=copies)
     manager.api("POST", f"{path}/publication", json=CHECKS)
@@ -116,7 +116,7 @@ def test_a_real_edition_is_public_until_the_register_learns_a_word_in_it(lockgat
 
     (review,) = public("/public/reviews.json").json()["reviews"]
     file = public(review["download"]).content
-    assert "Nobody asked Child A" in text_of(file)
+    assert "Nobody asked [Child A] about the sparrowhawk" in text_of(file)
     shown = text_of(file) + file.decode("latin-1")
     assert not [one for one in (story.case, story.reference, "Tilly") if one in shown]
     (deposit,) = wait_for("the NSPCC's copy", lambda: gone("published"))

@@ -47,7 +47,7 @@ from services.redaction.readers.client import RenderedPage, render_pages
 from services.redaction.signing import SignPdf
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience
-from shared.domain.document_names import RAPID_REVIEW
+from shared.domain.document_names import IMPROVEMENTS, RAPID_REVIEW, REPORT
 from shared.domain.errors import Invalid
 from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
@@ -57,6 +57,7 @@ from shared.web.titles import titles_of
 
 _BUILDER = Actor("redaction", "build-edition")
 _MOST_PLACES = 50
+_TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
 _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
 
 
@@ -239,7 +240,7 @@ def wanted_for(
         regions = uow.find(Region, item=item.id)
         checks = uow.find(PageCheck, item=item.id)
         title = "A letter for you" if addressee_of(review.id, uow) else "Redacted document"
-        if (named := titles_of([review.id], uow)[review.id]).purpose == RAPID_REVIEW:
+        if (named := titles_of([review.id], uow)[review.id]).purpose in _TITLED:
             title = named.title
 
     def text_of(file: str) -> str:
