@@ -32,8 +32,8 @@ class Exchange:
         last = next((one for one in reversed(records) if one.record_kind == ANSWER), None)
         queries = {one.id for one in records if one.record_kind == QUERY}
         replied = {one.about for one in records if one.record_kind == REPLY}
-        answer = (last.outcome, last.recorded_at) if last else ("", None)
-        return cls(*answer, len(queries), len(queries - replied))
+        answer, at = (last.outcome, last.recorded_at) if last else ("", None)
+        return cls(answer, at, len(queries), len(queries - replied))
 
     @property
     def in_words(self) -> str:

@@ -80,7 +80,7 @@ def _queries(at: Recording) -> Status:
     return Status.DONE if found.queries else Status.OPTIONAL
 
 
-ANSWER = Kind(
+ANSWER: Kind = Kind(
     panel_answers.ANSWER,
     "The Panel's answer",
     "What the Panel says to the rapid review. If it suggests a local review, the partners must "
@@ -113,7 +113,7 @@ ANSWER = Kind(
     order=1,
 )
 
-QUERY = Kind(
+QUERY: Kind = Kind(
     panel_answers.QUERY,
     "Queries from the Panel",
     "What the Panel needs to know before it answers, and the partnership's replies.",
