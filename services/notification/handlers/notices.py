@@ -154,7 +154,7 @@ def carry_notice(delivery: Delivery, *, notifier: Notifier) -> None:
             raise Refused("out-of-date", "This notice was stopped meanwhile.")
     if notifier.mailboxes.in_folder or not notifier.rehearsal:
         _send(mail, notifier.mail)
-    facts = {
+    facts: dict[str, str | int] = {
         "dispatch": notice.id,
         "sha256": ",".join(one.sha256 for one in editions),
         "rehearsed": int(notifier.rehearses),

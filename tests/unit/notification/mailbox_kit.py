@@ -69,13 +69,16 @@ def edition_of(heading: str, text: str) -> bytes:
 class MailSite(Site):
     """Pages, consumers and timers of a notification service that has a mailbox."""
 
-    def __init__(self, room: Room, mail, mailbox=MAILBOX, *, rehearsal: bool = False) -> None:
+    def __init__(
+        self, room: Room, mail, mailbox=MAILBOX, *, rehearsal: bool = False, **more
+    ) -> None:
         self.room, self.key = room, Ed25519PrivateKey.generate()
         web = WebSettings(secret_key=b"k" * 32, rate_limit="")
         self.service = build(
             units=room.units, vault=room.vault, bus=Letters(), clock=room.clock, mail=mail,
             site=HERE, panel=Panel(None, None, None, mailbox, "Child Protection Authority"),
             signing_key=self.key, web=replace(web, rehearsal=rehearsal), verify=fake_verify,
+            **more,
         )  # fmt: skip
         self.app = self.service.web
 

@@ -1,0 +1,256 @@
+"""Notices to national bodies, from intake through a real SMTP server and back."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+from hashlib import sha256
+
+import pytest
+
+from services.intake.domain.uploads import Upload
+from services.intake.handlers import uploads
+from services.intake.review.domain.dispatch import NOTICES
+from services.intake.review.domain.facts import ClockFact, FactKind
+from services.intake.review.handlers.case_records import Recording
+from services.intake.review.handlers.dispatch import Body, call_off, dispatch
+from services.notification.handlers import notices
+from shared.adapters.mail_folder import FolderMail
+from shared.domain.document_names import RAPID_REVIEW
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.panel import Mailboxes
+from shared.runtime.compose import open_mailboxes
+from shared.settings import load_settings
+from tests.plain_words import jargon_in, said
+from tests.simulators.smtp import relay, write_certificate
+from tests.unit.intake.review_kit import REVIEWER, Review
+from tests.unit.intake.room import LA, MANAGER
+from tests.unit.intake.start_kit import Manager, boxes, summary
+from tests.unit.notification.mailbox_kit import attachments, parsed, smtp
+from tests.unit.notification.notice_kit import EVERY, Posting, notices_in, subjects_for_manager
+
+THREE = (Body.PANEL, Body.DFE, Body.OFSTED)
+REPORT = b"%PDF the report\r\n\x00\xff" * 500
+
+
+@pytest.fixture
+def review(tmp_path):
+    """A commissioned review."""
+    made = Review(tmp_path / "intake")
+    yield made
+    made.close()
+
+
+@pytest.fixture
+def trusted(tmp_path):
+    """The mail server's certificate."""
+    return write_certificate(tmp_path / "relay.pem")
+
+
+@pytest.fixture
+def server(trusted):
+    """A mail server that offers STARTTLS."""
+    with relay(certificate=trusted) as running:
+        yield running
+
+
+@pytest.fixture
+def posting(review, make_database, server, trusted):
+    """Makes both services, with these mailboxes."""
+    return partial(Posting, review, make_database, lambda clock: smtp(server, clock, trusted))
+
+
+def document_of(review: Review) -> str:
+    """An accepted document of the partnership's."""
+    new = uploads.NewUpload("", "report.docx", 4, "key-1")
+    with review.unit() as uow:
+        made = uploads.start_own_upload(
+            review.case, new, RAPID_REVIEW, person=MANAGER, **review.ports(uow)
+        )
+    review.append(made.id, 0, b"text")
+    review.finish(made.id)
+    review.check(made.id)
+    return review.get(Upload, made.id).document
+
+
+def send(review: Review, *editions: str, to=THREE, notice="copy-before-publication", **details):
+    """A notice that is to end in COPIES_SENT."""
+    with review.unit() as uow:
+        at = Recording(review.case, MANAGER, uow, review.desk)
+        given = {"details": details, "editions": editions, "fact": FactKind.COPIES_SENT}
+        return dispatch(notice, to, at, about="rec-1", **given)
+
+
+def facts(review: Review) -> list[ClockFact]:
+    """The facts that say that all have gone."""
+    return [one for one in review.find(ClockFact) if one.kind is FactKind.COPIES_SENT]
+
+
+def test_each_body_gets_the_proved_bytes_once_and_the_last_records_the_fact(posting, server):
+    """One refusing body holds the fact back; the reviewer's name rests only sealed."""
+    at = posting()
+    review = at.review
+    edition = at.prove(document_of(review), REPORT)
+    server.answers["ofsted.example"] = "451 4.3.0 later"
+    send(review, edition, reviewer="Ada\r\nBcc: Quill", planned_on="2027-03-02", outcome="report")
+    at.passes(1)
+    assert at.states() == [("panel", "sent"), ("dfe", "sent"), ("ofsted", "waiting")]
+    assert not facts(review)
+    server.answers.clear()
+    at.passes(60, 60)
+    digest, listed = sha256(REPORT).hexdigest(), review.reads("correspondence")
+    assert [one["hashes"] for one in listed] == [[digest]] * 3
+    assert [one.happened_at.isoformat() for one in facts(review)] == [listed[2]["sent_at"]]
+    mails = notices_in(server.received)
+    assert sorted(one["To"] for one in mails) == sorted(EVERY.of[one].address for one in THREE)
+    for mail in mails:
+        assert list(attachments(mail).values()) == [REPORT]
+        lines = mail.get_body().get_content().splitlines()
+        assert "Reviewer: Ada Bcc: Quill" in lines
+        assert "Planned day of publication: 2 March 2027" in lines
+        assert f"  SHA-256: {digest}" in lines
+        assert mail["Reply-To"] == f"{MANAGER}@example.org"
+    assert b"Quill" not in review.database()
+    assert review.call("GET", "correspondence", None, LA).status_code == 200
+    assert review.call("GET", "correspondence", None, REVIEWER).status_code in {403, 404}
+
+
+@pytest.mark.parametrize(
+    ("mailboxes", "refusal", "says"),
+    [
+        (Mailboxes(), "", "no email address for this body"),
+        (replace(EVERY, most_bytes=10_000), "", "too large for an email"),
+        (EVERY, "550 5.1.1 unknown", "refuses this body's address"),
+    ],
+)
+def test_what_cannot_be_sent_goes_another_way(posting, server, mailboxes, refusal, says):
+    """The manager is told, has the words and the file, and records it; it is never sent later."""
+    at = posting(mailboxes)
+    review, manager = at.review, Manager(at.review, at.review.case)
+    if refusal:
+        server.answers["dfe.example"] = refusal
+    (made,) = send(review, at.prove(document_of(review), REPORT), to=[Body.DFE])
+    at.passes()
+    assert at.states() == [("dfe", "stuck")]
+    assert subjects_for_manager(server.received) == ["A notice has not been sent"]
+    page = manager.reads("correspondence")
+    assert says in said(page)
+    assert "Here is your copy" in page
+    assert not jargon_in(page)
+    assert at.post.client(MANAGER).get(f"/{made.id}/files/1").data == REPORT
+    assert at.post.client(MANAGER).get(f"/{made.id}/files/2").status_code == 404
+
+    form = {"notices": made.id, "way": "post"}
+    early = manager.tries("sent-another-way", form | boxes("sent_at", manager.now.replace(hour=1)))
+    assert "after the notice was written" in summary(early)["sent_at"]
+    manager.sends("sent-another-way", form | boxes("sent_at", manager.now))
+    server.answers.clear()
+    at.passes(1, 4000)
+    assert at.states() == [("dfe", "other-way")]
+    assert [one.recorded_by for one in facts(review)] == [MANAGER]
+    assert [one.state for one in at.room.deliveries(id=made.id)] == ["stopped"]
+    assert not notices_in(server.received)
+    assert "No notice is waiting" in manager.reads("sent-another-way")
+
+
+@pytest.mark.parametrize(("tls", "reason"), [(False, "mail-tls"), (True, "mail-certificate")])
+def test_without_verified_tls_no_notice_leaves(review, make_database, trusted, tls, reason):
+    """Neither in the clear nor to a server that nobody vouches for."""
+    with relay(certificate=trusted if tls else None) as server:
+        at = Posting(review, make_database, lambda clock: smtp(server, clock, None, "smtp"))
+        send(review, to=[Body.DFE])
+        at.passes()
+    assert [one["reason"] for one in review.reads("correspondence")] == [reason]
+    assert not notices_in(server.received)
+    assert not facts(review)
+
+
+def test_a_rehearsal_hands_nothing_to_a_mail_server(posting, server):
+    """Even where addresses are set; the clocks go on, and the page says what it was."""
+    at = posting(rehearsal=True)
+    send(at.review)
+    at.passes()
+    assert {state for _, state in at.states()} == {"rehearsed"}
+    assert not notices_in(server.received)
+    assert len(facts(at.review)) == 1
+    assert "Nothing left this machine" in Manager(at.review, at.review.case).reads("correspondence")
+
+
+def test_the_mail_folder_needs_no_setting(review, make_database, tmp_path):
+    """Every kind of notice is written there, to an address that cannot exist."""
+    mailboxes = open_mailboxes(load_settings(), review.clock)
+    mail = partial(FolderMail, tmp_path / "mail", "lockgate@localhost")
+    at = Posting(review, make_database, mail, mailboxes)
+    for notice in NOTICES:
+        send(review, to=[Body.NSPCC], notice=notice, path="/public/reviews/1")
+    at.passes()
+    mails = [parsed(one.read_bytes()) for one in (tmp_path / "mail").glob("ntc-*.eml")]
+    assert {one["To"] for one in mails} == {"nspcc@rehearsal.invalid"}
+    assert len({one["Subject"] for one in mails}) == len(NOTICES)
+    assert all("http://localhost/public/reviews/1" in one.get_content() for one in mails)
+    with pytest.raises(Invalid, match="LOCKGATE_DFE_MAILBOX"):
+        open_mailboxes(replace(load_settings(), dfe_mailbox="a@b.example, c@d"), review.clock)
+
+
+def test_only_a_proved_edition_for_that_body_and_no_typed_text_is_taken(posting):
+    """A relative's copy goes nowhere, and the Panel's not to the public repository."""
+    at = posting()
+    review, document = at.review, document_of(at.review)
+    for edition, body in (
+        (at.prove(document, REPORT, "FAMILY:Mother"), Body.PANEL),
+        (at.prove(document, REPORT, "PANEL"), Body.NSPCC),
+        ("edn-unknown", Body.DFE),
+    ):
+        with pytest.raises(Conflict, match="approved"):
+            send(review, edition, to=[body])
+    for details in ({"reason": "Tilly's father"}, {"note": "x"}):
+        with pytest.raises(Invalid, match="codes and dates"):
+            send(review, **details)
+    assert not review.events("dispatch.requested")
+
+
+@pytest.mark.parametrize("gone", ["edition.withdrawn", "document.withdrawn"])
+@pytest.mark.parametrize("queued", [False, True])
+def test_an_edition_that_no_longer_stands_is_never_attached(posting, server, gone, queued):
+    """Whichever is heard of first; nor is it given out to be sent another way."""
+    at = posting()
+    review, document = at.review, document_of(at.review)
+    edition = at.prove(document, REPORT)
+    made = send(review, edition)
+    if queued:
+        at.hears()
+    about = {"edition": edition, "document": document, "audience": "PUBLIC", "reason": "other"}
+    at.tell(gone, intake=False, **about)
+    at.passes()
+    assert {state for _, state in at.states()} == {"stopped"}
+    assert not notices_in(server.received)
+    assert not facts(review)
+    assert subjects_for_manager(server.received).count("A notice will not be sent") == 1
+    assert at.post.client(MANAGER).get(f"/{made[0].id}/files/1").status_code == 403
+
+
+def test_a_notice_that_is_called_off_does_not_go(posting, server):
+    """And no clock is stopped by it."""
+    at = posting()
+    send(at.review)
+    with at.review.unit() as uow:
+        call_off("rec-1", Recording(at.review.case, MANAGER, uow, at.review.desk))
+    at.passes()
+    assert {state for _, state in at.states()} == {"stopped"}
+    assert not notices_in(server.received)
+    assert not facts(at.review)
+
+
+def test_a_crash_after_sending_sends_the_same_message_again(posting, server, monkeypatch):
+    """Under one Message-ID, and the fact is recorded once."""
+    at = posting()
+    send(at.review, to=[Body.DFE])
+    with monkeypatch.context() as broken:
+        broken.setattr(notices, "_record_sent", lambda *_: 1 / 0)
+        with pytest.raises(ZeroDivisionError):
+            at.passes(1)
+    assert not facts(at.review)
+    at.passes(30, 30)
+    first, second = notices_in(server.received)
+    assert first["Message-ID"] == second["Message-ID"]
+    assert len(facts(at.review)) == 1
