@@ -15,7 +15,7 @@ from services.cli import cli
 from services.redaction.domain.register import _ENTRY_KEYS, EntryKind
 from services.storage.fsck.books import Class
 from shared.contracts import events
-from shared.domain.policy import Role
+from shared.domain.policy import Action, Role
 from shared.settings import Settings, variable
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -123,8 +123,8 @@ def test_every_queue_has_its_row() -> None:
 
 
 def test_every_role_has_its_row() -> None:
-    """The page of roles has a row for each role."""
-    assert {role.value for role in Role} == rows("roles.md").keys()
+    """The page of roles has a row for each role; its other rows are actions."""
+    assert {role.value for role in Role} == rows("roles.md").keys() - {one.value for one in Action}
 
 
 def test_every_command_is_described() -> None:
