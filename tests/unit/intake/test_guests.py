@@ -269,7 +269,7 @@ def test_a_relative_can_leave_quickly_from_the_first_page_and_sees_no_useless_na
         assert not re.search("Dawn|Mother|/sign-in|service-navigation", page)
     phone.enter(scene.read_out())
     page = phone.get("/sign-out").text
-    places = ["/library/", "/messages", "/sign-out"]
+    places = ["/library/", "/taking-part", "/messages", "/sign-out"]
     assert re.findall(r'service-navigation__link" href="([^"]+)"', page) == places
     assert phone.send("/session/end", of="/sign-out").location == "/link"
     phone.enter(scene.read_out())

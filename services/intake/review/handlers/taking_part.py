@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -59,7 +60,7 @@ class Participant:
     person: str
     name: str
     audience: str
-    said: dict[str, tuple[CaseRecord, Values]]
+    said: Mapping[str, tuple[CaseRecord, Values]]
     advocate: Advocate | None
     """Who may come in for them now."""
     contributions: list[Sent]
