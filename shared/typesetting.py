@@ -22,6 +22,8 @@ _TEMPLATE = rb"""
 #show heading: set block(above: 1.3em, below: 0.7em)
 #show heading.where(level: 1): set text(size: 20pt)
 #show heading.where(level: 1): set block(below: 1em)
+#show heading.where(level: 3): set text(fill: rgb("144e81"))
+#show heading.where(level: 3): set block(above: 2em, below: 1.1em)
 #let lines(words) = words.split("\n").map(line => [#line]).join(linebreak())
 #heading(level: 1, d.title)
 #for section in d.sections {

@@ -1,6 +1,8 @@
 """The dashboard, the yearly figures, a case's timeline, the calendar and the whole record."""
 
 import io
+import json
+from dataclasses import replace
 from datetime import UTC, date, datetime
 
 import openpyxl
@@ -8,8 +10,11 @@ import pypdfium2
 import pytest
 
 from services.intake.handlers.desk import Viewing
+from services.intake.review.domain.case_records import CaseRecord, FieldType
+from services.intake.review.domain.cases import Case, CaseState
 from services.intake.review.domain.clocks import ClockCode, FactKind
 from services.intake.review.handlers.deadlines import NewFact, record_fact, refresh_all
+from services.intake.review.kinds import declared
 from shared.domain.policy import Role
 from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, POLICE, digest
 from tests.unit.intake.site import Site
@@ -66,6 +71,12 @@ def two_reviews(site):
     go_to(site, 2027, 2, 10)
     happen(site, cases[0], FactKind.PANEL_ANSWERED)
     return cases
+
+
+def text_of(made):
+    """The words of a PDF, on one line."""
+    with pypdfium2.PdfDocument(made) as pdf:
+        return " ".join(" ".join(page.get_textpage().get_text_range() for page in pdf).split())
 
 
 def figures(site, path):
@@ -192,8 +203,7 @@ def test_the_whole_record_is_one_pdf_for_the_manager_and_on_the_log(site):
     path = f"/cases/{case}/whole-record.pdf"
     assert site.browser(LA, Role.SIGNATORY).get(path).status_code in {403, 404}
     made = site.browser(MANAGER, Role.MANAGER).get(path).data
-    with pypdfium2.PdfDocument(made) as pdf:
-        text = " ".join(" ".join(page.get_textpage().get_text_range() for page in pdf).split())
+    text = text_of(made)
     expected = (
         "SIN-2026-77",
         "Due Monday 7 December 2026 - done on time",
@@ -212,3 +222,41 @@ def test_the_whole_record_is_one_pdf_for_the_manager_and_on_the_log(site):
     (entry,) = site.vault.logged("export-made")
     assert entry.case == case
     assert entry.facts == {"actor": MANAGER, "what": "whole-record", "sha256": digest(made)}
+
+
+def test_the_whole_record_takes_old_records_and_a_withdrawn_document(site):
+    """Also an answer to a question that is asked no more, and a record of a kind that is gone."""
+    case = site.open_case()
+    site.notify(case)
+    (request,) = site.ask(case)
+    site.take_back(site.document(request))
+    now, kinds = site.clock.now(), [kind for kind in declared() if not (kind.then or kind.facts)]
+    post(site, case, "data-breach", found_at=now.isoformat(), what="A letter went astray.")
+    when = {FieldType.DAY: now.date().isoformat(), FieldType.INSTANT: now.isoformat()}
+    with site.unit() as uow:
+        for kind in (*kinds, replace(kinds[0], name="gone")):
+            values = {one.name: when.get(one.type, "") for one in kind.fields}
+            said = json.dumps(values | {"former_question": "An old answer"})
+            sealed = site.desk.seal_text(case, "case-record", said)
+            row = (f"rec-{kind.name}", case, kind.name, request * kind.of_request, "", None, sealed)
+            uow.add(CaseRecord(*row, now, MANAGER, holds=False))
+    text = text_of(
+        site.browser(MANAGER, Role.MANAGER).api("GET", f"/cases/{case}/whole-record.pdf").data
+    )
+    assert "It is about the wrong child" in text
+    assert "A letter went astray." in text
+    assert [kind.name for kind in kinds if f"{kind.title} (replaced since)" not in text] == []
+    assert text.count("An old answer") > sum(not kind.answers for kind in kinds)
+
+
+def test_a_destroyed_case_keeps_what_ended_and_has_nothing_open(site):
+    """Its record and its timeline are refused, and its deadlines leave the calendar."""
+    case, manager = two_reviews(site)[0], site.browser(MANAGER, Role.MANAGER)
+    with site.unit() as uow:
+        uow.save(replace(uow.get(Case, case), state=CaseState.DESTROYED))
+    for found in (figures(site, "/dashboard"), figures(site, "/yearly-figures")):
+        assert (found["stages"]["C1"]["ended"], found["stages"]["C10"]["running"]) == (2, 1)
+        assert found["recommendations"]["Open and overdue"]["count"] == 0
+    assert "CSPR-2026-0001" not in manager.get("/deadlines.ics").text
+    for name in ("timeline", "whole-record.pdf"):
+        assert manager.get(f"/cases/{case}/{name}").status_code == 409

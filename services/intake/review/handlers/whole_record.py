@@ -27,6 +27,7 @@ from services.intake.review.domain.decisions import (
 from services.intake.review.domain.dispatch import Dispatch
 from services.intake.review.domain.facts import FACTS, ClockFact, FactKind
 from services.intake.review.domain.messages import Message
+from services.intake.review.domain.publication import Publication
 from services.intake.review.domain.standing import DueChange
 from services.intake.review.handlers import board, deadlines, dispatch, drafts, messages
 from services.intake.review.handlers.case_records import Kind, Recording, values_of, within_reach
@@ -89,6 +90,7 @@ def whole_record(
         "The partnership's texts as they stand": list(reader.texts()),
         "Decisions and signatures": list(reader.decisions()),
         "Records": list(reader.records(kinds)),
+        "Publication": list(reader.publication()),
         "Notices to national bodies": list(reader.notices()),
         "Messages": list(reader.messages()),
         "Releases": list(reader.releases()),
@@ -218,6 +220,8 @@ class _Reader:
         one = shown.document
         rows = [
             ("From", shown.agency),
+            ("Stands", _words(one.state)),
+            ("Replaces", self._documents.get(one.replaces, "")),
             ("Received", self.when(one.accepted_at, one.person)),
             ("File", f"{one.file_type}, {one.size:,} bytes, version {one.version}"),
             ("Redaction", shown.stage.called),
@@ -329,6 +333,18 @@ class _Reader:
             elif words == value and (name not in asked or field.type is FieldType.CHOICE):
                 words = self._who(value) if value.startswith("per-") else called.get(value, value)
             yield field.label, words
+
+    def publication(self) -> Iterator[_Entry]:
+        """The public page, if there is or was one."""
+        for one in self._at.uow.find(Publication, id=self._at.case):
+            rows = (
+                ("Public page", one.path),
+                ("Published", uk_date(one.published_on)),
+                ("Revised", uk_date(one.revised_on)),
+                ("To stay until", uk_date(one.keep_until)),
+                ("No longer public since", uk_time(one.down_at)),
+            )
+            yield _Entry(one.title, rows)
 
     def notices(self) -> Iterator[_Entry]:
         """What went, or is to go, to the national bodies."""
