@@ -1,0 +1,73 @@
+"""The hospital uploads the file of the child's twin, and the manager notices it on reading it.
+
+One document cannot be destroyed by itself, so there is no certificate of its deletion: it stays
+encrypted and closed until the case's sources are destroyed.
+"""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime, timedelta
+from email import message_from_bytes, policy
+from functools import partial
+
+import pytest
+
+from services.commands.demo import files
+from services.commands.demo.client import wait_for as patiently
+from services.commands.demo.story import Story
+from shared.domain.calendar import LONDON, in_words
+from tests.plain_words import said
+from tests.unit.intake.start_kit import boxes
+
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
+
+WORDS = "Well child, no concerns"
+wait_for = partial(patiently, patience=90)
+
+
+def test_golden_9_wrong_child_upload(lockgate, tmp_path):
+    """It is closed at once, who saw it is known, 72 hours run, and the agency is told."""
+    story = Story(lockgate.players(), lambda _: None)
+    for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
+        step()
+    manager, case = story.players["manager"], f"/cases/{story.case}"
+    document = story._send("hospital", "note.txt", files.wrong_child())
+    read, place = f"/redaction/documents/{document}/read", f"/documents/{document}"
+
+    def page(path: str) -> str:
+        return manager.browser().get(manager.base + path, timeout=60).text
+
+    def breach() -> dict:
+        clocks = manager.api("GET", f"/api/v1{case}/clocks?all=true")
+        (clock,) = (one for one in clocks if one["code"] == "C15")
+        return clock
+
+    def mailed(subject: str) -> list:
+        sent = (tmp_path / "data" / "mail").glob("*.eml")
+        mails = (message_from_bytes(one.read_bytes(), policy=policy.default) for one in sent)
+        return [one for one in mails if subject in one["Subject"]]
+
+    wait_for("the file to be read", lambda: WORDS in said(page(read)))
+    for _ in range(2):
+        manager.submit(f"{place}/withdraw", f"{place}/withdraw", reason="wrong-child")
+    assert manager.api("GET", f"/api/v1{place}")["state"] == "withdrawn"
+    wait_for("the file to be closed", lambda: WORDS not in said(page(read)))
+
+    (record,) = manager.api("GET", f"/api/v1{case}/data-breach")
+    ends = datetime.fromisoformat(record["values"]["found_at"]) + timedelta(hours=72)
+    ends = ends.astimezone(LONDON)
+    for path in (case, "/cases"):
+        assert f"Due {in_words(ends.date())} at {ends:%H:%M}" in said(page(path))
+    assert f'href="{place}/viewings"' in page(f"{case}/breaches")
+    seen = wait_for("viewings", lambda: manager.api("GET", f"/api/v1{place}/viewings"))
+    assert record["recorded_by"] in {one["person"] for one in seen}
+
+    (to_agency,) = wait_for("the agency's email", lambda: mailed("was about the wrong child"))
+    assert story.players["hospital-officer"].email in to_agency["To"]
+    (to_manager,) = wait_for("the manager's email", lambda: mailed("report a data breach"))
+    assert manager.email in to_manager["To"]
+
+    now = boxes("decided_at", datetime.now(UTC).astimezone(LONDON))
+    reported = {"breach": record["id"], "outcome": "reported", "reference": "IC-1", **now}
+    manager.submit(f"{case}/breaches", f"{case}/breach-outcome", **reported)
+    assert (breach()["state"], breach()["on_time"]) == ("stopped", True)
