@@ -166,7 +166,8 @@ def _panel(now: CaseNow) -> Iterator[Task]:
     )
     if panel.answer == LOCAL and (now.decided_since or not commissioned):
         words = f"{ANSWERS[LOCAL]}: write and sign a further decision under regulation 11(d)"
-        yield replace(_task("further", words, done=now.decided_since), place=Place.DECISION)
+        status = Status.DONE if now.decided_since else Status.URGENT
+        yield Task("further", status, words, Place.DECISION)
 
 
 def _is_due(task: Task) -> bool:
