@@ -4,7 +4,6 @@ import sqlalchemy as sa
 from alembic import op
 
 from shared.adapters.columns import TEXT
-from shared.adapters.tables import POSITION
 
 revision = "0010"
 down_revision = "0009"
