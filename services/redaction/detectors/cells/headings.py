@@ -15,6 +15,7 @@ from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.text.field_names import WORD, words_of
 from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.wordlist import words
 
@@ -22,7 +23,6 @@ LONGEST = 60
 """Characters of a heading."""
 DAY_OF_BIRTH = "Day of birth"
 
-_WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 _REMARK = re.compile(r"(?<=\S) ?\([^()]*\)|'s\b")
 _OF_A_PROGRAM = re.compile(r"[A-Za-z][a-z]+(?:[A-Z][A-Za-z0-9]*)+|[A-Za-z0-9]+(?:_[A-Za-z0-9]+)+")
 _FIELD = re.compile(rf"{_OF_A_PROGRAM.pattern}|[A-Z]{{3,}}[a-z][A-Za-z0-9]+")
@@ -61,11 +61,6 @@ class Heading(NamedTuple):
     label: str
 
 
-def words_of(cell: str) -> list[str]:
-    """The words of a cell in small letters, those of "PersonBirthDate" and "birth_date" too."""
-    return [word.lower() for word in _WORD.findall(fold(cell).text)]
-
-
 def of_a_program(cell: str) -> bool:
     """Whether a cell is written as a database names its fields."""
     return _OF_A_PROGRAM.fullmatch(cell) is not None
@@ -79,8 +74,8 @@ def is_field(cell: str) -> bool:
     bare = _REMARK.sub("", cell)
     if not _FIELD.fullmatch(bare) or not is_plain(cell[len(bare) :].strip(" (") or "x"):
         return False
-    said = [word.lower() for word in _WORD.findall(bare) if not word.isupper()]
-    letters = [word.lower() for word in _WORD.findall(bare) if word.isupper()]
+    said = [word.lower() for word in WORD.findall(bare) if not word.isupper()]
+    letters = [word.lower() for word in WORD.findall(bare) if word.isupper()]
     if not GIVEN_NAMES.isdisjoint(said + letters) or not all(map(ordinary, said)):
         return False
     return any(len(word) > _PARTICLE and word not in WORD_NAMES for word in said)
