@@ -17,7 +17,7 @@ from services.intake.review.handlers import case_records, text_checks
 from services.intake.review.handlers.case_records import Kind
 from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.kinds import declared
-from services.intake.review.pages.record_cards import Card, cards_of
+from services.intake.review.views.record_cards import Card, cards_of
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.web.guard import TargetOf, guarded, may, subject

@@ -9,7 +9,7 @@ from marshmallow import Schema, fields
 
 from services.intake.api.schemas import ClockSchema
 from services.intake.front import Front
-from services.intake.review.pages.review_tasks import own_reviews, review_tasks
+from services.intake.review.views.review_tasks import own_reviews, review_tasks
 from shared.domain.policy import Action
 from shared.web.guard import guarded
 

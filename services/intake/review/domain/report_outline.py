@@ -36,7 +36,7 @@ OUTLINE: tuple[tuple[str, str], ...] = (
         "What happened",
         (
             "Which episodes of practice mattered most? Leave out the full chronology.\n"
-            "What was known at the time, and by which service? Use labels such as Child A, and roles."
+            "What was known at the time, and by which service? Use roles, and labels like Child A."
         ),
     ),
     (
@@ -45,7 +45,7 @@ OUTLINE: tuple[tuple[str, str], ...] = (
             "The regulations require an analysis of the systemic or underlying reasons why actions "
             "were or were not taken.\n"
             "Why did each action make sense to people at the time?\n"
-            "What part did workload, supervision, tools, procedures and work between agencies play?\n"
+            "What part did workload, supervision, tools, procedures and joint working play?\n"
             "Is this particular to the case, or usual? Write to learn, and blame no one."
         ),
     ),

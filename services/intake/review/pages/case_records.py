@@ -38,8 +38,8 @@ from services.intake.review.handlers.case_records import (
 from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.handlers.record_words import answer_in_words
 from services.intake.review.kinds import declared
-from services.intake.review.pages.record_cards import Card, cards_of, held_back
 from services.intake.review.pages.task_list import first_open
+from services.intake.review.views.record_cards import Card, cards_of, held_back
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form

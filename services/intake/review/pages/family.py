@@ -15,7 +15,7 @@ from services.intake.review.handlers.own_documents import last_good, present
 from services.intake.review.handlers.rapid_review import is_needed
 from services.intake.review.handlers.word_files import fingerprint_of
 from services.intake.review.pages.drafts import fresh_form, render, save, writing
-from services.intake.review.pages.own_documents import shown
+from services.intake.review.views.own_documents import shown
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action
 from shared.web.forms import Form

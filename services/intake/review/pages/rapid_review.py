@@ -20,7 +20,7 @@ from services.intake.review.handlers.decisions import current_decision
 from services.intake.review.handlers.own_documents import Sending, sent_of
 from services.intake.review.handlers.word_files import fingerprint_of
 from services.intake.review.pages.drafts import fresh_form, render, save, writing
-from services.intake.review.pages.own_documents import shown
+from services.intake.review.views.own_documents import shown
 from shared.domain.document_names import OTHER_PAPER, RAPID_REVIEW
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action

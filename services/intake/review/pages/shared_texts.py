@@ -11,7 +11,7 @@ from services.intake.review.handlers.case_records import Recording, values_of
 from services.intake.review.handlers.shared_texts import SHARED_TEXTS, TERMS_TEXT, SharedText
 from services.intake.review.handlers.terms import terms_of
 from services.intake.review.kinds.terms import TERMS_AGREED
-from services.intake.review.pages.own_documents import shown
+from services.intake.review.views.own_documents import shown
 from shared.domain.document_names import title_of
 from shared.domain.errors import Conflict
 from shared.domain.policy import Action

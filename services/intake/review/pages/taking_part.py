@@ -16,7 +16,7 @@ from services.intake.review.handlers import messages, proceedings, taking_part
 from services.intake.review.handlers.case_records import Kind, Recording
 from services.intake.review.kinds import taking_part as steps
 from services.intake.review.pages.messages import contact_of
-from services.intake.review.pages.own_documents import shown
+from services.intake.review.views.own_documents import shown
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role
 from shared.web.forms import Form

@@ -20,7 +20,7 @@ from services.intake.review.handlers.case_records import (
 )
 from services.intake.review.handlers.own_documents import sent_as
 from services.intake.review.handlers.progress import AGENCY, sides
-from services.intake.review.pages.own_documents import Shown, shown
+from services.intake.review.views.own_documents import Shown, shown
 from shared.domain.document_names import sender_of
 from shared.domain.policy import Target
 from shared.web.guard import may

@@ -1,0 +1,1 @@
+"""What pages and the API both show, as the person who asks may see it."""
