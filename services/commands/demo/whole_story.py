@@ -24,6 +24,7 @@ class WholeStory(ReviewStory):
     def play(self) -> None:
         """Every step."""
         super().play()
+        self.settle_breach()
         self.record("panel", "panel-answer", {"answer": "agree", "answered_on": day(0)})
         self.told("The Panel agrees with the decision to commission a local review")
         self.begin()
@@ -53,6 +54,18 @@ class WholeStory(ReviewStory):
         self._of_case("manager", "POST", "facts", json={"kind": "aware", "happened_at": now})
         self.told(f"The hospital referred a case, and the manager took it on as {self.reference}")
         self.notify()
+
+    def settle_breach(self) -> None:
+        """The wrong child's file started the 72 hours, and the manager records the outcome."""
+        (breach,) = self._of_case("manager", "GET", "data-breach")
+        outcome = {
+            "breach": breach["id"],
+            "outcome": "not-reportable",
+            "decided_at": datetime.now(UTC).isoformat(),
+            "reasons": "Nobody opened the file before it was withdrawn.",
+        }
+        self.record("manager", "breach-outcome", outcome)
+        self.told("The wrong child's file is recorded as a breach that need not be reported")
 
     def _second_case(self) -> str:
         """Another case that the Panel knows of; its pack went by secure email."""
