@@ -107,7 +107,7 @@ def _appoint(review: Review) -> None:
     review.task("manager", "Correspondence with national bodies").reads("Ofsted")
     review.task("manager", "Check progress and quality")
     answer(manager, "Record the check", on_time=("yes",), quality=("yes",))
-    review.people("reviewer").navigate("Reviews")
+    review.people("reviewer").navigate("Your reviews")
     reviewer = review.task("reviewer", "Meetings and practitioner events")
     event = {"sort": ("practitioner-event",), "held_at": days(-1), "purpose": "To listen."}
     answer(reviewer, "Save the meeting", **event)
