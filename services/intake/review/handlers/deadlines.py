@@ -30,6 +30,7 @@ from services.intake.review.domain.clocks import (
     ClockState,
     ClockView,
     FactKind,
+    Nature,
     Timeline,
     breach_clocks,
     c6,
@@ -331,7 +332,8 @@ def _tell(
         uow.add(fresh)
     if known and known.due_on != due_on and view.code is not ClockCode.C16:  # each check moves it
         _keep_old_due(turn, view, known, uow, desk)
-    if known or fresh.reminder is not Reminder.NONE or view.is_open:
+    begins_deadline = view.is_open and view.nature is Nature.DEADLINE
+    if known or fresh.reminder is not Reminder.NONE or begins_deadline:
         _send(turn, fresh, uow)
     if view.code in {ClockCode.C5, ClockCode.C10}:
         day = due_on.isoformat() if due_on and view.is_open else ""
