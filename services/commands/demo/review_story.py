@@ -153,14 +153,13 @@ class ReviewStory(Story):
         self.record("manager", "themes", {"themes": ["neglect", "information-sharing"]})
         body = {**RECOMMENDATION, "owner": self.people["school-officer"], "due": day(90)}
         made, owner = self.record("manager", "recommendation", body), self.players["school-officer"]
-        wait_for(
-            "the recommendation to reach its owner",
-            lambda: [r for r in owner.api("GET", "/api/v1/recommendations") if r["id"] == made],
-        )
         done = {
             "state": "done",
             "evidence": "The audit is done.",
             "impact": "Nine of ten worries were shared within a day.",
         }
-        owner.api("POST", f"/api/v1/recommendations/{made}", json=done)
+        wait_for(
+            "the recommendation to be checked and completed",
+            lambda: owner.attempt("POST", f"/api/v1/recommendations/{made}", json=done).ok,
+        )
         self.told("The school has completed its recommendation, with evidence and impact")
