@@ -231,13 +231,13 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
         elif view.passed and key not in known:
             owners = ()  # its day went by before the clock was kept, as after an upgrade
         changed += _tell(_Turn(key, case, "", cause, owners), view, known.get(key), uow, desk)
-    for request in requests:
+    for request, reckoned_return in returns:
         if request.state is RequestState.CANCELLED:
             continue
         key = f"{request.id}.{ClockCode.C6}"
         owners = (*managers, *officers_for(request, uow, desk))
         turn = _Turn(key, case, request.id, cause, owners)
-        view = return_clock(request, today, calendar)
+        view = reckoned_return
         if over and view.is_open:
             view = replace(view, state=ClockState.STOPPED, needless=True)
         changed += _tell(turn, view, known.get(key), uow, desk)
