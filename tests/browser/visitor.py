@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+import time
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -22,6 +23,8 @@ HEAVIEST = 100_000
 _PICTURES = os.environ.get("BROWSER_PICTURES", "")
 _SECONDS = float(os.environ.get("BROWSER_SECONDS", "300"))
 """How long anything is waited for; the machine may be busy."""
+_CODES_TRIED = 3
+"""A code works once, and the same person's program may just have signed in with it."""
 _UNPLAIN = re.compile(
     r"\b[a-z]+-[0-9a-z]{26}|\b[0-9a-f]{32,}|\b(?i:proved|editions?|residual risks?|quarantined)\b"
 )
@@ -86,9 +89,15 @@ class Visitor:
         self.press("Continue")
         if judges:
             self.look("sign-in code")
-        self.page.fill("#code", self.code())
-        self.press("Sign in")
-        self.page.wait_for_selector("nav >> text=Sign out", state="attached")
+        for _ in range(_CODES_TRIED):
+            self.page.fill("#code", self.code())
+            self.press("Sign in")
+            if not self.page.locator("#code").count():
+                break
+            if self.step > 1:  # the present code and the next are used: wait for another
+                time.sleep(30 - time.time() % 30)
+                self.step = 1
+        assert self.page.locator("nav >> text=Sign out").count(), self.page.inner_text("main")
         self.look("first page")
         return self
 
