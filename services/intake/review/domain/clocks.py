@@ -186,7 +186,8 @@ class Rule:
 
     A later fact that ``restarts`` it counts anew, and then only what follows stops it. One that
     counts ``back`` does so from the day that its fact forecasts. ``days`` are the partnership's to
-    set. A clock ``of_later_stage`` is shown once it has started, or while a review goes on.
+    set. A clock ``of_later_stage`` is shown once it has started, or while a review goes on. One
+    that ``recurs`` is meant to move on, so its earlier days are not kept as changes.
     """
 
     starts: FactKind
@@ -202,6 +203,7 @@ class Rule:
     back: bool = False
     days: Callable[[LocalPractice], int] | None = None
     of_later_stage: bool = False
+    recurs: bool = False
 
 
 def _duty_of_publishing(clock: ClockView, times: Timeline, today: date, calendar: Calendar) -> str:
@@ -285,6 +287,7 @@ RULES: Mapping[ClockCode, Rule] = {
         restarts=(_F.REVIEW_CHECKED,),
         days=lambda practice: practice.review_check_days,
         of_later_stage=True,
+        recurs=True,
     ),
     ClockCode.C11: Rule(
         _F.PUBLICATION_PLANNED,

@@ -24,6 +24,7 @@ from services.intake.review.domain.cases import (
     check_text,
 )
 from services.intake.review.domain.clocks import (
+    RULES,
     STATUTORY,
     ClockCode,
     ClockFact,
@@ -330,7 +331,8 @@ def _tell(
         uow.save(fresh)
     else:
         uow.add(fresh)
-    if known and known.due_on != due_on and view.code is not ClockCode.C16:  # each check moves it
+    recurs = view.code in RULES and RULES[view.code].recurs
+    if known and known.due_on != due_on and not recurs:
         _keep_old_due(turn, view, known, uow, desk)
     begins_deadline = view.is_open and view.nature is Nature.DEADLINE
     if known or fresh.reminder is not Reminder.NONE or begins_deadline:
