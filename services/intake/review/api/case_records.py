@@ -20,7 +20,7 @@ from services.intake.review.kinds import declared
 from services.intake.review.views.record_cards import Card, cards_of
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
-from shared.web.guard import TargetOf, guarded, may, subject
+from shared.web.guard import guarded, may, subject
 
 _FORMATS = {FieldType.DAY: {"format": "date"}, FieldType.INSTANT: {"format": "date-time"}}
 
@@ -75,11 +75,7 @@ def add(api: Blueprint, front: Front) -> None:
     kinds = declared()
     for kind in kinds:
         add_kind(api, front, kind)
-    _add_papers(api, front, "/cases/<case>", Action.PAPER_ADD, front.of_case, kinds)
-    agencies = tuple(one for one in kinds if one.of_request and _purposes(one))
-    if agencies:
-        owner = "/requests/<request_id>"
-        _add_papers(api, front, owner, Action.UPLOAD_MAKE, front.of_request, agencies)
+    _add_papers(api, front, kinds)
 
     @api.post("/cases/<case>/passed-words")
     @guarded(Action.CASE_MANAGE, target=front.of_case)
@@ -97,22 +93,15 @@ def _purposes(kind: Kind) -> set[str]:
     return {one.purpose for one in kind.fields if one.type is FieldType.FILE}
 
 
-def _add_papers(
-    api: Blueprint,
-    front: Front,
-    owner: str,
-    action: Action,
-    target: TargetOf,
-    kinds: tuple[Kind, ...],
-) -> None:
-    @api.post(f"{owner}/papers", endpoint=f"add-paper-{owner.split('/')[1]}")
-    @guarded(action, target=target, max_body=MAX_SIZE, streamed=True)
+def _add_papers(api: Blueprint, front: Front, kinds: tuple[Kind, ...]) -> None:
+    @api.post("/cases/<case>/papers", endpoint="add-paper-cases")
+    @guarded(Action.PAPER_ADD, target=front.of_case, max_body=MAX_SIZE, streamed=True)
     @api.doc(requestBody={"required": True, "content": {"application/octet-stream": {}}})
     @api.arguments(PaperSchema, location="query")
     @api.response(201, NewPaperSchema)
     def add_paper(sent: dict[str, Any], **address: str) -> Any:
         """Take a file in. Its ``id`` is the value of a record's field for that purpose."""
-        place = target(address)
+        place = front.of_case(address)
         allowed = [one for one in kinds if may(one.writes, place)]
         taking = [one for one in allowed if sent["purpose"] in _purposes(one)]
         if not taking:
