@@ -107,6 +107,27 @@ def test_an_appointment_grants_the_role_and_is_notified_once(site) -> None:
     assert "She knew the family." in site.manager.get(f"/cases/{site.case}/reviewer-removed").text
 
 
+def test_the_task_list_names_a_reviewer_who_was_only_invited(site) -> None:
+    """Another's appointment does not hide it, and their own ends it."""
+
+    def task():
+        tasks = site.reads("review")["tasks"]
+        (found,) = (one for one in tasks if one["title"] == "Appoint a reviewer")
+        return found["status"], found["words"]
+
+    assert task() == ("To do", "")
+    site.adds("reviewer-appointed", APPOINTMENT)
+    site.add_person("per-invited", (Role.REVIEWER.value,))
+    with site.unit() as uow:
+        site.desk.staff.grant(site.case, "per-invited", Role.REVIEWER, "", by=MANAGER, uow=uow)
+        name = site.desk.staff.person_names({"per-invited"}, uow)["per-invited"]
+    missing = f"No record of independence or conflicts of interest for {name}."
+    assert (task()[0], missing in task()[1]) == ("To do", True)
+    assert missing in site.manager.get(f"/cases/{site.case}/review").text
+    site.adds("reviewer-appointed", APPOINTMENT | {"person": "per-invited"})
+    assert task() == ("Completed", "")
+
+
 def test_a_national_review_needs_the_panel_each_case_and_the_pool(site) -> None:
     """Its reviewer comes from the pool, or there is a reason why not."""
     local = site.case

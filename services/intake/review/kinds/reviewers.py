@@ -149,6 +149,20 @@ def _notify(record: CaseRecord, at: Recording, fact: FactKind | None = None) -> 
     dispatch(record.record_kind, to, at, about=record.id, details={"reviewer": name}, fact=fact)
 
 
+def _status(at: Recording) -> Status | tuple[Status, str]:
+    """An invitation under People gives the role alone, and declares nothing."""
+    recorded = {one.about for one in appointed(at.case, at.uow)}
+    invited = on_case(at, Role.REVIEWER) - recorded
+    if not invited:
+        return Status.DONE if recorded else Status.TO_DO
+    names = directory.names_of(invited, uow=at.uow, vault=at.desk.vault)
+    who = ", ".join(sorted(names.values()))
+    return Status.TO_DO, (
+        f"No record of independence or conflicts of interest for {who}. They already have a "
+        "reviewer's access. The manager must appoint or remove them."
+    )
+
+
 def _nobody_to_remove(at: Recording) -> str:
     return "" if on_case(at, Role.REVIEWER) or _named(at) else "This review has no reviewer."
 
@@ -193,7 +207,7 @@ KINDS = (
         then=_appoint,
         section="terms",
         order=20,
-        status=lambda at: Status.DONE if appointed(at.case, at.uow) else Status.TO_DO,
+        status=_status,
     ),
     Kind(
         REMOVED,
