@@ -5,10 +5,16 @@ from datetime import date
 import pytest
 
 from services.intake.review.domain.facts import FactKind
+from services.intake.review.handlers.briefing import HEADINGS
 from services.intake.review.handlers.learning import State, Theme, recommendations, themes
+from services.intake.review.kinds.learning import LINE_LENGTH
+from services.redaction.domain.reading import BlockKind
+from services.redaction.editions.joining import page_count
+from services.redaction.editions.text_edition import build_text_edition
 from tests.unit.intake.review_kit import Review
 from tests.unit.intake.room import LA, MANAGER
 from tests.unit.intake.writers import said, standing, word_of
+from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
 
 WORDS = {
     "what": "Agree one way to share worries.",
@@ -48,6 +54,28 @@ def test_a_briefing_is_one_page_and_enters_as_a_document(site) -> None:
     assert set(briefing.values()) <= set(words)
     site.adds("learning-briefing", briefing | {"to_do": "Ask twice."})
     assert "This version is not sent yet" in site.manager.get(f"/cases/{site.case}/briefing").text
+
+
+@pytest.mark.parametrize("length", [LINE_LENGTH, 2 * LINE_LENGTH, 5 * LINE_LENGTH])
+def test_the_longest_briefing_is_typeset_on_one_page(site, length) -> None:
+    """In capitals, with a label for a name, and with paragraphs that fill their lines."""
+    paragraph = ("TILLY WAS SEEN BY A NURSE WHO HAD WORRIES ABOUT HOME. " * 9)[:length]
+    longest = dict.fromkeys(HEADINGS, paragraph)
+    for more in (paragraph, paragraph[:LINE_LENGTH]):
+        while True:
+            longer = longest | {"learned": f"{longest['learned']}\n{more}"}
+            if site.call("POST", "learning-briefing", longer, MANAGER).status_code != 201:
+                break
+            longest = longer
+    assert "A briefing is one page" in site.refused("learning-briefing", longer)
+    built = ReadingBuilder()
+    for name, heading in HEADINGS.items():
+        built.add(BlockKind.HEADING, heading, level=1)
+        for line in longest[name].splitlines():
+            built.add(BlockKind.PARAGRAPH, line)
+    reading = built.done()
+    labels = replace_all(reading.text, {"TILLY": "Child A"})
+    assert page_count(build_text_edition(reading, labels, title="Learning briefing")) == 1
 
 
 def test_an_owner_sees_and_updates_their_own_and_nothing_of_the_case(site) -> None:

@@ -43,8 +43,8 @@ from shared.domain.errors import Conflict
 from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 
-PAGE_LINES, LINE_LENGTH = 28, 80
-"""What fits on one page under the three headings; a paragraph ends with half a line of space."""
+PAGE_LINES, LINE_LENGTH = 25, 80
+"""What fits on one page of an edition, even in capitals; a paragraph ends with half a line."""
 
 _LABELS = "Use labels such as Child A instead of names."
 _BEFORE = (
