@@ -125,8 +125,7 @@ lint: dev
 
 # Node.js is the machine's, or else one in the virtual environment.
 lint-js: $(AXE)
-	@command -v node >/dev/null || [ -x $(BIN)/node ] || \
-	  $(PIP) install --require-hashes -r requirements/assets.txt
+	@$(BIN)/python -c 'from deploy.assets.build import npm_command; npm_command()'
 	@PATH="$$PATH:$(abspath $(BIN))" tests/browser/node_modules/.bin/eslint --max-warnings 0 \
 	  --config tests/browser/eslint.config.mjs shared tests/browser
 
