@@ -11,7 +11,7 @@ from __future__ import annotations
 import json
 import sys
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -22,6 +22,9 @@ from services.commands.packages.cli import open_, recipient_key
 from shared.domain.errors import Invalid, LockgateError
 from shared.heap import share_heaps
 from shared.version import __version__
+
+if TYPE_CHECKING:
+    from services.redaction.offline import Run
 
 _FILE = click.Path(path_type=Path, exists=True, dir_okay=False)
 _WITHOUT_OCR = "Install tesseract-ocr to have scans read by machine; now each waits for a person."
@@ -336,11 +339,40 @@ def redact(
     register: Path, audience: str, out: Path, files: tuple[Path, ...], *, no_ocr: bool
 ) -> None:
     """Rebuild files without what identifies somebody, and prove it. Takes all that is proposed."""
+    from services.redaction.offline import redact as rebuild
+
+    run_ = _offline(register, audience, out, no_ocr=no_ocr)
+    rows = rebuild(run_, files, lambda line: click.echo(line, err=True))
+    sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)
+
+
+@cli.command()
+@_register_option
+@click.option("--audience", required=True, help="REVIEWER, PARTNER, PANEL, PUBLIC, FAMILY:<label>.")
+@click.option(
+    "--out",
+    type=click.Path(path_type=Path, dir_okay=False),
+    required=True,
+    help="The file to write: .csv, .xlsx or .pdf.",
+)
+@click.option("--no-ocr", is_flag=True, help="Do not read pictures of text.")
+@click.argument("files", nargs=-1, required=True, metavar="[AGENCY=]FILE...")
+def chronology(
+    register: Path, audience: str, out: Path, files: tuple[str, ...], *, no_ocr: bool
+) -> None:
+    """Merge the chronologies in agencies' files into one for an audience, and prove it."""
+    from services.redaction.chronology.command import agency_and_file, merge
+
+    run_ = _offline(register, audience, out, no_ocr=no_ocr)
+    rows = merge(run_, list(map(agency_and_file, files)), lambda line: click.echo(line, err=True))
+    click.echo(f"{rows} row{'s' * (rows != 1)} written to {out}")
+
+
+def _offline(register: Path, audience: str, out: Path, *, no_ocr: bool) -> Run:
     import shutil
 
     from services.redaction.detection import detection
     from services.redaction.offline import Run
-    from services.redaction.offline import redact as rebuild
     from services.redaction.register_import import register_in
     from shared.adapters import sandbox_landlock
     from shared.adapters.clock_system import SystemClock
@@ -350,7 +382,7 @@ def redact(
     settings = load_settings()
     if not sandbox_landlock.version():
         click.echo("This kernel has no Landlock: docs/runbooks/sandbox-unavailable.md", err=True)
-    run_ = Run(
+    return Run(
         sandbox=_sandbox(),
         register=register_in(register.read_bytes(), _sandbox),
         audience=Audience.parse(audience),
@@ -360,8 +392,6 @@ def redact(
         find=detection(settings.detectors, settings.ner_model),
         dpi=settings.page_dpi,
     )
-    rows = rebuild(run_, files, lambda line: click.echo(line, err=True))
-    sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)
 
 
 @cli.command()

@@ -45,7 +45,7 @@ from services.redaction.detection import detection
 from services.redaction.signing import signed_pdf
 from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
-from services.storage.handlers import viewings
+from services.storage.handlers import released, viewings
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publishing
@@ -74,6 +74,7 @@ from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
 from shared.ports.keys import Keys
 from shared.ports.records import Record
+from shared.ports.releases import Releases, nothing_released
 from shared.ports.sandbox import Sandbox
 from shared.ports.vault import Vault
 from shared.runtime import compose
@@ -183,7 +184,9 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
         build_intake(
             ground, units["intake"], vault, sandbox, viewers_of(viewings.over(units["storage"]))
         ),
-        build_redaction(ground, units["redaction"], vault, sandbox),
+        build_redaction(
+            ground, units["redaction"], vault, sandbox, released.over(units["storage"], clock)
+        ),
         storage_service,
         build_notification(ground, units["notification"], vault, panel),
     )
@@ -305,7 +308,13 @@ def _identity_provider(settings: Settings) -> IdentityProvider | None:
     return OidcProvider(settings.oidc_issuer, settings.oidc_client_id, secret, back)
 
 
-def build_redaction(ground: Ground, units: SqlUnits, vault: Vault, sandbox: Sandbox) -> Service:
+def build_redaction(
+    ground: Ground,
+    units: SqlUnits,
+    vault: Vault,
+    sandbox: Sandbox,
+    releases: Releases = nothing_released,
+) -> Service:
     """Redaction, with the operator's own recognisers."""
     return redaction.build(
         units=units,
@@ -318,6 +327,7 @@ def build_redaction(ground: Ground, units: SqlUnits, vault: Vault, sandbox: Sand
         verify=ground.identity.verify,
         detect=detection(ground.settings.detectors, ground.settings.ner_model),
         page_dpi=ground.settings.page_dpi,
+        releases=releases,
     )
 
 

@@ -126,7 +126,8 @@ def _intake(ground: Ground, units: SqlUnits) -> Service:
 def _redaction(ground: Ground, units: SqlUnits) -> Service:
     vault = vault_of(ground, redaction.NAME)
     sandbox = composition.open_sandbox(ground.settings)
-    return composition.build_redaction(ground, units, vault, sandbox)
+    releases = partial(questions_http.released, _client(ground, redaction.NAME, storage.NAME))
+    return composition.build_redaction(ground, units, vault, sandbox, releases)
 
 
 def _notification(ground: Ground, units: SqlUnits) -> Service:

@@ -12,6 +12,7 @@ from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
 from services.intake.handlers import checking, naming, projections, uploads
 from services.intake.handlers.checking import Checkers, Inspection
+from services.intake.handlers.chronologies import on_chronology_read
 from services.intake.handlers.desk import Desk, Partnership, Viewers
 from services.intake.handlers.register_people import labels_of
 from services.intake.inspection.client import inspect
@@ -39,12 +40,13 @@ from shared.ports.texts import CodeTexter
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
+from shared.web import chronologies
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 
 NAME = "intake"
 MOUNT = ""
-RECORDS = (*OWN_RECORDS, *PEOPLE_RECORDS)
+RECORDS = (*OWN_RECORDS, *PEOPLE_RECORDS, *chronologies.RECORDS)
 CLOCK_SECONDS = 60.0
 SWEEP_SECONDS = 20.0
 ABANDON_SECONDS = 3600.0
@@ -148,6 +150,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "upload.received": check,
         "register.people-listed": answers.on_people_listed,
         "answer.checked": partial(answers.on_answer_checked, desk=desk),
+        "chronology.read": on_chronology_read,
         "document.progress": projections.document_progress,
         "document.quarantined": projections.document_quarantined,
         "document.proposed": projections.document_proposed,

@@ -9,9 +9,10 @@ from typing import cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.redaction import api, labels_api, pages, pipeline, workbench_api
+from services.redaction import api, chronology_api, labels_api, pages, pipeline, workbench_api
 from services.redaction.desk import Desk
 from services.redaction.disputed import DETECT
+from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
@@ -20,6 +21,8 @@ from services.redaction.handlers import (
     answer_texts,
     authorship,
     case_reading,
+    chronology_copies,
+    chronology_files,
     deadlines,
     decision_texts,
     editions,
@@ -28,12 +31,14 @@ from services.redaction.handlers import (
     rereading,
     reviews,
 )
+from services.redaction.pages import chronology
 from services.redaction.readers.client import read_document
 from services.redaction.signing import SignPdf
 from shared.crypto.framing import Json
 from shared.crypto.receipts import sign_receipt
 from shared.domain.access_tokens import Verify
 from shared.ports.clock import Clock
+from shared.ports.releases import Releases, nothing_released
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
@@ -44,7 +49,7 @@ from shared.web.settings import WebSettings
 
 NAME = "redaction"
 MOUNT = "/redaction"
-RECORDS = (*OWN_RECORDS, *SECOND_READING, *projection.RECORDS, *titles.RECORDS)
+RECORDS = (*OWN_RECORDS, *SECOND_READING, *CHRONOLOGY, *projection.RECORDS, *titles.RECORDS)
 
 
 def build(
@@ -60,22 +65,13 @@ def build(
     prove: editions.Prove = pipeline.prove,
     detect: Detect = DETECT,
     page_dpi: int = pipeline.DPI,
+    releases: Releases = nothing_released,
 ) -> Service:
-    """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions."""
+    """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
+
+    ``releases`` asks storage what a recipient may read, for their chronology.
+    """
     desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock)
-    application = create_app(
-        NAME,
-        blueprints=[
-            pages.blueprint(desk),
-            api.blueprint(desk),
-            workbench_api.blueprint(desk),
-            labels_api.blueprint(desk),
-        ],
-        access=projection.ProjectedAccess(units),
-        settings=web,
-        verify=verify,
-        clock=clock,
-    )
     workshop = editions.Workshop(
         units=units,
         vault=vault,
@@ -85,6 +81,21 @@ def build(
         sign_pdf=sign_pdf,
         prove=prove,
         dpi=page_dpi,
+    )
+    application = create_app(
+        NAME,
+        blueprints=[
+            pages.blueprint(desk),
+            api.blueprint(desk),
+            workbench_api.blueprint(desk),
+            labels_api.blueprint(desk),
+            chronology.blueprint(workshop, releases),
+            chronology_api.blueprint(workshop, releases),
+        ],
+        access=projection.ProjectedAccess(units),
+        settings=web,
+        verify=verify,
+        clock=clock,
     )
     return Service(
         name=NAME,
@@ -134,6 +145,10 @@ def _consumers(
             detect=detect,
             prove=workshop.prove,
         ),
+        "chronology.requested": partial(
+            chronology_copies.on_chronology_requested, workshop=workshop
+        ),
+        "services.asked": chronology_files.on_services_asked,
         "reading.chosen": case_reading.on_reading_chosen,
         "document.withdrawn": reviews.on_document_withdrawn,
         "document.written": authorship.on_document_written,

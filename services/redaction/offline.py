@@ -167,7 +167,7 @@ def _one(run: Run, number: int, path: Path) -> tuple[dict[str, Any], str]:
         return {**row, "reason": "file-unreadable"}, "The file cannot be opened."
     held: list[HeldPart] = []
     try:
-        parts = list(_parts(run, source, path.name, held))
+        parts = list(parts_of(run, source, path.name, held))
         row["held_back"] = [asdict(one) for one in held]
         if not parts:
             return {**row, "reason": held[0].reason}, " ".join(map(str, held))
@@ -203,7 +203,7 @@ def _warnings(part: Part) -> Iterator[dict[str, str]]:
 
 
 def _covered(reading: Reading) -> str:
-    pages = ", ".join(map(str, sorted({region.page for region in _not_seen(reading)})))
+    pages = ", ".join(map(str, sorted({region.page for region in not_seen(reading)})))
     return pages and f"Pictures or handwriting are covered, with any words on them (page {pages})."
 
 
@@ -220,7 +220,7 @@ def _release(out: Path, files: Sequence[tuple[str, bytes]]) -> None:
         raise
 
 
-def _parts(
+def parts_of(
     run: Run, source: Source, name: str = "", held: list[HeldPart] | None = None
 ) -> Iterator[Part]:
     """The file and everything inside it, read; what cannot be is added to ``held``.
@@ -269,7 +269,7 @@ def _made(
     gone = [".".join(step.lstrip("0") for step in one.part.split("-")) for one in held]
     for part, witness in zip(parts, witnesses, strict=True):
         title = f"Document {number}" + (f", part {part.path[1:]}" if part.path else "")
-        unseen = _not_seen(part.reading)
+        unseen = not_seen(part.reading)
         wanted = pipeline.Wanted(
             run.audience, run.register, part.spans, title, unseen, held_back=gone
         )
@@ -283,7 +283,7 @@ def _made(
     return made
 
 
-def _not_seen(reading: Reading) -> list[Region]:
+def not_seen(reading: Reading) -> list[Region]:
     """Boxes over what no machine can read on the pages that are shown: there is nobody to look."""
     shown = reading.spots if reading.edition is not EditionKind.TEXT else ()
     return [
@@ -300,7 +300,8 @@ def _proved(
     """A signed certificate for each output; raises Invalid ``verifier-found``."""
     report = pipeline.prove_all(made, run.register, run.audience, (), witnesses)
     if not report.clean:
-        raise Invalid("verifier-found", _where(report.findings, parts, run.register))
+        paths = [part.path for part in parts]
+        raise Invalid("verifier-found", where_found(report.findings, paths, run.register))
     certificates = []
     for index, ((name, _), part) in enumerate(zip(made, parts, strict=True)):
         provenance = Provenance(
@@ -321,13 +322,13 @@ def _proved(
     return certificates
 
 
-def _where(findings: Sequence[Finding], parts: Sequence[Part], register: Register) -> str:
+def where_found(findings: Sequence[Finding], paths: Sequence[str], register: Register) -> str:
     """What stopped a file and what to do: labels and pages, never a value."""
     places = []
     for found in sorted(findings, key=lambda one: (one.file, not one.page, one.page)):
         known = 0 <= found.entry < len(register.entries)
         what = f"{found.kind} of {register.entries[found.entry].label}" if known else found.reason
-        part = parts[found.file].path[1:]
+        part = paths[found.file][1:]
         page = f" on page {found.page}" if found.page else ""
         places.append(what + page + (f" in part {part}" if part else ""))
     listed = "; ".join(list(dict.fromkeys(places))[:_MOST_PLACES])

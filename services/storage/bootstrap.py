@@ -11,7 +11,7 @@ from flask import Blueprint
 from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
-from services.storage.handlers import facts, viewings
+from services.storage.handlers import facts, released, viewings
 from services.storage.handlers.family_holds import on_family_hold_changed
 from services.storage.handlers.packs import on_pack_readable
 from services.storage.handlers.publications import on_review_published
@@ -51,13 +51,19 @@ from shared.ports.keys import Keys
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.service import Consumer, Service, Tick
-from shared.web import projection, titles
+from shared.web import chronologies, projection, titles
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 
 NAME = "storage"
 MOUNT = "/library"
-RECORDS = (*OWN_RECORDS, *READER_RECORDS, *projection.RECORDS, *titles.RECORDS)
+RECORDS = (
+    *OWN_RECORDS,
+    *READER_RECORDS,
+    *projection.RECORDS,
+    *titles.RECORDS,
+    *chronologies.RECORDS,
+)
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
 KEY_JOBS_SECONDS = 5.0
@@ -123,7 +129,9 @@ def build(
         retention_api.blueprint(retention_desk),
     ]
     if serve_vault:
-        blueprints.append(vault_api.blueprint(vault, viewings.over(units)))
+        blueprints.append(
+            vault_api.blueprint(vault, viewings.over(units), released.over(units, clock))
+        )
     if publisher:
         blueprints.append(public_log.blueprint(publisher))
     application = create_app(
@@ -182,4 +190,5 @@ def consumers(log: Log, clock: Clock) -> dict[str, Consumer]:
         "case.opened": facts.on_case_opened,
         "review.published": partial(on_review_published, log=log),
         "document.named": titles.on_document_named,
+        "chronology.read": chronologies.on_chronology_read,
     }

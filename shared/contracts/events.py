@@ -159,6 +159,7 @@ _event(
     wanted=_flag(),
     number=_count(),
 )
+_event("services.asked", "intake", ("redaction.facts",), services=_ids())
 _event("reading.chosen", "intake", ("redaction.facts",), names=_flag(), number=_count())
 _event(
     "answer.written",
@@ -309,6 +310,18 @@ _event(
 _event("dispatch.closed", "intake", ("notification.facts",), dispatch=_id(), reason=_code())
 _event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
 # --- redaction --------------------------------------------------------------------------------
+_event(
+    "chronology.requested", "redaction", ("redaction.work",), document=_id(), request=_maybe_id()
+)
+_event(
+    "chronology.read",
+    "redaction",
+    ("intake.facts", "storage.facts"),
+    document=_id(),
+    rows=_count(),
+    flagged=_count(),
+    confirmed=_flag(),
+)
 _event(
     "document.progress",
     "redaction",

@@ -2,3 +2,4 @@
 
 NAMES = "/api/v1/inner/name"
 VIEWINGS = "/api/v1/vault/viewings"
+RELEASED = "/api/v1/vault/released"

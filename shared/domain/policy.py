@@ -101,6 +101,9 @@ class Action(StrEnum):
     REVIEW_CONDUCT = "review.conduct"  # the reviewer's work: drafts, meetings, answers
     TAKE_PART = "take-part"  # a relative's own choices, advocate and contribution
     NATIONAL_OPEN = "national.open"  # a national review, and the pool of reviewers
+    CHRONOLOGY_READ = "chronology.read"  # the rows of the documents that one may read
+    CHRONOLOGY_MARK = "chronology.mark"  # key practice episodes, and one's own notes
+    CHRONOLOGY_CONFIRM = "chronology.confirm"  # what the columns of an agency's table hold
 
 
 _R, _S, _A = Role, Scope, Action
@@ -159,6 +162,13 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.REVIEW_CONDUCT: frozenset({(_R.MANAGER, _S.CASE), (_R.REVIEWER, _S.CASE)}),
     _A.NATIONAL_OPEN: frozenset({(_R.PANEL, _S.ANY)}),
     _A.RETURN_READ: frozenset({(_R.MANAGER, _S.CASE), (_R.SIGNATORY, _S.CASE)}),
+    _A.CHRONOLOGY_READ: frozenset(
+        (role, _S.CASE) for role in (_R.MANAGER, _R.SIGNATORY, _R.REVIEWER, _R.FAMILY, _R.PANEL)
+    ),
+    _A.CHRONOLOGY_MARK: frozenset(
+        (role, _S.CASE) for role in (_R.MANAGER, _R.SIGNATORY, _R.REVIEWER)
+    ),
+    _A.CHRONOLOGY_CONFIRM: frozenset({(_R.MANAGER, _S.CASE), (_R.REDACTION_OFFICER, _S.CASE)}),
     _A.DECISION_SIGN: frozenset({(_R.SIGNATORY, _S.CASE)}),
     _A.REGISTER_SEE: frozenset(
         {
@@ -203,6 +213,7 @@ OWN = frozenset({_A.OWN_ACCOUNT, _A.OWN_SESSION, _A.OWN_BUNDLES})
 GUEST_TABLE: dict[Role, frozenset[Action]] = {
     _R.FAMILY: frozenset(
         {_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ, _A.MESSAGE_SEND, _A.TAKE_PART}
+        | {_A.CHRONOLOGY_READ}
     ),
     _R.AGENCY_OFFICER: frozenset(
         {

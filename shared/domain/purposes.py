@@ -21,6 +21,8 @@ _WORDS = MappingProxyType(
         "build-edition": "make a redacted copy",
         "read": "find its text",
         "index": "make a redacted copy searchable",
+        "merge-chronology": "merge the chronology",
+        "check-chronology": "check how its chronology was read",
         "accept": "accept it",
         "assemble-pack": "put the pack together",
         "see-recipient": "see whom an email is for",

@@ -130,7 +130,7 @@ def other_editions(run: offline.Run, file: str, data: bytes) -> dict[str, str]:
     a box or looks at a page. Needles that come out are added to the end, so that it is none.
     """
     ends = {}
-    for part in offline._parts(run, BytesSource(data)):
+    for part in offline.parts_of(run, BytesSource(data)):
         if part.reading.edition is not EditionKind.TEXT:
             continue
         everybody = Audience.parse("PANEL")

@@ -23,6 +23,7 @@ from services.intake.domain.requests import (
 )
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers.answering import officers_for
+from services.intake.handlers.chronologies import tell_who_was_asked
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.request_details import Details, check_details, keep_details
 from services.intake.log_entries import log_made_again
@@ -157,6 +158,7 @@ def _issue(request: AgencyRequest, uow: UnitOfWork, desk: Desk) -> AgencyRequest
             "people": sorted(desk.staff.officers(request.agency, uow)),
         },
     )
+    tell_who_was_asked(request.case, uow)
     refresh(request.case, "request-issued", uow=uow, desk=desk)
     return request
 
@@ -202,6 +204,7 @@ def cancel_request(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> 
     facts = {"actor": by, "request": request_id}
     log_made_again(f"cancel-{request_id}", "request-cancelled", request.case, facts, desk.vault)
     uow.save(replace(request, state=RequestState.CANCELLED))
+    tell_who_was_asked(request.case, uow)
 
 
 def open_request(request_id: str, uow: UnitOfWork) -> AgencyRequest:

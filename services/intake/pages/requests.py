@@ -33,6 +33,7 @@ from services.intake.words import number_called, role_called
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
+from shared.web.chronologies import chronologies_in
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 
@@ -161,12 +162,17 @@ def _files(front: Front, request_id: str) -> dict[str, Any]:
         documents = listing.documents_of(request=request_id, uow=uow, desk=front.desk)
         begun = uow.find(Upload, request=request_id, order_by="started_at")
         awaited = is_awaited(found, uow)
+        standing = [
+            one.document.id for one in documents if one.document.state is DocumentState.ACCEPTED
+        ]
+        chronologies = chronologies_in(standing, uow)
     moving = [one for one in begun if one.state is not UploadState.ACCEPTED]
     pending = listing.shown_uploads(moving, front.desk)
     return {
         "request_": found,
         "documents": documents,
-        "accepted": sum(one.document.state is DocumentState.ACCEPTED for one in documents),
+        "accepted": len(standing),
+        "chronologies": chronologies,
         "pending": pending,
         "busy": any(not one.is_settled for one in pending),
         "checking": any(one.state in requests.IN_THE_CHECKS for one in moving),

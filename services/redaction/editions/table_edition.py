@@ -58,7 +58,7 @@ class _Leaf:
             self.table = block.table
         elif block.empty:
             return
-        self.rows.append(tuple(_shown(cell) for cell in block.cells))
+        self.rows.append(tuple(shown_cell(cell) for cell in block.cells))
         if block.header and not self.heading:
             self.heading = len(self.rows)
 
@@ -76,7 +76,7 @@ def build_xlsx(
     about = [(title,), (_NOTICE,), *((text,) for text in (*remarks(reading), *notes))]
     sheets = [Sheet("About", about)]
     for number, leaf in enumerate(_leaves(reading, replacements), 1):
-        rows = [tuple(_fitting(inert(text)) for text in row) for row in leaf.rows]
+        rows = [tuple(fitting(inert(text)) for text in row) for row in leaf.rows]
         sheets.append(Sheet(f"Sheet {number}", rows, leaf.heading))
     return write_workbook(sheets)
 
@@ -120,11 +120,12 @@ def _leaves(reading: Reading, replacements: Sequence[Replacement]) -> Iterator[_
         yield leaf
 
 
-def _shown(cell: Sequence[Piece]) -> str:
+def shown_cell(cell: Sequence[Piece]) -> str:
+    """A cell as text, its labels in square brackets."""
     return "".join(bracketed(piece.text) if piece.label else piece.text for piece in cell)
 
 
-def _fitting(text: str) -> str:
+def fitting(text: str) -> str:
     """The format's longest cell is shorter than some notes: what is cut is said, never silent."""
     cut = len(text) - _LONGEST_CELL
     return text if cut <= 0 else f"{text[:_LONGEST_CELL]} <{cut} more characters not shown>"

@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from typing import Protocol
 
 from services.redaction import pipeline
+from services.redaction.domain.chronology_records import ChronologyFile
 from services.redaction.domain.decisions import accepted_spans, span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION, replacements
@@ -124,7 +125,7 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
         _block(edition, stale, (), uow, workshop)
         return
     job = _job(edition, workshop)
-    labeller = _reserved_labels(
+    labeller = reserved_labels(
         edition.case, job.reading, job.wanted, workshop.units, workshop.vault
     )
     with pipeline.Witness() as witness, measured("build") as built_pages_of:
@@ -187,7 +188,7 @@ def written_for(
 ) -> list[Replacement]:
     """What an edition would write in place of what, if all that is still open were taken out."""
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
-    labeller = _reserved_labels(item.case, reading, wanted, units, vault)
+    labeller = reserved_labels(item.case, reading, wanted, units, vault)
     return pipeline.written(reading, wanted, labeller)
 
 
@@ -207,7 +208,7 @@ def preview_file(
     """
     reading = open_reading(item, vault, actor)
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
-    labeller = _reserved_labels(item.case, reading, wanted, units, vault)
+    labeller = reserved_labels(item.case, reading, wanted, units, vault)
     if pages and pipeline.is_paged(reading, wanted):
         chosen = tuple(page for page in reading.pages if page.number in pages)
         if not chosen:
@@ -262,7 +263,7 @@ def wanted_for(
     )
 
 
-def _reserved_labels(
+def reserved_labels(
     case: str, reading: Reading, wanted: pipeline.Wanted, units: UnitOfWorkFactory, vault: Vault
 ) -> Labeller:
     """The case's labels with all that this edition needs, kept before it is built or shown.
@@ -430,6 +431,9 @@ def _announce(
         },
     )
     _announce_document(proved, uow)
+    if uow.count(ChronologyFile, id=proved.item):
+        body = {"document": proved.document, "request": ""}
+        uow.emit("chronology.requested", case=proved.case, aggregate=f"{proved.id}.rows", body=body)
     _log(edition, "edition-proved", {"sha256": sealed.sha256}, workshop)
 
 

@@ -50,7 +50,7 @@ class View(StrEnum):
     PANEL = "panel"
 
 
-_AUDIENCES = {View.PARTNERS: str(AudienceKind.PARTNER), View.PANEL: str(AudienceKind.PANEL)}
+AUDIENCES = {View.PARTNERS: str(AudienceKind.PARTNER), View.PANEL: str(AudienceKind.PANEL)}
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +91,7 @@ def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
     Raises Invalid ``item-missing`` for a file that is not a readable one of this document.
     """
     review = next(iter(uow.find(Review, id=document)), None)
-    withheld = review is not None and is_withheld(review, _AUDIENCES[View.PARTNERS], uow)
+    withheld = review is not None and is_withheld(review, AUDIENCES[View.PARTNERS], uow)
     names = allows_names(case_of(document, uow), uow) and not withheld
     view = View.PARTNERS if view is View.NAMES and not names else view
     title = titles_of([document], uow)[document]
@@ -103,7 +103,7 @@ def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
     chosen = next((one for one in items if one.state == "read" and item in {"", one.id}), None)
     if chosen is None and item:
         raise Invalid("item-missing", "There is no such file in this document.")
-    edition = _copy(chosen, view, uow) if chosen and view in _AUDIENCES else None
+    edition = _copy(chosen, view, uow) if chosen and view in AUDIENCES else None
     return Offer(title, review, names, view, tuple(items), chosen, edition, withheld=withheld)
 
 
@@ -111,7 +111,7 @@ def _copy(item: Item, view: View, uow: UnitOfWork) -> Edition | None:
     found = uow.find(
         Edition,
         item=item.id,
-        audience=_AUDIENCES[view],
+        audience=AUDIENCES[view],
         state=(EditionState.PROVED, EditionState.APPROVED),
     )
     return min(found, key=lambda one: one.state is not EditionState.PROVED, default=None)
@@ -131,6 +131,11 @@ def open_screen(
     shown = f"{pages.start + 1}-{pages.stop}" if count > 1 else ""
     reading = open_reading(item, vault, Actor(person, WITH_NAMES, shown))
     return Screen(number, count, _paged(reading, pages))
+
+
+def screen_with(page: int, block: int) -> int:
+    """The screen that shows a page; in a file without pages (``page`` 0), a block."""
+    return (page - 1) // PAGES_AT_ONCE + 1 if page else block // _BLOCKS_AT_ONCE + 1
 
 
 def open_picture(

@@ -13,8 +13,10 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Protocol
 
+from services.redaction.chronology.tables import row_blocks
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.scoring.language import language_warnings
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
     carry_forward,
     places_of,
@@ -155,6 +157,11 @@ def on_document_accepted(
         ]
 
     _settle(review, found, start, withheld, prints, secrets.version, uow)
+    if review.agency != PARTNERSHIP and any(
+        row_blocks(one.reading) for one in found if one.reading
+    ):
+        body = {"document": review.id, "request": event.body["request"]}
+        uow.emit("chronology.requested", case=review.case, aggregate=f"{review.id}.rows", body=body)
 
 
 def _begin(event: Event, units: UnitOfWorkFactory) -> Review:

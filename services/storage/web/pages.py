@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from datetime import date
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.storage.domain.records import CaseFact, Release, ReleaseState
 from services.storage.domain.releases import BY_OFFICE, EMERGENCY, MANAGER_REASONS
 from services.storage.handlers import corrections, download_rules
+from services.storage.handlers.reading import ReleaseView
 from services.storage.transparency.publishing import Publisher
 from services.storage.web import reader_pages
 from services.storage.web.desk import Desk
@@ -37,6 +38,7 @@ from shared.domain.calendar import end_of_day
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.domain.purposes import purpose_called
+from shared.web.chronologies import chronologies_in
 from shared.web.forms import Form, read_form
 from shared.web.guard import guarded, identity, may, subject
 
@@ -68,6 +70,11 @@ def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
     @pages.app_template_global()
     def being_corrected(release: Release) -> int:
         return desk.read(lambda uow: corrections.being_corrected(release.id, uow))
+
+    @pages.app_template_global()
+    def has_chronology(view: ReleaseView) -> bool:
+        found = desk.read(partial(chronologies_in, {one.document for one in view.items}))
+        return any(one.confirmed for one in found.values())
 
     @pages.get("/")
     @guarded(Action.OWN_BUNDLES)

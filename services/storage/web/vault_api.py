@@ -16,7 +16,7 @@ from flask import Blueprint, Response, request
 from services.storage.handlers.viewings import Viewings
 from services.storage.sealing.streams import Measured
 from services.storage.sealing.vault import StorageVault
-from shared.contracts.inner_wire import VIEWINGS
+from shared.contracts.inner_wire import RELEASED, VIEWINGS
 from shared.contracts.vault_wire import (
     BIGGEST_FRAME,
     PREFIX,
@@ -27,6 +27,7 @@ from shared.contracts.vault_wire import (
 )
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
+from shared.ports.releases import Releases, nothing_released
 from shared.ports.vault import Actor, LogEntry, ObjectContext
 from shared.web.body import ChunkedBody
 from shared.web.guard import guarded
@@ -35,8 +36,10 @@ from shared.web.inner import answering, json_answer
 MOST_BYTES = 8 << 30
 
 
-def blueprint(vault: StorageVault, viewings: Viewings) -> Blueprint:
-    """Every route of the vault, and the front desk's question who opened a document."""
+def blueprint(
+    vault: StorageVault, viewings: Viewings, releases: Releases = nothing_released
+) -> Blueprint:
+    """Every route of the vault, and the questions who opened a document and what is released."""
     api = Blueprint("vault_api", __name__, url_prefix=PREFIX)
     _object_routes(api, vault)
     _reading_routes(api, vault)
@@ -49,6 +52,13 @@ def blueprint(vault: StorageVault, viewings: Viewings) -> Blueprint:
         asked = request.args
         found = viewings(_text(asked, "case"), _text(asked, "document"))
         return json_answer({"viewings": [list(one) for one in found]})
+
+    @api.get(RELEASED.removeprefix(PREFIX))
+    @guarded(Action.SERVICE_CALL)
+    @answering
+    def released() -> Response:
+        found = releases(*(_text(request.args, name) for name in ("case", "person", "audience")))
+        return json_answer({"released": found and asdict(found)})
 
     return api
 

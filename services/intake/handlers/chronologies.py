@@ -1,0 +1,27 @@
+"""Tells redaction which services were asked, once a case has a chronology to compare that with."""
+
+from __future__ import annotations
+
+from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.people.records import Agency
+from shared.contracts.envelope import Event
+from shared.domain.public_services import answered_for
+from shared.ports.unit_of_work import UnitOfWork
+from shared.web import chronologies
+
+
+def on_chronology_read(event: Event, uow: UnitOfWork) -> None:
+    """Note what was found in a document."""
+    chronologies.on_chronology_read(event, uow)
+    tell_who_was_asked(event.case, uow)
+
+
+def tell_who_was_asked(case: str, uow: UnitOfWork) -> None:
+    """To be called after a request was made or taken back."""
+    if not uow.count(chronologies.ChronologyFact, case=case):
+        return
+    requests = uow.find(AgencyRequest, case=case)
+    asked = tuple(one.agency for one in requests if one.state is not RequestState.CANCELLED)
+    agencies = uow.find(Agency, id=asked) if asked else []
+    body = {"services": answered_for((one.kind, one.name) for one in agencies)}
+    uow.emit("services.asked", case=case, aggregate=f"{case}.asked", body=body)

@@ -1,0 +1,4 @@
+"""The integrated chronology: agencies' tables found, merged, and written for one audience.
+
+Nothing here does I/O but ``command``, and ``export`` for its proof.
+"""

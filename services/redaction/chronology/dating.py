@@ -1,0 +1,139 @@
+"""Dates and ages as one audience may know them.
+
+The policy writes every date. Filters, gaps and the timeline get days that are no finer than those
+words, so that no question tells more than reading does.
+"""
+
+from __future__ import annotations
+
+import re
+from datetime import date, timedelta
+
+from services.redaction.chronology.when import DAY, MONTH, When, days_of, in_words, read_when
+from services.redaction.domain import policy
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.policy import Treatment
+from services.redaction.domain.register import DateStyle, Entry, Register
+from services.redaction.domain.spans import Category, Reason, Span
+from shared.domain.audience import Audience
+
+Days = tuple[date, date]
+_COUNTED = re.compile(r"(?i)\[?(?:day ?0)? ?(?:([-+]) ?(\d{1,5}))?\]?")
+_WEEKS_FROM, _MONTHS_FROM, _YEARS_FROM = 14, 3, 24
+
+
+class Dating:
+    """The date policy of one audience under one register."""
+
+    def __init__(self, audience: Audience, register: Register) -> None:
+        self.audience, self.register = audience, register
+        self.style = policy.date_style(audience, register)
+        self._born: dict[str, list[str]] = {}
+        for entry in register.entries:
+            if entry.dob:
+                self._born.setdefault(entry.dob.isoformat(), []).append(entry.label)
+        self._written: dict[tuple[str, bool], str] = {}
+
+    def written(self, iso: str, *, birth: bool = False) -> str:
+        """The ISO date itself where the audience may see it, else what their documents say."""
+        if (iso, birth) not in self._written:
+            owners = self._born.get(iso) or ([""] if birth else [])
+            spans = [_span(Category.DATE_OF_BIRTH, one) for one in owners] or [_span(Category.DATE)]
+            words = in_words(iso) if iso else ""
+            made = (
+                policy.replacements(
+                    words, [one._replace(end=len(words))], self.audience, self.register, Labeller()
+                )
+                for one in (spans if iso else ())
+            )
+            self._written[iso, birth] = next((one[0].text for one in made if one), iso)
+        return self._written[iso, birth]
+
+    def worded(self, iso: str, *, birth: bool = False) -> str:
+        """The same for a page: ``22 May 2016``."""
+        written = self.written(iso, birth=birth)
+        return in_words(iso) if iso and written == iso else written
+
+    def days(self, when: When, *, birth: bool = False) -> Days | None:
+        """The first and last day that the written date can mean; None if it has no place."""
+        if not when.start or self.style is DateStyle.SEASON:
+            return None
+        ends = []
+        for iso in (when.start, when.end or when.start):
+            secret = (birth or iso in self._born) and self.written(iso, birth=birth) != iso
+            if self.style is DateStyle.DAY and (secret or len(iso) != DAY):
+                return None  # a month among counted days would tell which day is Day 0
+            if secret and self.style is DateStyle.MONTH:
+                return None
+            ends.append(days_of(iso[:MONTH] if secret or self.style is DateStyle.MONTH else iso))
+        return ends[0][0], ends[1][1]
+
+    def called(self, day: date) -> str:
+        """A day that ``days`` gave, in words that ``read`` understands."""
+        if self.style is DateStyle.DAY and self.register.incident:
+            return policy.days_from(day, self.register.incident)
+        return in_words(day.isoformat()[: DAY if self.style is DateStyle.EXACT else MONTH])
+
+    def read(self, typed: str) -> Days | None:
+        """The days that somebody typed into a filter; None if they cannot be read."""
+        if self.style is DateStyle.DAY and self.register.incident:
+            found = _COUNTED.fullmatch(typed.strip())
+            if not found:
+                return None
+            day = self.register.incident + timedelta(
+                days=int(found[1] + found[2] if found[1] else 0)
+            )
+            return day, day
+        when = read_when(typed)
+        return (days_of(when.start)[0], days_of(when.end or when.start)[1]) if when.start else None
+
+    @property
+    def example(self) -> str:
+        """How a day is typed."""
+        return {DateStyle.EXACT: "22 May 2016", DateStyle.DAY: "Day 0 - 14"}.get(
+            self.style, "May 2016"
+        )
+
+    def age(self, child: Entry, when: When, *, birth: bool = False) -> str:
+        """How old a child was, if the audience may know as much of the date of birth."""
+        if not child.dob or len(when.start) < MONTH or not self.days(when, birth=birth):
+            return ""
+        born, day = child.dob, days_of(when.start)[0]
+        knows, reads = (
+            policy.treatment(_span(one, child.label), self.audience, self.register)
+            for one in (Category.DATE_OF_BIRTH, Category.AGE)
+        )
+        if knows not in {Treatment.KEEP, Treatment.GENERALISE}:
+            return ""
+        months = (day.year - born.year) * 12 + day.month - born.month
+        if knows is Treatment.KEEP and self.style is DateStyle.EXACT and len(when.start) == DAY:
+            return _exact_age((day - born).days, months - (day.day < born.day))
+        if months < 0:
+            return "Not yet born"
+        if reads is not Treatment.KEEP or self.style is DateStyle.DAY:
+            return policy.age_band(f"{months // 12} years").removeprefix("age ").capitalize()
+        return f"About {_in_months(months)}" if months else "Month of birth"
+
+
+def _span(category: Category, entry: str = "") -> Span:
+    label = "date of birth" if category is Category.DATE_OF_BIRTH else "date"
+    return Span(0, 0, category, label, Reason.QUASI_ID, "chronology", 1.0, entry)
+
+
+def _exact_age(days: int, months: int) -> str:
+    if days < 0:
+        return "Not yet born"
+    if months >= _MONTHS_FROM:
+        return _in_months(months)
+    return _counted(days, "day") if days < _WEEKS_FROM else _counted(days // 7, "week")
+
+
+def _in_months(months: int) -> str:
+    if months < _YEARS_FROM:
+        return _counted(months, "month")
+    years, rest = divmod(months, 12)
+    return _counted(years, "year") + (f" {_counted(rest, 'month')}" if rest else "")
+
+
+def _counted(number: int, unit: str) -> str:
+    return f"{number} {unit}{'' if number == 1 else 's'}"

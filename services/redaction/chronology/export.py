@@ -1,0 +1,152 @@
+"""A merged chronology as a CSV file, a workbook or a PDF, and its proof.
+
+No cell can act as a formula, and the same events give the same bytes.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from services.redaction.chronology.columns import CALLED, Column
+from services.redaction.chronology.dating import Dating
+from services.redaction.chronology.merged import Event
+from services.redaction.domain.decisions import places_of
+from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.spans import Replacement
+from services.redaction.editions.kept import KeptMention, kept_mentions
+from services.redaction.editions.table_edition import fitting, inert, notice
+from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.workbook_writer import Sheet, write_workbook
+
+TYPES = ("csv", "xlsx", "pdf")
+COLUMNS = (
+    "date", "end_date", "time", "uncertain", "agency", "source", "event", "notes", "reference",
+)  # fmt: skip
+_PRINTED = ("When", "Agency and source", "Event", "Reference")
+_TITLE = "Integrated chronology"
+_LABEL = re.compile(r"\[[^\[\]\n\t]{1,60}\]")
+_ASKED = (
+    Column.DATE, Column.TIME, Column.END_DATE, Column.SOURCE, Column.EVENT, Column.SEEN,
+    Column.NOTES,
+)  # fmt: skip
+_HOW = (
+    "Write one row for each event, on the first sheet. Keep the headings.",
+    "Write dates with the day first, as in 22/05/2016. If you know only the month, write May 2016.",
+    "Put ? before a date or time that is not certain.",
+    "For a period, such as one without contact, fill in the end date too.",
+    "Give the source of every row: the record that it comes from.",
+    "Write Yes or No for whether the child was seen.",
+    "Begin the source with # if the row is your own note and no event.",
+    "Use real names. Lockgate takes them out.",
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Export:
+    """A file, and what the verifier must know of the words that people decided to leave in it."""
+
+    content: bytes
+    kept: Sequence[KeptMention]
+
+
+def export(
+    events: Sequence[Event], dating: Dating, file_type: str, episodes: Mapping[str, int]
+) -> Export:
+    """The events as a file of one of the ``TYPES``; ``episodes`` are numbers by a row's key."""
+    printed = file_type == "pdf"
+    rows: list[Sequence[str]] = [_PRINTED if printed else COLUMNS]
+    write = _printed if printed else as_row
+    rows += (write(event, dating, episodes.get(event.row.key, 0)) for event in events)
+    kept = kept_in(rows, [(), *(event.kept for event in events)])
+    if printed:
+        return Export(_pdf(rows), kept)
+    if file_type == "csv":
+        return Export(as_csv(rows), kept)
+    cells = [[fitting(inert(text)) for text in row] for row in rows]
+    about = Sheet("About", [(_TITLE,), (notice(),)])
+    return Export(write_workbook([Sheet("Chronology", cells, 1), about]), kept)
+
+
+def template() -> bytes:
+    """An empty chronology for an agency to fill in, as a workbook."""
+    headings = ["Child seen?" if one is Column.SEEN else CALLED[one] for one in _ASKED]
+    how = Sheet("How to fill it in", [(one,) for one in _HOW])
+    return write_workbook([Sheet("Chronology", [headings], 1), how])
+
+
+def when_said(event: Event, dating: Dating) -> str:
+    """``22 May 2016, 14:10 (uncertain)``."""
+    start, end = event.dates(dating, worded=True)
+    time = f", at {event.when.time}" if event.when.time else ""
+    until = f" to {end}" if end and end != start else ""
+    doubt = " (uncertain)" if event.when.uncertain else ""
+    return f"{start or 'No date'}{time}{until}{doubt}"
+
+
+def as_csv(rows: Iterable[Sequence[str]]) -> bytes:
+    """In UTF-8."""
+    made = io.StringIO(newline="")
+    csv.writer(made, lineterminator="\r\n").writerows(map(inert, row) for row in rows)
+    return made.getvalue().encode()
+
+
+def kept_in(rows: Sequence[Sequence[str]], kept: Sequence[Sequence[str]]) -> list[KeptMention]:
+    """The words that were ``kept`` in each row, with the neighbours that they have there."""
+    found: dict[KeptMention, None] = {}
+    for at, words in enumerate(kept):
+        if words:
+            before, own, after = (
+                "".join("\t".join(row) + "\n" for row in part)
+                for part in (rows[max(0, at - 1) : at], rows[at : at + 1], rows[at + 1 : at + 2])
+            )
+            places = [place for one in set(words) for place in places_of(own, one)]
+            moved = [(start + len(before), end + len(before)) for start, end in places]
+            found |= dict.fromkeys(kept_mentions(before + own + after, moved, ()))
+    return list(found)
+
+
+def as_row(event: Event, dating: Dating, episode: int = 0) -> Sequence[str]:
+    """A value for each of the ``COLUMNS``."""
+    doubt = event.when.uncertain or not (event.row.when.start or event.is_note)
+    return (
+        *event.dates(dating),
+        event.when.time,
+        "yes" if doubt else "no",
+        event.agency,
+        event.said(Column.SOURCE),
+        event.said(Column.EVENT),
+        "; ".join(_notes(event, dating, episode)),
+        event.reference,
+    )
+
+
+def _notes(event: Event, dating: Dating, episode: int) -> list[str]:
+    marked = [f"Key practice episode {episode}"] if episode else []
+    return [*marked, *event.flags(), *event.notes(dating)]
+
+
+def _printed(event: Event, dating: Dating, episode: int) -> Sequence[str]:
+    whose = (event.agency, event.said(Column.SOURCE))
+    what = (event.said(Column.EVENT), *_notes(event, dating, episode))
+    lines = ("\n".join(filter(None, part)) for part in (whose, what))
+    return when_said(event, dating), *lines, event.reference
+
+
+def _pdf(rows: Sequence[Sequence[str]]) -> bytes:
+    text = "\n".join("\t".join(row) for row in rows)
+    labels = [Replacement(*found.span(), found[0]) for found in _LABEL.finditer(text)]
+    return build_text_edition(Reading("csv", text, tuple(_blocks(rows))), labels, title=_TITLE)
+
+
+def _blocks(rows: Sequence[Sequence[str]]) -> Iterator[Block]:
+    at = 0
+    for row in rows:
+        start, cells = at, []
+        for text in row:
+            cells.append((at, at + len(text)))
+            at += len(text) + 1
+        yield Block(BlockKind.ROW, start, at - 1, cells=tuple(cells), table=0, header=not start)

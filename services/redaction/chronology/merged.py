@@ -1,0 +1,221 @@
+"""The rows of several files in one order, with the words and dates of one audience."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from services.redaction.chronology.columns import Column
+from services.redaction.chronology.copies import BIRTH, HIDDEN, Copy
+from services.redaction.chronology.dating import Dating, Days
+from services.redaction.chronology.rows import FLAGS, Flag, Row, Rows
+from services.redaction.chronology.tables import cell, place
+from services.redaction.chronology.when import When
+from services.redaction.domain.register import DateStyle
+
+_DATES = (Column.DATE, Column.END_DATE)
+_TIMES = (Column.TIME, Column.END_TIME)
+_UNDATED = "9999"
+_LONGEST_HEADING = 60
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """One file: whose it is, what it is cited as, its rows, and the copy that has their words.
+
+    ``agency`` is empty where the file's own column names the agencies, or else ``unnamed`` does.
+    """
+
+    id: str
+    agency: str
+    cited: str
+    rows: Rows
+    copy: Copy
+    unnamed: str = ""
+
+
+class Event(NamedTuple):
+    """A row in the merged chronology. ``number`` counts the rows that the audience has of its file.
+
+    ``when`` is the true date, for ``Dating`` alone to write, and empty where the audience may not
+    know it at all.
+    """
+
+    source: Source
+    row: Row
+    number: int
+    when: When
+    birth: bool
+
+    def said(self, role: Column) -> str:
+        """The words in the columns with this role."""
+        return "\n".join(text for _, text in self._cells(role))
+
+    def _cells(self, *roles: Column) -> Iterator[tuple[int, str]]:
+        lines = self.source.copy.lines
+        for at, role in enumerate(self.source.rows.tables[self.row.table][1]):
+            if role in roles:
+                text = " ".join(filter(None, (cell(lines[it].cells, at) for it in self.row.lines)))
+                if text:
+                    yield at, text
+
+    @property
+    def agency(self) -> str:
+        """Whose row it is."""
+        return self.source.agency or self.said(Column.AGENCY) or self.source.unnamed
+
+    @property
+    def is_note(self) -> bool:
+        """Whether it is an author's note, and no event."""
+        return bool(self.row.flags & Flag.NOTE)
+
+    @property
+    def text(self) -> str:
+        """All that it says but its dates and times, for searching."""
+        roles = self.source.rows.tables[self.row.table][1]
+        return "\n".join(
+            text
+            for at in self.row.lines
+            for text, role in zip(self.source.copy.lines[at].cells, roles, strict=False)
+            if role not in _DATES
+        )
+
+    @property
+    def page(self) -> int:
+        """Its page in what the audience reads; 0 where that has none."""
+        return self.source.copy.lines[self.row.lines[0]].page
+
+    @property
+    def reference(self) -> str:
+        """``H-03, page 4, row 12``."""
+        page = f", page {self.page}" if self.page else ""
+        return f"{self.source.cited}{page}, row {self.number}"
+
+    @property
+    def kept(self) -> list[str]:
+        """The words in it that people decided to leave."""
+        return [one for at in self.row.lines for one in self.source.copy.kept.get(str(at), ())]
+
+    def dates(self, dating: Dating, *, worded: bool = False) -> tuple[str, str]:
+        """Its start and its end as the audience reads them."""
+        if self.row.when.start and not self.when.start:
+            return "[Withheld]", ""
+        write = dating.worded if worded else dating.written
+        return write(self.when.start, birth=self.birth), write(self.when.end, birth=self.birth)
+
+    def days(self, dating: Dating) -> Days | None:
+        """Its place among the days, as finely as the audience may know it."""
+        return dating.days(self.when, birth=self.birth)
+
+    def flags(self) -> list[str]:
+        """What a reader should know of it."""
+        found = [said for flag, (said, _) in FLAGS.items() if self.row.flags & flag]
+        return ["Author's note", *found] if self.is_note else found
+
+    def notes(self, dating: Dating) -> list[str]:
+        """The remaining columns, each after its heading.
+
+        A date that was not read to its end is among them only for those who may see dates: no
+        detector need have known it for one.
+        """
+        roles = [Column.SEEN, Column.NOTES, *([Column.AGENCY] if self.source.agency else [])]
+        roles += _TIMES if self.row.flags & Flag.TIME else ()
+        unread = self.row.when.remark or self.row.flags & (Flag.DATE | Flag.END)
+        start = self.row.when.start
+        plain = dating.style is DateStyle.EXACT and dating.written(start) == start
+        roles += _DATES if unread and plain and not self.birth else ()
+        heading, _ = self.source.rows.tables[self.row.table]
+        headings = self.source.copy.lines[heading].cells if heading >= 0 else ()
+        found = [
+            f"{name}: {text}" if (name := _short(cell(headings, at))) else text
+            for at, text in self._cells(*roles)
+        ]
+        return [f"Until {self.when.end_time}", *found] if self.when.end_time else found
+
+
+def _short(heading: str) -> str:
+    """A heading without the instructions that follow it."""
+    if len(heading) > _LONGEST_HEADING:
+        heading = re.split(r"\n| \(|[.:?] | - ", heading)[0]
+    return " ".join(heading.split()).rstrip(":")
+
+
+def merged(sources: Iterable[Source]) -> list[Event]:
+    """Every row once, by date, time and sequence; those without a date last, as they stood."""
+    events = [event for source in sources for event in _events(source)]
+    places = {id(event.source): at for at, event in enumerate(events)}
+
+    def order(event: Event) -> tuple[str, str, float, int, int]:
+        when, row = event.when, event.row
+        if not when.start:
+            return _UNDATED, "", 0, places[id(event.source)], event.number
+        return when.start, when.time, row.sequence, places[id(event.source)], row.rank
+
+    return sorted(events, key=order)
+
+
+def _events(source: Source) -> Iterator[Event]:
+    lines, number = source.copy.lines, 0
+    guarded = {int(one.partition(" ")[0]) for one in source.copy.guarded}
+    for row in source.rows.rows:
+        if not lines[row.lines[0]].cells and not any(lines[at].cells for at in row.lines):
+            continue
+        number += 1
+        if row.lines[0] in guarded or row.dated in guarded:
+            yield Event(source, row, number, *_guarded(source, row))
+        else:
+            yield Event(source, row, number, row.when, False)  # noqa: FBT003
+
+
+def _guarded(source: Source, row: Row) -> tuple[When, bool]:
+    roles = source.rows.tables[row.table][1]
+    dates, times = (
+        {
+            source.copy.guarded.get(f"{line} {place(roles, role)}")
+            for role in group
+            for line in (row.lines[0], row.dated)
+        }
+        for group in (_DATES, _TIMES)
+    )
+    if HIDDEN in dates:
+        return When(), False
+    return row.when._replace(time="", end_time="") if HIDDEN in times else row.when, BIRTH in dates
+
+
+@dataclass(frozen=True, slots=True)
+class Filter:
+    """What is asked for; empty fields ask for all. ``person`` are the words that name them."""
+
+    agency: str = ""
+    person: Sequence[str] = ()
+    first: date | None = None
+    last: date | None = None
+    words: str = ""
+    keys: Collection[str] | None = None
+
+    def applied(self, events: Sequence[Event], dating: Dating) -> Sequence[Event]:
+        """The events that it lets through."""
+        if self.keys is not None:
+            events = [one for one in events if one.row.key in self.keys]
+        if self.agency:
+            events = [one for one in events if one.agency == self.agency]
+        if self.first or self.last:
+            first, last = self.first or date.min, self.last or date.max
+            events = [
+                one
+                for one in events
+                if (days := one.days(dating)) and days[0] <= last and first <= days[1]
+            ]
+        if self.person:
+            names = re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, self.person))})(?!\w)")
+            events = [one for one in events if names.search(one.text)]
+        if cited := re.fullmatch(r"(.+?),?(?: page \d+,)? row (\d{1,6})", self.words.lower()):
+            place_ = (cited[1], int(cited[2]))
+            return [one for one in events if (one.source.cited.lower(), one.number) == place_]
+        if words := self.words.casefold().split():
+            texts = ((one, one.text.casefold()) for one in events)
+            events = [one for one, text in texts if all(word in text for word in words)]
+        return events

@@ -1,0 +1,194 @@
+"""The date and time of an event, as people type them. Day comes first.
+
+A cell is read whole or not at all: what is missing from it is never filled in.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from calendar import monthrange
+from datetime import date
+from functools import lru_cache
+from typing import NamedTuple
+
+from services.redaction.domain.dates import MONTHS, WELSH_MONTHS, full_year, month_number
+
+
+class When(NamedTuple):
+    """``start`` and ``end`` are ISO dates, months or years, and empty where there is none.
+
+    ``remark`` says that the cell holds words besides, as "on or before".
+    """
+
+    start: str = ""
+    end: str = ""
+    time: str = ""
+    end_time: str = ""
+    uncertain: bool = False
+    remark: bool = False
+
+
+DAY, MONTH, YEAR = 10, 7, 4
+"""How long an ISO text is that names a day, a month, a year."""
+
+_NAMES = sorted({*MONTHS, *WELSH_MONTHS, *(one[:3] for one in MONTHS), "sept"}, reverse=True)
+_NAME = rf"(?P<m>{'|'.join(_NAMES)})(?![a-z])"
+_D, _M = r"(?P<d>\d{1,2})(?: ?(?:st|nd|rd|th))?", r"(?P<m>\d{1,2})"
+_Y, _YYYY = r"'?(?P<y>\d{4}|\d\d)", r"(?P<y>\d{4})"
+_CUT, _GAP = r" ?[-./\\,]{1,2} ?", r"[-./, ]{0,3}"
+_WITH_YEAR = (
+    rf"{_YYYY}[-./]{_M}[-./]{_D}",
+    rf"{_D}(?:{_CUT}| ){_M}(?:{_CUT}| ){_Y}",
+    rf"{_D}(?: of)?{_GAP}{_NAME}{_GAP}{_Y}",
+    rf"{_NAME}{_GAP}{_D}[-./, ]{{1,3}}{_YYYY}",
+    rf"(?P<d>\d\d)(?P<m>\d\d){_YYYY}",
+    rf"{_NAME}(?: of)?{_GAP}{_YYYY}",
+    rf"{_NAME}(?:-| ?')(?P<y>\d\d)",
+    rf"{_M}{_CUT}{_YYYY}",
+    rf"{_YYYY}-(?P<m>0[1-9]|1[0-2])",
+    _YYYY,
+)
+_WITHOUT_YEAR = (rf"{_D}(?: of)?{_GAP}{_NAME}", rf"{_NAME} {_D}", rf"{_D}[./]{_M}", _NAME, _D)
+_FULL, _SHORT = (tuple(map(re.compile, forms)) for forms in (_WITH_YEAR, _WITHOUT_YEAR))
+_CLOCK = (
+    r"(?:(?:\d{1,2}[:.]\d\d(?::\d\d)?|\d{4})(?: ?(?:[ap]\.?m|hrs?|hours|h)\b\.?)?"
+    r"|\d{1,2} ?[ap]\.?m\b\.?|noon|midday)"
+)
+_TIMES = re.compile(rf"({_CLOCK})(?: ?(?:-|to|until) ?({_CLOCK}))?")
+_TIME_LAST = re.compile(rf"(.+?)(?:[ ,@-]+(?:at )?|(?<=\d)t)({_TIMES.pattern})z?")
+_TIME_FIRST = re.compile(rf"({_TIMES.pattern})[ ,]+(?:on )?(.+)")
+_BETWEEN = re.compile(r"\b(?:to|until|till|through|and|or)\b|[-&,;/ ]")
+_WEEKDAY = re.compile(r"\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b[.,]?")
+_DOUBT = re.compile(
+    r"\?|~|\b(?:approx\w*|about|around|circa|ca?|probabl\w+|possibl\w+|perhaps|maybe|estimated?|"
+    r"unsure|uncertain|unclear|unknown|before|after|by|prior|early|late|mid|or|between|w/[ceb]|"
+    r"week|spring|summer|autumn|winter)\b"
+)
+_WORD = rf"(?!(?:{'|'.join(_NAMES)})(?![a-z]))[a-z][a-z/']*"
+_REMARKS = re.compile(
+    rf"(?P<before>(?:{_WORD}[-.:, ]+){{0,4}}|c)(?P<date>.+?)(?P<after>(?:[-., ]+{_WORD}){{0,4}})"
+)
+_PLAIN_WORDS = frozenset({"", "on", "from", "the", "on the"})
+_DASHES = dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-") | {0x2019: "'"}
+_LONGEST = 90
+_YEARS = range(1900, 2100)
+
+
+@lru_cache(maxsize=8192)
+def read_when(cell: str, year: int = 0) -> When:
+    """What a cell says; nothing if it cannot be read. ``year`` is for a date that names none."""
+    if len(cell) > _LONGEST or not any(map(str.isdigit, cell)):
+        return When()
+    text = _tidy(cell)
+    uncertain = bool(_DOUBT.search(text))
+    text, asides = re.subn(r"\([^()\d]*\)", " ", _WEEKDAY.sub(" ", text))
+    text = " ".join(re.sub(r"[?~()\[\]*]", " ", text).split()).strip(" .,:;-")
+    found, remark = _period(text, year), bool(asides)
+    if not found and (parts := _REMARKS.fullmatch(text)):
+        found = _period(parts["date"], year)
+        remark |= parts["before"].strip() not in _PLAIN_WORDS or bool(parts["after"])
+    if not found:
+        return When()
+    if found.end and found.end < found.start[: len(found.end)]:
+        return found._replace(end="", end_time="", uncertain=True, remark=True)
+    return found._replace(uncertain=uncertain, remark=remark)
+
+
+@lru_cache(maxsize=2048)
+def read_time(cell: str) -> When:
+    """The time, or the two times, of a cell that holds no date."""
+    text = _tidy(cell)
+    bare = _DOUBT.sub("", text).strip(" .")
+    if not _TIMES.fullmatch(bare):  # a sheet may keep a day with its time
+        both = read_when(cell)
+        return When(time=both.time, end_time=both.end_time, uncertain=both.uncertain)
+    first, last = _times(bare)
+    return When(time=first, end_time=last, uncertain=bool(first and _DOUBT.search(text)))
+
+
+@lru_cache(maxsize=16384)
+def days_of(iso: str) -> tuple[date, date]:
+    """The first and the last day of an ISO date, month or year."""
+    year, month, day = (*map(int, iso.split("-")), 0, 0)[:3]
+    last = month or 12
+    return date(year, month or 1, day or 1), date(year, last, day or monthrange(year, last)[1])
+
+
+def in_words(iso: str) -> str:
+    """``22 May 2016``, ``May 2016`` or ``2016``."""
+    first = days_of(iso)[0]
+    words = (str(first.day), MONTHS[first.month - 1].capitalize(), str(first.year))
+    return " ".join(words[2 - iso.count("-") :])
+
+
+def _tidy(cell: str) -> str:
+    return " ".join(unicodedata.normalize("NFKC", cell).translate(_DASHES).lower().split())
+
+
+def _period(text: str, year: int) -> When | None:
+    if years := re.fullmatch(r"((?:19|20)\d\d)[-/](\d\d)", text):  # a school or financial year
+        following = str(int(years[1]) + 1)
+        if following.endswith(years[2]):
+            return When(years[1], following)
+    if one := _moment(text, str(year or "")):
+        return one
+    for cut in _BETWEEN.finditer(text):
+        last = _moment(text[cut.end() :].strip(), str(year or ""))
+        loose = cut[0] in "/ ,"  # these stand inside a date too, so both sides must be days
+        first = last and _moment(text[: cut.start()].strip(" ,"), "" if loose else last.start)
+        if first and last and not (loose and {len(first.start), len(last.start)} != {DAY}):
+            return When(first.start, last.start, first.time, last.time)
+    return None
+
+
+def _moment(text: str, known: str) -> When | None:
+    """One date with its time. It may leave out the year, or year and month, that ``known`` has."""
+    if start := _date(text, known):
+        return When(start)
+    for form, day, time in ((_TIME_LAST, 1, 2), (_TIME_FIRST, 4, 1)):
+        found = form.fullmatch(text)
+        if found and len(start := _date(found[day], known)) == DAY:
+            first, last = _times(found[time])
+            if first:
+                return When(start, time=first, end_time=last)
+    return None
+
+
+def _date(text: str, known: str) -> str:
+    for form in _FULL:
+        if found := form.fullmatch(text):
+            return _iso(full_year(found["y"]), found.groupdict())
+    for form in _SHORT if known else ():
+        if found := form.fullmatch(text):
+            parts = found.groupdict()
+            if "m" in parts or len(known) == DAY:
+                return _iso(int(known[:YEAR]), {"m": known[5:MONTH]} | parts)
+    return ""
+
+
+def _iso(year: int, parts: dict[str, str]) -> str:
+    named, day = parts.get("m", "1"), parts.get("d", "1")
+    try:
+        whole = date(year, int(named) if named.isdigit() else month_number(named), int(day))
+    except ValueError:
+        return ""
+    length = DAY if "d" in parts else MONTH if "m" in parts else YEAR
+    return whole.isoformat()[:length] if year in _YEARS else ""
+
+
+def _times(text: str) -> tuple[str, str]:
+    found = _TIMES.fullmatch(text)
+    return (_time(found[1]), _time(found[2] or "")) if found else ("", "")
+
+
+def _time(text: str) -> str:
+    if text in {"noon", "midday"}:
+        return "12:00"
+    found = re.match(r"(\d\d)(\d\d)|(\d{1,2})(?:[:.](\d\d))?", text)
+    if not found:
+        return ""
+    hour, minute = int(found[1] or found[3]), int(found[2] or found[4] or 0)
+    if (half := re.search(r"([ap])\.?m", text)) and hour <= 12:  # noqa: PLR2004
+        hour = hour % 12 + (12 if half[1] == "p" else 0)
+    return f"{hour:02}:{minute:02}" if hour < 24 and minute < 60 else ""  # noqa: PLR2004

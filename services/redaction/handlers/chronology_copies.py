@@ -1,0 +1,87 @@
+"""The lines of a chronology for the audience of each proved edition: made, proved and sealed."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.redaction import pipeline
+from services.redaction.chronology.copies import Copy, copy_of, on_pages
+from services.redaction.chronology.export import as_csv, kept_in
+from services.redaction.chronology.tables import lines_of
+from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile
+from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item, Review
+from services.redaction.handlers.approvals import item_decisions
+from services.redaction.handlers.chronology_files import MERGER, import_document
+from services.redaction.handlers.editions import (
+    Workshop,
+    edition_context,
+    reserved_labels,
+    wanted_for,
+)
+from services.redaction.handlers.registers import linked_part
+from services.redaction.handlers.reviews import open_reading
+from shared.contracts.envelope import Event
+from shared.domain.audience import Audience, AudienceKind
+from shared.ports.unit_of_work import UnitOfWork
+from shared.reader.released import released_pages
+
+CHANGED, STOPPED = "decisions-changed", "verifier-found"
+_NO_READER = frozenset({AudienceKind.OWN, AudienceKind.PUBLIC})
+
+
+def on_chronology_requested(event: Event, _uow: UnitOfWork, *, workshop: Workshop) -> None:
+    """Bring a document's rows and their copies up to date, each in a transaction of its own."""
+    document = event.body["document"]
+    import_document(document, event.body["request"], workshop)
+    with workshop.units() as uow:
+        files = tuple(one.id for one in uow.find(ChronologyFile, document=document) if one.rows)
+        editions = uow.find(Edition, item=files, state=EditionState.PROVED) if files else []
+        waiting = [one for one in editions if not uow.count(ChronologyCopy, id=one.id)]
+    for edition in waiting:
+        if Audience.parse(edition.audience).kind not in _NO_READER:
+            made = _copy(edition, workshop)
+            with workshop.units() as uow:
+                uow.add(made)
+                uow.commit()
+
+
+def _copy(edition: Edition, workshop: Workshop) -> ChronologyCopy:
+    units, vault, audience = workshop.units, workshop.vault, Audience.parse(edition.audience)
+    with units() as uow:
+        item, record = uow.get(Item, edition.item), uow.get(CaseRegister, edition.case)
+    reading = open_reading(item, vault, MERGER)
+    # Before and after, so that what is read in between is what was approved.
+    approved = _is_as_approved(edition, item, workshop)
+    wanted = wanted_for(item, reading, audience, units, vault, MERGER)
+    if not approved or not _is_as_approved(edition, item, workshop):
+        return ChronologyCopy(edition.id, edition.case, "", CHANGED)
+    labeller = reserved_labels(edition.case, reading, wanted, units, vault)
+    copy = copy_of(reading, lines_of(reading), wanted, labeller)
+    rows = [line.cells for line in copy.lines]
+    kept = kept_in(rows, [copy.kept.get(str(at), ()) for at in range(len(rows))])
+    content, withheld = as_csv(rows), pipeline.withheld_words(reading, wanted, labeller)
+    for register in filter(None, (wanted.register, linked_part(record, wanted.register, audience))):
+        more = (None, withheld) if withheld else ()
+        if not workshop.prove("chronology.csv", content, register, audience, kept, *more).clean:
+            return ChronologyCopy(edition.id, edition.case, "", STOPPED)
+    if not pipeline.is_paged(reading, wanted):
+        copy = _on_its_pages(copy, edition, workshop)
+    sealed = vault.seal(f"{edition.id}.lines", edition_context(edition), [copy.to_bytes()], MERGER)
+    return ChronologyCopy(edition.id, edition.case, sealed.object, "")
+
+
+def _is_as_approved(edition: Edition, item: Item, workshop: Workshop) -> bool:
+    """A newer register alone changes nothing: it withdraws the editions that it concerns."""
+    with workshop.units() as uow:
+        review = replace(
+            uow.get(Review, edition.document), register_version=edition.register_version
+        )
+        now = item_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+    return now == edition.decisions
+
+
+def _on_its_pages(copy: Copy, edition: Edition, workshop: Workshop) -> Copy:
+    source = workshop.vault.open(edition.object, edition_context(edition), MERGER)
+    pages = released_pages(workshop.sandbox, source, edition.file_type, 1)
+    return on_pages(copy, (page.text for page in pages))

@@ -1,0 +1,128 @@
+"""Agencies' chronologies: the template, what was understood, and confirming the columns."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from flask import Blueprint, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response
+
+from services.redaction.chronology.columns import CALLED, Column
+from services.redaction.chronology.export import template
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.records import UNDER_REVIEW, Item, Review
+from services.redaction.handlers import chronology_checks as checks
+from services.redaction.handlers.chronology_files import check_columns, confirm, current_files
+from services.redaction.handlers.editions import Workshop
+from shared.domain.policy import Action, Target
+from shared.web.downloads import download
+from shared.web.forms import Form
+from shared.web.guard import guarded, identity, may, subject
+from shared.web.titles import titles_of
+
+
+def may_confirm(case: str) -> bool:
+    """Whether who asks confirms columns in this case."""
+    return may(Action.CHRONOLOGY_CONFIRM, Target(case=case))
+
+
+def add(pages: Blueprint, workshop: Workshop) -> None:
+    """The routes."""
+
+    def target(args: Mapping[str, Any]) -> Target:
+        with workshop.units() as uow:
+            return checks.target_of(args["document"], uow)
+
+    def render(name: str, document: str, **more: Any) -> str:
+        with workshop.units() as uow:
+            title, whose = titles_of([document], uow)[document], checks.target_of(document, uow)
+        return render_template(
+            f"chronology/{name}.html",
+            document=document,
+            called=title.called,
+            whose=whose,
+            roles={str(role): called for role, called in CALLED.items()},
+            **more,
+        )
+
+    @pages.get("/chronology-template.xlsx")
+    @guarded(Action.OWN_SESSION, file=True)
+    def empty() -> Response:
+        return download([template()], "chronology.xlsx")
+
+    @pages.get("/cases/<case>/chronology/files")
+    @guarded(Action.CHRONOLOGY_CONFIRM, lambda args: Target(case=args["case"]))
+    def files(case: str) -> str:
+        with workshop.units() as uow:
+            found = [one for one in current_files(case, uow) if one.rows]
+            reviews = uow.find(Review, case=case, state=UNDER_REVIEW, order_by="number")
+            titles = titles_of([one.id for one in reviews], uow)
+        holding = {one.document for one in found}
+        others = [one for one in reviews if one.agency != PARTNERSHIP and one.id not in holding]
+        reads = may(Action.CHRONOLOGY_READ, Target(case=case))
+        return render_template(
+            "chronology/files.html",
+            case=case,
+            files=found,
+            others=others,
+            titles=titles,
+            reads=reads,
+        )
+
+    @pages.get("/documents/<document>/chronology")
+    @guarded(Action.UPLOAD_SEE, target)
+    def understood(document: str) -> str:
+        found = [one for one in checks.understood(document, subject(), workshop) if one.rows]
+        sends = may(Action.UPLOAD_MAKE, target({"document": document}))
+        return render("understood", document, files=found, sends=sends)
+
+    @pages.route("/documents/<document>/chronology/columns", methods=["GET", "POST"])
+    @guarded(Action.CHRONOLOGY_CONFIRM, target)
+    def columns(document: str) -> Response | tuple[str, int]:
+        found = checks.understood(document, subject(), workshop)
+        found.sort(key=lambda one: (one.item != request.args.get("item"), not one.rows))
+        typed, errors = _as_found(found[0]) if found else {}, dict[str, str]()
+        if found and request.method == "POST":
+            typed = {name: request.form.get(name, "") for name in typed}
+            told, errors = _told(found[0], typed)
+            if not errors:
+                with workshop.units() as uow:
+                    item = uow.get(Item, found[0].item)
+                confirm(item, told, identity().actor, workshop)
+                flash("The columns are confirmed for this agency.", "success")
+                return redirect(url_for("chronology.files", case=item.case), 303)
+        form = Form(typed=typed, errors=errors)
+        page = render("columns", document, files=found, form=form, errors=errors)
+        return page, 422 if errors else 200
+
+
+def _as_found(file: checks.Understood) -> dict[str, str]:
+    """The fields: ``table-2`` says whether it is taken, ``table-2-5`` what a column holds."""
+    fields = {}
+    for number, table in enumerate(file.tables, start=1):
+        fields[f"table-{number}"] = "yes" if table.taken else "no"
+        for at, column in enumerate(table.columns, start=1):
+            fields[f"table-{number}-{at}"] = str(column.role)
+    return fields
+
+
+def _told(
+    file: checks.Understood, typed: Mapping[str, str]
+) -> tuple[dict[str, list[Column]], dict[str, str]]:
+    told: dict[str, list[Column]] = {}
+    errors = {}
+    for number, table in enumerate(file.tables, start=1):
+        name = f"table-{number}"
+        given = [typed[f"{name}-{at + 1}"] for at in range(len(table.columns))]
+        if typed[name] == "no":
+            told.setdefault(table.mapping, [])
+        elif typed[name] != "yes" or not set(given) <= set(Column):
+            errors[name] = (
+                f"Table {number}: say whether it is a chronology, and what each column holds"
+            )
+        elif wrong := check_columns(roles := list(map(Column, given))):
+            errors[name] = f"Table {number}: {wrong[0].lower()}{wrong[1:]}"
+        else:
+            told[table.mapping] = roles
+    return told, errors

@@ -1,0 +1,27 @@
+"""What a service asks storage before it shows a recipient anything: what may they read now?"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Released:
+    """A release that is open for reading in a browser.
+
+    ``items`` has, by edition, the id of its item in the release and what it is cited as.
+    """
+
+    release: str
+    downloads: bool
+    items: Mapping[str, tuple[str, str]]
+
+
+Releases = Callable[[str, str, str], Released | None]
+"""(case, person, audience) -> their release, or None. Raises Unavailable."""
+
+
+def nothing_released(_case: str, _person: str, _audience: str) -> Released | None:
+    """For a service that was given no storage to ask."""
+    return None

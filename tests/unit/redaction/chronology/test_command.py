@@ -1,0 +1,164 @@
+"""``lockgate chronology``, with the real readers, detectors and verifier."""
+
+from __future__ import annotations
+
+import csv
+import io
+import json
+
+import pytest
+from click.testing import CliRunner
+from openpyxl import load_workbook
+
+from services.cli import cli
+from services.redaction.chronology.export import COLUMNS, template
+from tests.unit.notification.mailbox_kit import pages
+from tests.unit.redaction.chronology.shapes import K1, K2, K3, K4, REGISTER, RENAMED, SAVED
+
+pytestmark = pytest.mark.slow
+
+EXPECTED = {
+    "K1": (K1, [
+        ("seventh", "2016-03-01", "2016-03-04", "09:00", "no"),
+        ("fourth", "2016-05-22", "", "", "no"),
+        ("third", "2016-05-22", "", "", "no"),
+        ("fifth", "2016-05-22", "", "14:10", "yes"),
+        ("second", "2016-05-30", "", "", "yes"),
+        ("first", "", "", "", "no"),
+        ("sixth", "", "", "", "yes"),
+    ]),
+    "K2": (K2, [
+        ("second", "2016-03", "", "", "no"),
+        ("first", "2016-03-05", "", "14:10", "no"),
+        ("third", "2016-03-06", "", "", "no"),
+    ]),
+    "K3": (K3, [
+        ("third", "[date of birth: April 2012]", "", "", "no"),
+        ("second", "2016-01", "2016-03", "", "no"),
+        ("first", "2016-06-03", "2016-06-05", "", "no"),
+    ]),
+    "K4": (K4, [
+        ("third", "2016-06-08", "", "", "no"),
+        ("second", "2016-06-09", "", "09:05", "no"),
+        ("first", "2016-06-09", "", "23:15", "no"),
+    ]),
+    "renamed": (RENAMED, [
+        ("second", "2016-01-01", "", "", "no"), ("first", "2016-01-02", "", "", "no"),
+    ]),
+}  # fmt: skip
+
+
+@pytest.fixture
+def run(tmp_path):
+    """Runs the command on documents that are given by the argument that names them."""
+
+    def merge(files, audience="REVIEWER", out="out.csv"):
+        (tmp_path / "register.json").write_text(json.dumps(REGISTER))
+        given = []
+        for argument, parts in files.items():
+            agency, sign, name = argument.rpartition("=")
+            saved = parts if isinstance(parts, bytes) else SAVED[name.rpartition(".")[2]](parts)
+            (tmp_path / name).write_bytes(saved)
+            given.append(f"{agency}{sign}{tmp_path / name}")
+        options = ["--register", tmp_path / "register.json", "--out", tmp_path / out, "--no-ocr"]
+        return CliRunner().invoke(
+            cli, ["chronology", "--audience", audience, *map(str, options), *given]
+        )
+
+    return merge
+
+
+def written(result, folder):
+    """The rows of the CSV file."""
+    assert result.exit_code == 0, result.output
+    return list(csv.DictReader(io.StringIO((folder / "out.csv").read_text(), newline="")))
+
+
+@pytest.mark.parametrize("shape", EXPECTED)
+def test_every_row_once_and_in_order_from_every_kind_of_file(run, tmp_path, shape):
+    """Among preambles, instructions and other tables, in Word, a sheet, CSV and PDF."""
+    parts, expected = EXPECTED[shape]
+    rows = written(run({f"{kind}=a.{kind}": parts for kind in SAVED}), tmp_path)
+    assert tuple(rows[0]) == COLUMNS
+    for kind in SAVED:
+        own = [row for row in rows if row["agency"] == kind]
+        found = [(row["event"].split()[0], *(row[one] for one in COLUMNS[:4])) for row in own]
+        assert found == expected, kind
+    assert len(rows) == len(SAVED) * len(expected)
+
+
+def test_flags_notes_and_the_remaining_columns(run, tmp_path):
+    """What needs mending is in the row and is said, by the number of the row."""
+    result = run({"Health=a.docx": K1})
+    rows = {row["event"].split()[0]: row for row in written(result, tmp_path)}
+    assert rows["third"]["notes"] == "Comments: Door not opened"
+    assert (rows["third"]["source"], rows["third"]["reference"]) == (
+        "Case notes",
+        "Document 1, row 3",
+    )
+    assert rows["fifth"]["event"] == "fifth talk with [Mother]"
+    assert rows["fifth"]["notes"] == "No source is given"
+    assert (
+        rows["sixth"]["notes"] == "The date is missing or could not be read; Start Date: 31/02/2016"
+    )
+    assert rows["seventh"]["notes"] == "Author's note; Until 17:30"
+    assert "could not be read: row 6. No source is given: row 5." in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("audience", "dates"),
+    [("PANEL", ["[Day 0 - 19]", "[Day 0 - 11]"]), ("FAMILY:Mother", ["[date: May 2016]"] * 2),
+     ("PUBLIC", ["[date: spring]"] * 2)],
+)  # fmt: skip
+def test_rows_are_merged_by_true_dates_and_written_by_the_policy(run, tmp_path, audience, dates):
+    """Also a date that no detector would know, and one that could not be read."""
+    rows = written(run({"a.csv": K1}, audience), tmp_path)
+    assert [row["date"] for row in rows[3:5]] == dates
+    assert [row["event"].split()[0] for row in rows[3:5]] == ["fifth", "second"]
+    assert not any(day in str(rows) for day in ("22.05", "05-22", "31/02", "Amelia"))
+
+
+def test_the_names_of_files_and_agencies_give_nobody_away(run, tmp_path):
+    """A file without an agency is numbered, and an agency's name is redacted."""
+    rows = written(run({"Amelia.csv": K2, "Carer of Amelia Okafor=b.csv": K4}), tmp_path)
+    assert {row["agency"] for row in rows} == {"Agency 1", "Carer of [Child A]"}
+
+
+@pytest.mark.parametrize("kind", ["csv", "xlsx", "pdf"])
+def test_a_cell_that_begins_with_an_equals_sign_stays_text(run, tmp_path, kind):
+    """In each kind of export."""
+    table = [[["Date", "Source", "Event"], ["1/2/2016", "=A1", "=SUM(1,2) was typed"]]]
+    assert run({"a.csv": table}, out=f"out.{kind}").exit_code == 0
+    made = tmp_path / f"out.{kind}"
+    if kind == "pdf":
+        assert "=SUM(1,2) was typed" in " ".join(pages(made.read_bytes()))
+    elif kind == "csv":
+        assert "'=A1,\"'=SUM(1,2) was typed\"" in made.read_text()
+    else:
+        cell = load_workbook(made).worksheets[0]["G2"]
+        assert (cell.data_type, cell.value) == ("s", "'=SUM(1,2) was typed")
+
+
+@pytest.mark.parametrize("parts", [K4[:2], ["A letter of 1 May 2016."], template()])
+def test_a_file_without_a_chronology_is_refused_by_name(run, tmp_path, parts):
+    """A table of birth dates is none, and the file that was there stays as it was."""
+    (tmp_path / "out.csv").write_text("before")
+    name = "other.xlsx" if isinstance(parts, bytes) else "other.docx"
+    result = run({"a.csv": K2, name: parts})
+    assert result.exit_code == 2
+    assert f"{name}: no chronology was found" in result.stderr
+    assert (tmp_path / "out.csv").read_text() == "before"
+
+
+def test_a_wrong_ending_or_an_input_as_output_is_refused(run):
+    """Before anything is read."""
+    assert ".csv, .xlsx or .pdf" in run({"a.csv": K2}, out="out.txt").stderr
+    assert "one of those to merge" in run({"a.csv": K2}, out="a.csv").stderr
+
+
+def test_a_table_over_several_pages_of_a_pdf_is_one(run, tmp_path):
+    """Each row cites its page."""
+    rows = [[f"{day % 28 + 1}/1/2015", "Diary", f"visit number {day} made"] for day in range(70)]
+    found = written(run({"a.pdf": [[["Date", "Source", "Event"], *rows]]}), tmp_path)
+    assert sorted(row["event"] for row in found) == sorted(row[2] for row in rows)
+    assert "Document 1, page 4, row 70" in {row["reference"] for row in found}
