@@ -85,6 +85,7 @@ def test_an_owner_sees_and_updates_their_own_and_nothing_of_the_case(site) -> No
     here = f"/recommendations/{made}"
     assert WORDS["what"] not in owner.get("/recommendations").text + owner.get(here).text
     assert owner.api("POST", here, json=DONE).json["code"] == "recommendation-not-open"
+    assert "for: Its owner." in site.manager.get(f"/cases/{site.case}/recommendation").text
     site.clear_texts()
     site.adds("recommendation-progress", {"to": made, "state": "open", "evidence": "Tilly is safe"})
     seen = owner.get("/recommendations").text + owner.get(here).text

@@ -128,10 +128,31 @@ def test_the_task_list_names_a_reviewer_who_was_only_invited(site) -> None:
     assert task() == ("Completed", "")
 
 
+def test_the_task_list_tells_duties_from_what_may_never_be_needed(site) -> None:
+    """The partners must check a review; they need not remove anybody."""
+
+    def standing(*titles):
+        tasks = {one["title"]: one["status"] for one in site.reads("review")["tasks"]}
+        return [tasks[one] for one in titles]
+
+    assert standing("Check progress and quality", "Remove a reviewer") == ["To do", "If needed"]
+    site.adds("review-check", {"on_time": "yes", "quality": "yes"})
+    assert standing("Check progress and quality") == ["Completed"]
+
+
+def test_every_step_says_which_case_it_is_of(site) -> None:
+    """A manager with two cases open must not publish or take down the wrong one."""
+    review = site.reads("review")
+    more = [f"/cases/{site.case}/{one}" for one in ("takedown", "breaches")]
+    for address in (*(one["address"] for one in review["tasks"]), *more):
+        assert review["reference"] in site.manager.get(address).text, address
+
+
 def test_a_national_review_needs_the_panel_each_case_and_the_pool(site) -> None:
     """Its reviewer comes from the pool, or there is a reason why not."""
     local = site.case
     site.case = site.national_review(local)
+    assert "panel" not in {one["section"] for one in site.reads("review")["tasks"]}
     version = site.adds("terms-of-reference", TERMS)
     agree(site, version, MANAGER)
     assert site.reads("terms")["answers"] == {"panel": "agree", local: ""}

@@ -228,5 +228,6 @@ def test_the_nspcc_gets_the_details_and_the_reviewer_no_reason_for_a_takedown(at
     assert at.call("POST", "takedown", BLOG, REVIEWER).status_code == 404
     at.adds("takedown", BLOG)
     assert at.call("GET", "takedown", None, REVIEWER).status_code == 404
+    assert "is not public now" in at.manager.get(f"/cases/{at.case}/publishing").text
     assert "Doyle" not in at.browser(REVIEWER).get(f"/cases/{at.case}/publishing").text
     assert b"Doyle family" not in at.database()

@@ -146,7 +146,7 @@ def test_the_task_list_shows_each_person_their_steps_and_forms_lead_back_to_it(s
     assert f'href="{here}"' in who.get("/reviews").text
     assert [one["id"] for one in who.api("GET", "/own-reviews").json] == [scene.case]
     assert 'href="/reviews"' in who.get(here).text
-    assert (standing()["Points"], standing()["Retorts"]) == ("Not done", "Not due yet")
+    assert (standing()["Points"], standing()["Retorts"]) == ("If needed", "Not due yet")
     add(scene, who, "point", words=PLAIN)
     assert (standing()["Points"], standing()["Retorts"]) == ("Completed", "To do")
     assert "The Panel's answer" not in standing()

@@ -93,6 +93,7 @@ class Status(StrEnum):
     TO_DO = "To do"
     WAITING = "Waiting"
     OPTIONAL = "Not done"
+    IF_NEEDED = "If needed"
     LATER = "Not due yet"
     DONE = "Completed"
 

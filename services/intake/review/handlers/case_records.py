@@ -65,6 +65,11 @@ class Recording:
     """Who asks. Without one, nothing is shown that waits for a check."""
 
     @property
+    def reference(self) -> str:
+        """What people call the case."""
+        return self.uow.get(Case, self.case).reference
+
+    @property
     def manages(self) -> bool:
         """Whether who asks is a manager of the case."""
         return allows(self.subject, Action.CASE_MANAGE, Target(case=self.case))
@@ -131,6 +136,8 @@ class Kind:
     """Which records a person with ``reads`` sees; else all."""
     checked_for: tuple[str, ...] = ()
     """Audiences who see its typed text only once that is found to identify nobody."""
+    reader: str = ""
+    """Who waits for that check, where it is made for a wider audience than reads the record."""
     section: str = ""
     """Where it stands on the review's task list; ``order`` is its place there."""
     order: int = 0

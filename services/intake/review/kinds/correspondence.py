@@ -45,7 +45,7 @@ def _holding_back(at: Recording) -> Status:
     found = holding(proceedings.PROCEEDINGS, at.case, at.uow)
     if any(one.outcome != NOTHING for one in found):
         return Status.WAITING
-    return Status.DONE if found else Status.OPTIONAL
+    return Status.DONE if found else Status.IF_NEEDED
 
 
 def _nothing_to_delay(at: Recording) -> str:
@@ -89,10 +89,10 @@ def _send_delay(record: CaseRecord, values: Values, at: Recording) -> None:
 def _delayed(at: Recording) -> Status:
     sent = holding(_DELAY, at.case, at.uow)
     if _nothing_to_delay(at):
-        return Status.DONE if sent else Status.OPTIONAL
+        return Status.DONE if sent else Status.IF_NEEDED
     if not sent:
         due_on = _due_on(at)
-        return Status.URGENT if due_on and due_on < at.desk.today() else Status.OPTIONAL
+        return Status.URGENT if due_on and due_on < at.desk.today() else Status.IF_NEEDED
     if sent[-1].due_on and sent[-1].due_on <= at.desk.today():
         return Status.TO_DO
     return (
@@ -297,7 +297,7 @@ LINKS = (
         "Correspondence with national bodies",
         "/cases/{}/correspondence",
         Action.DECISION_SEE,
-        "panel",
+        "publication",
         order=90,
         status=_all_gone,
     ),

@@ -43,6 +43,6 @@ KINDS = (
         shown_on="/review",
         section="terms",
         order=90,
-        status=lambda at: Status.DONE if holding(_NAME, at.case, at.uow) else Status.OPTIONAL,
+        status=lambda at: Status.DONE if holding(_NAME, at.case, at.uow) else Status.IF_NEEDED,
     ),
 )

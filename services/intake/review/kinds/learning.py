@@ -179,7 +179,8 @@ KINDS = (
     Kind(
         BRIEFING,
         "Write the learning briefing",
-        f"One page, so that people can act on the learning before there is a report. {_LABELS}",
+        "One page of about 250 words, so that people can act on the learning before there is a "
+        f"report. {_LABELS}",
         (
             Field("happened", HEADINGS["happened"], FieldType.TEXT, "Enter what happened"),
             Field("learned", HEADINGS["learned"], FieldType.TEXT, "Enter what you have learned"),
@@ -209,6 +210,7 @@ KINDS = (
         check=lambda values, at: check_owner(values, _may_own(at)),
         then=_tell_owner,
         checked_for=(AUDIENCE,),
+        reader="Its owner",
         section="learning",
         order=20,
         status=_status,
@@ -246,7 +248,7 @@ LINKS = (
         "learning",
         10,
         lambda at: (
-            BRIEFING_TEXT.status(at) if holding(BRIEFING, at.case, at.uow) else Status.OPTIONAL
+            BRIEFING_TEXT.status(at) if holding(BRIEFING, at.case, at.uow) else Status.IF_NEEDED
         ),
     ),
 )

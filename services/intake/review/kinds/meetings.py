@@ -103,7 +103,7 @@ def _actions(at: Recording) -> Status:
         return Status.URGENT
     if waiting:
         return Status.TO_DO if any(one.outcome == at.by for one in waiting) else Status.WAITING
-    return Status.DONE if holding(ACTION, at.case, at.uow) else Status.OPTIONAL
+    return Status.DONE if holding(ACTION, at.case, at.uow) else Status.IF_NEEDED
 
 
 KINDS = (
@@ -149,7 +149,7 @@ KINDS = (
         section="work",
         order=31,
         status=lambda at: (
-            Status.DONE if holding(MEETING_PAPER, at.case, at.uow) else Status.OPTIONAL
+            Status.DONE if holding(MEETING_PAPER, at.case, at.uow) else Status.IF_NEEDED
         ),
     ),
     Kind(

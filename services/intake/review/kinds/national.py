@@ -69,6 +69,7 @@ KINDS = (
         reads=Action.DECISION_SEE,
         button="Send your answer",
         done="Your answer is on the record.",
+        again="Answer again",
         outcome="answer",
         asks=_asks,
         about=lambda values, at: f"{values['version']} {at.by}",

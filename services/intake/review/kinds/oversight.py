@@ -27,7 +27,7 @@ from services.intake.review.handlers.deadlines import NewFact, record_fact
 from services.intake.review.handlers.reviewers import appointed
 from shared.domain.policy import Action, Role
 
-_REQUEST, _ANSWER = "reviewer-request", "reviewer-answer"
+_CHECK, _REQUEST, _ANSWER = "review-check", "reviewer-request", "reviewer-answer"
 
 
 def _check(values: Values, _: Recording) -> None:
@@ -39,6 +39,12 @@ def _checked(record: CaseRecord, _: Values, at: Recording) -> None:
     if not record.replaces:
         fact = NewFact(FactKind.REVIEW_CHECKED, record.recorded_at, evidence=record.id)
         record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+
+
+def _checks(at: Recording) -> Status:
+    if holding(_CHECK, at.case, at.uow):
+        return Status.DONE
+    return Status.LATER if not_commissioned(at) else Status.TO_DO
 
 
 def _no_reviewer(at: Recording) -> str:
@@ -63,12 +69,12 @@ def _requests(at: Recording) -> Status:
     if waiting:
         own = any(one.about == at.by for one in appointed(at.case, at.uow))
         return Status.TO_DO if own else Status.WAITING
-    return Status.DONE if holding(_REQUEST, at.case, at.uow) else Status.OPTIONAL
+    return Status.DONE if holding(_REQUEST, at.case, at.uow) else Status.IF_NEEDED
 
 
 KINDS = (
     Kind(
-        "review-check",
+        _CHECK,
         "Check progress and quality",
         "The partners must check the review at regular times (regulation 14). Each check sets the "
         "date for the next. Only the manager and the partners can read this.",
@@ -102,6 +108,7 @@ KINDS = (
         then=_checked,
         section="work",
         order=10,
+        status=_checks,
     ),
     Kind(
         _REQUEST,

@@ -19,7 +19,7 @@ from services.intake.review.domain.case_records import (
 from services.intake.review.domain.facts import WITH_THE_PANEL, FactKind
 from services.intake.review.domain.next_step import Status
 from services.intake.review.domain.panel_answers import ANSWERS, LOCAL, Exchange
-from services.intake.review.handlers.case_records import Kind, Recording
+from services.intake.review.handlers.case_records import Kind, Recording, holding
 from services.intake.review.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.review.handlers.notices import send_notice
 from shared.domain.calendar import local_date, start_of_day
@@ -72,12 +72,18 @@ def _tell_who_asked(record: CaseRecord, _: Values, at: Recording) -> None:
         send_notice(record.record_kind, at.case, record.id, at.uow, people=[asked])
 
 
+def _answer(at: Recording) -> Status:
+    if holding(panel_answers.ANSWER, at.case, at.uow):
+        return Status.DONE
+    return Status.LATER if _not_sent(at) else Status.WAITING if _manages(at) else Status.TO_DO
+
+
 def _queries(at: Recording) -> Status:
     kinds = panel_answers.KINDS
     found = Exchange.of(at.uow.find(CaseRecord, case=at.case, record_kind=kinds, holds=True))
     if found.open_queries:
         return Status.URGENT
-    return Status.DONE if found.queries else Status.OPTIONAL
+    return Status.DONE if found.queries else Status.IF_NEEDED
 
 
 ANSWER: Kind = Kind(
@@ -111,6 +117,7 @@ ANSWER: Kind = Kind(
     checked_for=("PANEL",),
     section="panel",
     order=1,
+    status=_answer,
 )
 
 QUERY: Kind = Kind(

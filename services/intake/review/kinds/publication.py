@@ -159,7 +159,7 @@ def _send_reasons(record: CaseRecord, values: Values, at: Recording) -> None:
 def _needed(kind: str, at: Recording, *outcomes: Outcome) -> Status:
     if holding(kind, at.case, at.uow):
         return Status.DONE
-    return Status.TO_DO if planned(at) in outcomes else Status.OPTIONAL
+    return Status.TO_DO if planned(at) in outcomes else Status.IF_NEEDED
 
 
 def _check_publishing(values: Values, _: Recording) -> None:

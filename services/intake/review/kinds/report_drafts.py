@@ -245,6 +245,7 @@ ANSWER = Kind(
     answers=fact_checks.COMMENT,
     tells=Notice("comment-answered", agency=True),
     checked_for=(fact_checks.AUDIENCE,),
+    reader="The agency",
     section="drafts",
     order=40,
     status=_answers_status,

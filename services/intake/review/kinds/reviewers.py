@@ -228,6 +228,6 @@ KINDS = (
         then=_remove,
         section="terms",
         order=30,
-        status=lambda at: Status.DONE if holding(REMOVED, at.case, at.uow) else Status.OPTIONAL,
+        status=lambda at: Status.DONE if holding(REMOVED, at.case, at.uow) else Status.IF_NEEDED,
     ),
 )

@@ -32,7 +32,7 @@ WAYS = (
     ("email", "An email"),
     ("letter", "A letter"),
     ("meeting", "Face to face"),
-    ("advocate", "Through my advocate"),
+    ("advocate", "Through an advocate"),
 )
 
 

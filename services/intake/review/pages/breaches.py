@@ -21,11 +21,12 @@ def add(pages: Blueprint, front: Front) -> None:
     def case_breaches(case: str) -> str:
         with front.units() as uow:
             at = Recording(case, actor(), uow, front.desk)
-            found, asked = breaches(at), OUTCOME.fields_for(at)
+            found, asked, reference = breaches(at), OUTCOME.fields_for(at), at.reference
         waiting = [one.id for one in found if not one.outcome]
         return render_template(
             "review/breaches.html",
             case=case,
+            reference=reference,
             breaches=[(one, ShownClock(one.clock)) for one in found],
             breach=BREACH,
             outcome=OUTCOME,

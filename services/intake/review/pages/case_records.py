@@ -202,11 +202,12 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
         if kind.answers and not barred and not asked[0].options:
             barred = "There is nothing to answer yet."
         names = front.staff.person_names({one.record.recorded_by for one in every}, uow)
-        hidden = held_back(shown, at)
+        hidden, reference = held_back(shown, at), "" if at.request else at.reference
     own = [one for one in every if one.kind.name == kind.name]
     form = form or _opened(kind, asked, own)
     return render_template(
         "review/case_record.html",
+        reference=reference,
         kind=kind,
         asked=asked,
         cards=[] if kind.shown_on and kind.about else cards,
@@ -227,5 +228,7 @@ def _opened(kind: Kind, asked: Sequence[Field], cards: Sequence[Card]) -> Form:
     for card in cards:
         if card.record.holds and (alone or card.record.id == request.args.get("change")):
             return Form(typed={**_as_typed(asked, card.values), "replaces": card.record.id})
-    only = asked[0].options[0][0] if kind.answers and len(asked[0].options) == 1 else ""
-    return Form(typed={TO.name: request.args.get(TO.name, only)} if kind.answers else {})
+    if kind.answers and TO.name in request.args:
+        return Form(typed={TO.name: request.args[TO.name]})
+    only = [one for one in asked[:1] if one.type is FieldType.CHOICE and len(one.options) == 1]
+    return Form(typed={one.name: one.options[0][0] for one in only})

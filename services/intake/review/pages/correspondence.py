@@ -5,6 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, render_template, request
 
 from services.intake.front import Front
+from services.intake.review.domain.cases import Case
 from services.intake.review.domain.dispatch import UNSENT
 from services.intake.review.handlers.dispatch import mailings_of
 from shared.domain.bodies import NOTICE_REASONS
@@ -20,9 +21,11 @@ def add(pages: Blueprint, front: Front) -> None:
     def correspondence(case: str) -> str:
         with front.units() as uow:
             mailings = mailings_of(case, request.host_url, uow, front.desk)
+            reference = uow.get(Case, case).reference
         return render_template(
             "review/correspondence.html",
             case=case,
+            reference=reference,
             mailings=mailings[::-1],
             unsent=UNSENT,
             reasons=NOTICE_REASONS,

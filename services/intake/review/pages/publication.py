@@ -31,10 +31,12 @@ def add(pages: Blueprint, front: Front) -> None:
     @guarded(Action.REVIEW_SEE, target=front.of_case)
     def publishing(case: str) -> str:
         with front.units() as uow:
-            state = state_of(Recording(case, actor(), uow, front.desk))
+            at = Recording(case, actor(), uow, front.desk)
+            state, reference = state_of(at), at.reference
         return render_template(
             "review/publishing.html",
             case=case,
+            reference=reference,
             state=state,
             takes_down=may(Action.REVIEW_WRITE, Target(case=case)),
             back=f"/cases/{case}/review",

@@ -33,6 +33,7 @@ def add(pages: Blueprint, front: Front) -> None:
             return render_template(
                 "review/report_drafts.html",
                 case=case,
+                reference=at.reference,
                 outline=OUTLINE,
                 number=report_drafts.standing_draft(case, at.uow)[0],
                 check=check,

@@ -53,6 +53,7 @@ def _page(front: Front, text: SharedText, case: str, errors: dict[str, str]) -> 
         return render_template(
             "review/shared_text.html",
             case=case,
+            reference=at.reference,
             text=text,
             title=title_of(text.purpose),
             passages=text.text(at),

@@ -156,7 +156,7 @@ def _own_page(front: Front, case: str, form: Form, step: str = "") -> str:
 
 def _overview(front: Front, case: str, form: Form) -> str:
     with _on(front, case) as at:
-        people = taking_part.participants(at)
+        people, reference = taking_part.participants(at), at.reference
         rows = [
             (one, [shown(s, at.uow, "the reviewer") for s in one.contributions]) for one in people
         ]
@@ -169,6 +169,7 @@ def _overview(front: Front, case: str, form: Form) -> str:
     return render_template(
         "review/family_part.html",
         case=case,
+        reference=reference,
         rows=rows,
         who=who,
         held=held,

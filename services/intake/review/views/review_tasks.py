@@ -17,6 +17,7 @@ from services.intake.review.handlers.case_records import (
     within_reach,
 )
 from services.intake.review.handlers.deadlines import all_clocks_of
+from services.intake.review.handlers.national import is_national
 from services.intake.review.kinds import declared, links
 from shared.domain.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWork
@@ -66,6 +67,8 @@ def review_tasks(front: Front, case: str) -> ReviewTasks:
         found = uow.get(Case, case)
         if found.state is CaseState.DESTROYED:
             return ReviewTasks(found, [], [])
+        if is_national(case, uow):  # it has no rapid review for the Panel to answer
+            steps = [one for one in steps if one.section != "panel"]
         at = Recording(case, actor(), uow, front.desk, subject=subject())
         views = all_clocks_of(found, uow, front.desk)
         clocks = [ShownClock(one) for one in views if one.code in _CLOCKS and one.applies]
@@ -94,7 +97,7 @@ def _status(kind: Kind, at: Recording) -> Status:
         return Status.DONE
     if kind.barred and kind.barred(at):
         return Status.LATER
-    return Status.OPTIONAL if kind.many else Status.TO_DO
+    return Status.IF_NEEDED if kind.many else Status.TO_DO
 
 
 def own_reviews(uow: UnitOfWork) -> list[Case]:
