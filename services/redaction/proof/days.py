@@ -22,6 +22,8 @@ MONTH_STARTS = {number: start for start, number in _STARTS.items()}
 _GAP = r"(?:\s*[./,\-'\u2013]\s*|\s+(?:of\s+)?)"
 _END = r"(?:st|nd|rd|th)?"
 _NUMERIC = re.compile(rf"(?<!\d)(?=(\d{{1,4}}){_END}{_GAP}(\d{{1,2}}){_GAP}(\d{{1,4}})(?!\d))")
+_END_OF_ISO = re.compile(r"(?<=(?<![\w./-])(?:19|20)\d\d-)\d\d-\d\d[\s,]")
+"""Month and day of a whole ISO date, which make no second date with the hour or year after them."""
 _DAY_FIRST = re.compile(
     rf"(?<!\d)(\d{{1,2}}){_END}{_GAP}?{_MONTH}{_GAP}?(\d{{4}}|\d{{2}})(?!\d)", re.IGNORECASE
 )
@@ -43,7 +45,7 @@ def days(text: str) -> Iterator[Day]:
         first, middle, last = hit.groups()
         if len(first) == _FULL_YEAR:
             yield from _both_ways(int(first), int(middle), int(last))
-        elif len(last) in {2, _FULL_YEAR}:
+        elif len(last) in {2, _FULL_YEAR} and not _END_OF_ISO.match(text, hit.start()):
             yield from _both_ways(int(last), int(middle), int(first))
     for hit in _DAY_FIRST.finditer(text):
         yield int(hit.group(3)), _number(hit.group(2)), int(hit.group(1))

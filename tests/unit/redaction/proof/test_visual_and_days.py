@@ -57,3 +57,13 @@ def test_days_reads_what_any_format_wrote(day, form):
 def test_days_finds_no_day_with_a_year_where_there_is_none(text):
     """Numbers that are no day give no plausible day."""
     assert not [d for d in days(text) if 1 <= d[1] <= 12 and 1 <= d[2] <= 31 and d[0] > 1900]
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [("2015-04-03 12:00", False), ("2011-04-03,2012-05-09", False), ("2015-04-03-2012", True),
+     ("ref-2015-04-03 2012", True), ("2015 04-03 12", True)],
+)  # fmt: skip
+def test_the_end_of_an_iso_date_begins_no_second_date(text, found):
+    """Unless the figures may be a reference that holds a date."""
+    assert bool({(12, 4, 3), (2012, 4, 3)} & set(days(text))) is found
