@@ -79,6 +79,7 @@ bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (QUICK=1:
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.chronology $(if $(QUICK),--quick)
 
 pictures: dev assets $(AXE) ## Make the pictures of the README and the guides from the real pages
 	@$(BIN)/python -m tests.browser.pictures

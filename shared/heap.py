@@ -7,6 +7,8 @@ import ctypes
 import gc
 import threading
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 _M_ARENA_MAX = -8  # of glibc's malloc.h
 _HEAPS = 2
@@ -28,6 +30,18 @@ def share_heaps() -> None:
 def give_back() -> None:
     """Hand free memory back to the system; each heap holds on to what it had at most."""
     _ask("malloc_trim", 0)
+
+
+@contextmanager
+def collector_paused() -> Iterator[None]:
+    """Holds the collector of cycles back, for work that makes very many values and no cycles."""
+    collects = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if collects:
+            gc.enable()
 
 
 def stand(tidy_seconds: float = _TIDY_SECONDS) -> None:

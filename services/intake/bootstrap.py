@@ -40,13 +40,12 @@ from shared.ports.texts import CodeTexter
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
-from shared.web import chronologies
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 
 NAME = "intake"
 MOUNT = ""
-RECORDS = (*OWN_RECORDS, *PEOPLE_RECORDS, *chronologies.RECORDS)
+RECORDS = (*OWN_RECORDS, *PEOPLE_RECORDS)
 CLOCK_SECONDS = 60.0
 SWEEP_SECONDS = 20.0
 ABANDON_SECONDS = 3600.0

@@ -1,16 +1,18 @@
-"""The API of the integrated chronology. Its files are downloaded at the address of the page."""
+"""The API of the integrated chronology."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
+from flask import Response
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.redaction.chronology.columns import Column
-from services.redaction.chronology.export import COLUMNS, as_row
+from services.redaction.chronology.export import COLUMNS, TYPES, as_row
+from services.redaction.chronology.merged import Event
 from services.redaction.domain.records import Item
 from services.redaction.handlers import chronology_checks as checks
 from services.redaction.handlers import chronology_marks as marks
@@ -21,23 +23,30 @@ from services.redaction.handlers.editions import Workshop
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.ports.releases import Releases
+from shared.web.downloads import download
 from shared.web.guard import guarded, identity, subject
 
 _MOST_ROWS = 1000
 
-ChronologyQuerySchema = Schema.from_dict(
-    {name: fields.String(load_default="") for name in ("as", *FIELDS)}
-    | {
-        "skip": fields.Integer(load_default=0, validate=validate.Range(min=0)),
-        "limit": fields.Integer(load_default=100, validate=validate.Range(1, _MOST_ROWS)),
-    },
-    name="ChronologyQuerySchema",
-)
+_FilterSchema = Schema.from_dict({name: fields.String(load_default="") for name in ("as", *FIELDS)})
 ChronologyRowSchema = Schema.from_dict(
     {name: fields.String() for name in ("key", *COLUMNS, "age", "address", "note")}
     | {"episode": fields.Integer()},
     name="ChronologyRowSchema",
 )
+
+
+class ChronologyQuerySchema(_FilterSchema):  # type: ignore[valid-type, misc]
+    """The filter, and which of its rows."""
+
+    skip = fields.Integer(load_default=0, validate=validate.Range(min=0))
+    limit = fields.Integer(load_default=100, validate=validate.Range(1, _MOST_ROWS))
+
+
+class ChronologyFileSchema(_FilterSchema):  # type: ignore[valid-type, misc]
+    """The filter, and the type of file."""
+
+    type = fields.String(required=True, validate=validate.OneOf(TYPES))
 
 
 class ChronologySchema(Schema):
@@ -94,6 +103,18 @@ def blueprint(workshop: Workshop, releases: Releases) -> Blueprint:
         """The integrated chronology as the caller may read it."""
         return _listed(opened(case, asked["as"]), asked, workshop)
 
+    @api.get("/cases/<case>/chronology/download")
+    @guarded(Action.CHRONOLOGY_READ, _case)
+    @api.arguments(ChronologyFileSchema, location="query")
+    @api.response(200, content_type="application/octet-stream")
+    def chronology_file(asked: dict[str, Any], case: str) -> Response:
+        """The same as a file that the verifier has passed."""
+        found = opened(case, asked["as"])
+        episodes = marks.episodes_of(found.viewer, workshop)
+        events = _filtered(found, asked, episodes)
+        made = views.exported(found, events, asked["type"], episodes, workshop)
+        return download([made], f"chronology.{asked['type']}", len(made))
+
     @api.put("/cases/<case>/chronology/marks")
     @guarded(Action.CHRONOLOGY_MARK, _case)
     @api.arguments(RowMarkSchema)
@@ -128,15 +149,21 @@ def _case(args: Mapping[str, Any]) -> Target:
     return Target(case=args["case"])
 
 
+def _filtered(
+    chronology: views.Chronology, asked: Mapping[str, Any], episodes: Mapping[str, int]
+) -> Sequence[Event]:
+    wanted, errors = filter_of(asked, chronology, episodes)
+    for name, message in errors.items():
+        raise Invalid("filter-invalid", f"{message}.", field=name)
+    return wanted.applied(chronology.events, chronology.dating)
+
+
 def _listed(
     chronology: views.Chronology, asked: Mapping[str, Any], workshop: Workshop
 ) -> dict[str, Any]:
     viewer, dating, child = chronology.viewer, chronology.dating, chronology.child(asked["person"])
     episodes, notes = marks.episodes_of(viewer, workshop), marks.notes_of(viewer, workshop)
-    wanted, errors = filter_of(asked, chronology, episodes)
-    for name, message in errors.items():
-        raise Invalid("filter-invalid", f"{message}.", field=name)
-    events = wanted.applied(chronology.events, dating)
+    events = _filtered(chronology, asked, episodes)
     rows = [
         dict(zip(COLUMNS, as_row(one, dating), strict=True))
         | {

@@ -42,6 +42,7 @@ from services.storage.web.key_desk import KeyDesk
 from services.storage.web.packaging import Packaging
 from services.storage.web.retention_desk import RetentionDesk
 from services.storage.web.seen_desk import SeenDesk
+from shared import chronologies
 from shared.crypto.notes import NoteSigner
 from shared.domain.access_tokens import Verify
 from shared.ports.blobs import Blobs
@@ -51,7 +52,7 @@ from shared.ports.keys import Keys
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.service import Consumer, Service, Tick
-from shared.web import chronologies, projection, titles
+from shared.web import projection, titles
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 

@@ -73,10 +73,10 @@ def test_a_newcomer_loads_examples_redacts_and_signs(browser, tmp_path: Path):
         command.wait_until_up(lockgate.settings, lockgate.process)
         new.page.goto("/trial")
         new.press("Load example cases")
-        new.page.get_by_text(re.compile("All 5 examples|Loading stopped")).wait_for()
-        assert "All 5" in new.page.inner_text("#trial-status")
+        new.page.get_by_text(re.compile("All 6 examples|Loading stopped")).wait_for()
+        assert "All 6" in new.page.inner_text("#trial-status")
         new.look("trial loaded")
-        for key in ("opened", "agencies", "sent", "signatures"):
+        for key in ("opened", "agencies", "sent", "chronology", "signatures"):
             new.page.goto("/trial")
             open_example(new, key)
             assert "not found" not in new.page.title(), key
@@ -87,7 +87,7 @@ def test_a_newcomer_loads_examples_redacts_and_signs(browser, tmp_path: Path):
         new.press("Sign")
         manager = lockgate.players()["manager"]
         cases = [row["case"]["id"] for row in manager.api("GET", "/api/v1/board")]
-        assert len(cases) == 5
+        assert len(cases) == 6
         decisions = [manager.attempt("GET", f"/api/v1/cases/{one}/decision") for one in cases]
         assert sorted(len(one.json()["signatures"]) for one in decisions if one.ok) == [1, 3]
         fill_register(new)

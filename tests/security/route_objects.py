@@ -360,14 +360,21 @@ def redaction(world: World) -> Tested:
         verify=world.keys.verify,
     )
     now = world.clock.now()
-    for name, case in (("own", CASE), ("other", OTHER_CASE)):
+    documents = []
+    for name, case, agency in (("own", CASE, AGENCY), ("other", OTHER_CASE, OTHER_AGENCY)):
+        documents.append(Thing(f"doc-{name}", Target(case=case, agency=agency)))
         _keep(
             units,
-            filled(Review, now, id=f"doc-{name}", case=case),
+            filled(Review, now, id=f"doc-{name}", case=case, agency=agency),
             filled(Item, now, id=f"itm-{name}", document=f"doc-{name}", case=case),
             filled(Region, now, id=f"reg-{name}", document=f"doc-{name}", case=case),
         )
-    things = {**COMMON, "document": _pair("doc"), "item": _pair("itm"), "region": _pair("reg")}
+    things = {
+        **COMMON,
+        "document": thing_set(*documents),
+        "item": _pair("itm"),
+        "region": _pair("reg"),
+    }
     return _tested(world, service, things, {"page": "1"})
 
 

@@ -138,7 +138,10 @@ def wait_until_up(settings: Settings, process: subprocess.Popen[bytes]) -> None:
 def write_received(story: Story, settings: Settings, out: Path) -> None:
     """Lay out what each recipient received, one folder each."""
     out.mkdir(parents=True, exist_ok=True)
-    received = {key: unzipped(bundle) for key, bundle in story.bundles.items()}
+    received = {
+        key: unzipped(bundle) | story.chronologies.get(key, {})
+        for key, bundle in story.bundles.items()
+    }
     for pack in arrivals(settings, story.case) or ([unzipped(story.pack)] if story.pack else []):
         received["panel"] = pack
     received["public"] = {f"review-{n}.pdf": one for n, one in enumerate(story.published, start=1)}

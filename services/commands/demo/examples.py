@@ -1,4 +1,4 @@
-"""Example cases for the trial installation: the story, stopped at five places.
+"""Example cases for the trial installation: the story, stopped at six places.
 
 They are played through the API like the story itself. Each case has an idempotency key and each
 step looks before it acts, so loading that was cut off goes on where it was. A file for each
@@ -17,11 +17,13 @@ from typing import Any
 from services.commands.demo import extra, files
 from services.commands.demo.client import Player, StoryError, ensure, wait_for
 from services.commands.demo.people import PLAYERS
-from services.commands.demo.story import Story
+from services.commands.demo.story import UPLOADS, Story
 from services.commands.demo.trial import Trial
 from shared.domain.errors import LockgateError
 from shared.durable import keep_first
 from shared.observe.log import logger
+
+_CHRONOLOGIES = (files.school_chronology, files.police_chronology, files.hospital_chronology)
 
 
 class _Player(Player):
@@ -81,6 +83,19 @@ class _Part(Story):
         wait_for("the report to be read", proposed)
         return f"/redaction/documents/{self.documents[0]}"
 
+    def merged(self) -> str:
+        self.asked()
+        self.documents = [
+            self._send(agency, name, make())
+            for agency, name, make in UPLOADS
+            if make in _CHRONOLOGIES
+        ]
+        self.decide_redactions()
+        self.confirm_columns()
+        self.audiences = ("REVIEWER",)
+        self.approve()
+        return f"/redaction/cases/{self.case}/chronology"
+
     def decided(self) -> str:
         self.read()
         self.sign_nil_return()
@@ -113,6 +128,7 @@ EXAMPLES = (
     Example("agencies", "A case waiting for agencies", "hospital-officer", _Part.asked),
     Example("signatures", "A decision waiting for signatures", "la-partner", _Part.decided),
     Example("sent", "A rapid review that was sent", "manager", _Part.sent, sends=True),
+    Example("chronology", "Three agencies' chronologies, merged", "reviewer", _Part.merged),
 )
 
 

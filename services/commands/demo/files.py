@@ -173,6 +173,41 @@ def school_chronology() -> bytes:
     return out.getvalue()
 
 
+def police_chronology() -> bytes:
+    """A CSV file from a police system, newest first, with a date that the writer doubts."""
+    rows = (
+        "Event Ref,Start Date,Start Time,Source of Information,Details",
+        "2,18.11.26,21:40,Incident log,Tilly Doyle taken to hospital by ambulance with head injury",
+        "1,18.11.26,,Call record,Margaret Ashworth rang about shouting in the house",
+        "1,? 3 may 2026,,Intelligence note,Officers called at the house and saw both children",
+    )
+    return "\r\n".join(rows).encode()
+
+
+def hospital_chronology() -> bytes:
+    """A Word form: who it is about, then the chronology, of which one date is a slip."""
+    document = Document()
+    document.add_heading("Chronology of significant events", level=1)
+    for rows in (
+        (("Child's name", "Tilly Doyle"), ("Date of birth", "14/03/2021")),
+        (
+            ("Date or Period of Event", "Significant Event", "Source", "Action taken"),
+            ("March 2026", "The health visitor raised concerns about neglect.", "Clinic notes", ""),
+            ("31/06/2026", "Tilly was not brought to a review.", "Clinic notes", "Letter sent"),
+            ("18th Nov 2026 22:25", "Tilly taken to hospital by ambulance, head injury.", "", ""),
+            ("19-23 November 2026", "Tilly stayed on the ward.", "Ward notes", "Scan arranged"),
+        ),
+    ):
+        table = document.add_table(0, len(rows[0]), style="Table Grid")
+        for row in rows:
+            for cell, text in zip(table.add_row().cells, row, strict=True):
+                cell.text = text
+        document.add_paragraph()
+    out = io.BytesIO()
+    document.save(out)
+    return out.getvalue()
+
+
 def school_email() -> bytes:
     """An e-mail thread with a text attachment."""
     mail = EmailMessage()

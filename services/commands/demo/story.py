@@ -12,6 +12,7 @@ import zipfile
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 from services.commands.demo import cast, files
@@ -26,6 +27,8 @@ UPLOADS: tuple[tuple[str, str, Callable[[], bytes]], ...] = (
     ("hospital", "T Doyle letter.docx", files.hospital_letter),
     ("school", "chronology.xlsx", files.school_chronology),
     ("school", "Tilly attendance.eml", files.school_email),
+    ("police", "incidents.csv", files.police_chronology),
+    ("hospital", "Doyle events.docx", files.hospital_chronology),
 )
 WRONG = ("hospital", "note.txt", files.wrong_child)
 AUDIENCES = ("REVIEWER", "PANEL", "FAMILY:Father A", "FAMILY:Father B")
@@ -80,6 +83,7 @@ class Story:
     rehearsed: bool = False
     pack: bytes = b""
     published: list[bytes] = field(default_factory=list)
+    chronologies: dict[str, dict[str, bytes]] = field(default_factory=dict)
 
     def play(self) -> None:
         """The whole story."""
@@ -96,6 +100,8 @@ class Story:
             self.try_own_approval,
             self.approve,
             self.read_bundles,
+            self.confirm_columns,
+            self.read_chronologies,
             self.write_decision,
             self.sign_decision,
             self.wait_for_receipt,
@@ -418,6 +424,40 @@ class Story:
         with zipfile.ZipFile(io.BytesIO(self.bundles[key])) as archive:
             self.told(f"{key} downloaded {len(archive.namelist())} files")
 
+    # --- the chronology -----------------------------------------------------------------------
+    def confirm_columns(self) -> None:
+        """The manager confirms the columns of each chronology as Lockgate understood them."""
+        manager, found = self.players["manager"], 0
+        for document in self.documents:
+            place = f"/redaction/api/v1/documents/{document}/chronology"
+            for file in manager.api("GET", place):
+                taken = [one for one in file["tables"] if one["taken"]]
+                told = {one["mapping"]: [it["role"] for it in one["columns"]] for one in taken}
+                if told:
+                    found += 1
+                    body = {"item": file["item"], "tables": told}
+                    put = partial(manager.call, "PUT", f"{place}/columns", json=body)
+                    wait_for("the columns to be confirmed", put)
+        self.told(f"{found} agencies sent a chronology; the manager confirmed their columns")
+
+    def read_chronologies(self) -> None:
+        """The reviewer and two relatives download the integrated chronology, each their own."""
+        place = self._redaction("chronology/download")
+        for key in READERS:
+            reader = self.players[key]
+
+            def whole(reader: Player = reader) -> Any:
+                found = reader.api("GET", self._redaction("chronology"))
+                return None if found["left_out"] else found["total"]
+
+            rows = wait_for(f"the chronology of {key}", whole)
+            kinds = ("xlsx", "pdf") if key == "reviewer" else ("pdf",)
+            self.chronologies[key] = {
+                f"chronology.{kind}": reader.call("GET", place, params={"type": kind}).content
+                for kind in kinds
+            }
+            self.told(f"{key} downloaded the integrated chronology of {rows} rows")
+
     # --- the decision -------------------------------------------------------------------------
     def write_decision(self) -> None:
         """The manager writes the decision; it opens for signature once it identifies nobody."""
@@ -474,7 +514,8 @@ class Story:
         if self.mailed:
             state = manager.api("GET", f"/deliveries/api/v1/cases/{self.case}/pack")["pack"]
             self.rehearsed = state["rehearsed"]
-            self.pack = manager.call("GET", f"/deliveries/cases/{self.case}/pack/download").content
+            path = f"/deliveries/api/v1/cases/{self.case}/pack/download"
+            self.pack = manager.call("GET", path).content
         left = "was emailed to the mailbox" if self.mailed else "has left, and its receipt is in"
         self.told(f"The pack {left}; {clock['headline']}")
 

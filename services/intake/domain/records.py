@@ -35,6 +35,7 @@ from services.intake.review.domain.signed_texts import DecisionDraft, PanelCopy,
 from services.intake.review.domain.standing import DueChange, Standing
 from services.intake.review.domain.text_checks import TextCheck
 from services.intake.review.domain.timings import Timing
+from shared import chronologies
 from shared.ports.records import Record
 
 RECORDS: tuple[Record, ...] = (
@@ -45,6 +46,7 @@ RECORDS: tuple[Record, ...] = (
         indexed=(("urgent_on", "reference"), ("state", "reckoned_on")),
     ),
     Record(YearCount, "year_count"),
+    *chronologies.RECORDS,
     Record(Threshold, "threshold", indexed=(("case",),)),
     Record(ProclaimedHoliday, "proclaimed_holiday", unique=(("on",),)),
     Record(ClockFact, "clock_fact", indexed=(("case",),)),

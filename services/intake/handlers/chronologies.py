@@ -1,13 +1,14 @@
-"""Tells redaction which services were asked, once a case has a chronology to compare that with."""
+"""Chronologies as the front desk knows them, and what redaction is told once a case has one."""
 
 from __future__ import annotations
 
+from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.people.records import Agency
+from shared import chronologies
 from shared.contracts.envelope import Event
 from shared.domain.public_services import answered_for
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web import chronologies
 
 
 def on_chronology_read(event: Event, uow: UnitOfWork) -> None:
@@ -17,7 +18,7 @@ def on_chronology_read(event: Event, uow: UnitOfWork) -> None:
 
 
 def tell_who_was_asked(case: str, uow: UnitOfWork) -> None:
-    """To be called after a request was made or taken back."""
+    """Say which services were asked; to be called after a request was made or taken back."""
     if not uow.count(chronologies.ChronologyFact, case=case):
         return
     requests = uow.find(AgencyRequest, case=case)
@@ -25,3 +26,10 @@ def tell_who_was_asked(case: str, uow: UnitOfWork) -> None:
     agencies = uow.find(Agency, id=asked) if asked else []
     body = {"services": answered_for((one.kind, one.name) for one in agencies)}
     uow.emit("services.asked", case=case, aggregate=f"{case}.asked", body=body)
+
+
+def waiting_for_confirmation(case: str, uow: UnitOfWork) -> int:
+    """How many documents in force hold a chronology whose columns nobody has confirmed."""
+    found = uow.find(chronologies.ChronologyFact, case=case, confirmed=False)
+    waiting = tuple(one.id for one in found)
+    return uow.count(Document, id=waiting, state=DocumentState.ACCEPTED) if waiting else 0

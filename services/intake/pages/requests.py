@@ -19,6 +19,7 @@ from services.intake.domain.uploads import Upload, UploadState
 from services.intake.front import Front, actor, own_agency
 from services.intake.handlers import agency_forms, listing, requests
 from services.intake.handlers.awaited import is_awaited
+from services.intake.handlers.chronologies import waiting_for_confirmation
 from services.intake.handlers.listing import ShownUpload  # noqa: F401 - a name of 0.1.0
 from services.intake.handlers.request_details import IdentitySheet, details_of, open_identity_sheet
 from services.intake.own_requests import visible_requests
@@ -30,10 +31,10 @@ from services.intake.review.handlers.fact_checks import FactCheck, fact_check
 from services.intake.review.kinds.chasing import CHASE, ESCALATION
 from services.intake.review.kinds.questions import QUESTION, waited_for
 from services.intake.words import number_called, role_called
+from shared.chronologies import chronologies_in
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.chronologies import chronologies_in
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 
@@ -43,6 +44,11 @@ def add(pages: Blueprint, front: Front) -> None:
     pages.add_app_template_filter(role_called)
     pages.add_app_template_filter(number_called)
     pages.add_app_template_global(_reads_returns, "reads_returns")
+
+    @pages.app_template_global()
+    def chronologies_waiting(case: str) -> int:
+        with front.units() as uow:
+            return waiting_for_confirmation(case, uow)
 
     @pages.get("/requests")
     @guarded(Action.REQUEST_SEE, target=own_agency)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -14,10 +14,11 @@ from services.redaction.chronology.when import read_when
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import BY_HAND, Category, Replacement
 from services.redaction.editions.apply import edited_blocks
 from services.redaction.editions.table_edition import shown_cell
+from shared.heap import collector_paused
 
 HIDDEN, BIRTH = "hidden", "birth"
 COVERED = "[Covered]"
@@ -26,7 +27,7 @@ _OPENING = 40  # letters by which a row is known on a page
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """A line for each line of the file; one that is withheld whole has no cells.
+    """A line for each of the file's; inside a withheld passage, after its mark, it has no cells.
 
     ``guarded`` has, by "line column", the cells whose date or time must not be worked out: they
     are ``HIDDEN``, or a ``BIRTH``. ``kept`` has, by line, the words that people decided to leave.
@@ -47,6 +48,7 @@ class Copy:
         return cls(list(map(Line._make, lines)), guarded, kept)
 
 
+@collector_paused()
 def copy_of(
     reading: Reading, lines: Sequence[Line], wanted: pipeline.Wanted, labeller: Labeller
 ) -> Copy:
@@ -55,31 +57,37 @@ def copy_of(
         return Copy([line._replace(cells=()) for line in lines])
     covers = list(_covered(reading, wanted))
     made = with_withheld(reading.text, pipeline.written(reading, wanted, labeller), covers)
-    blocks = row_blocks(reading)
+    changed = Covered((one.start, one.end) for one in made)
     withheld = Covered((one.start, one.end) for one in wanted.withheld)
     by_hand = [(one.start, one.end) for one in wanted.spans if one.detector == BY_HAND]
     hidden = Covered([*by_hand, *((one.start, one.end) for one in (*wanted.withheld, *covers))])
     births = Covered((s.start, s.end) for s in wanted.spans if s.category is Category.DATE_OF_BIRTH)
-    kept, copy = sorted(wanted.kept), Copy([])
-    edited = edited_blocks(replace(reading, blocks=tuple(blocks)), made)
-    shown = []
-    for at, (line, block, cut) in enumerate(zip(lines, blocks, edited, strict=True)):
-        stays = any(p.text.strip() for cell in cut.cells for p in cell if not p.label)
-        gone = not stays and withheld.touches(block.start, block.end)
-        shown.append(
-            line._replace(cells=[] if gone else [shown_cell(c).strip() for c in cut.cells])
-        )
-        for column, (start, end) in enumerate(block.cells):
-            if end > start and hidden.touches(start, end):
-                copy.guarded[f"{at} {column}"] = HIDDEN
-            elif births.touches(start, end) and read_when(line.cells[column]).start:
-                copy.guarded[f"{at} {column}"] = BIRTH
-        own = kept[bisect_left(kept, (block.start, 0)) : bisect_left(kept, (block.end, 0))]
-        if own and not gone:
-            left = " ".join(shown[-1].cells)
-            words = (reading.text[start:end] for start, end in own)
-            copy.kept[str(at)] = [one for one in words if one in left]
-    return replace(copy, lines=shown)
+    rows = row_blocks(reading)
+    places = [
+        (at, column, Block(BlockKind.PARAGRAPH, *cell))
+        for at, row in enumerate(rows)
+        if changed.touches(row.start, row.end)
+        for column, cell in enumerate(row.cells)
+        if cell[1] > cell[0] and changed.touches(*cell)
+    ]
+    edited = edited_blocks(replace(reading, blocks=tuple(one for *_, one in places)), made)
+    cells, guarded = [list(line.cells) for line in lines], {}
+    for (at, column, cell), cut in zip(places, edited, strict=True):
+        if hidden.touches(cell.start, cell.end):
+            guarded[f"{at} {column}"] = HIDDEN
+        elif births.touches(cell.start, cell.end) and read_when(cells[at][column]).start:
+            guarded[f"{at} {column}"] = BIRTH
+        cells[at][column] = shown_cell(cut.cells[0]).strip()
+    starts, kept = [row.start for row in rows], dict[str, list[str]]()
+    for start, end in wanted.kept:
+        at = bisect_right(starts, start) - 1
+        if at >= 0 and start < rows[at].end and reading.text[start:end] in " ".join(cells[at]):
+            kept.setdefault(str(at), []).append(reading.text[start:end])
+    shown = [
+        Line(own if any(own) or not withheld.touches(row.start, row.end) else (), *line[1:])
+        for own, row, line in zip(cells, rows, lines, strict=True)
+    ]
+    return Copy(shown, guarded, kept)
 
 
 def _covered(reading: Reading, wanted: pipeline.Wanted) -> Iterator[Replacement]:

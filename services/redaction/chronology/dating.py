@@ -32,10 +32,17 @@ class Dating:
         for entry in register.entries:
             if entry.dob:
                 self._born.setdefault(entry.dob.isoformat(), []).append(entry.label)
+        self._mistakable = {
+            f"{one[:4]}-{one[8:]}-{one[5:7]}" for one in self._born
+        } - self._born.keys()
         self._written: dict[tuple[str, bool], str] = {}
+        self._days: dict[tuple[str, str, bool], Days | None] = {}
 
     def written(self, iso: str, *, birth: bool = False) -> str:
         """The ISO date itself where the audience may see it, else what their documents say."""
+        if self.style is DateStyle.EXACT and not birth and iso not in self._born:
+            # In figures the verifier would read a date of birth with day and month swapped.
+            return in_words(iso) if iso in self._mistakable else iso
         if (iso, birth) not in self._written:
             owners = self._born.get(iso) or ([""] if birth else [])
             spans = [_span(Category.DATE_OF_BIRTH, one) for one in owners] or [_span(Category.DATE)]
@@ -58,6 +65,11 @@ class Dating:
         """The first and last day that the written date can mean; None if it has no place."""
         if not when.start or self.style is DateStyle.SEASON:
             return None
+        if (when.start, when.end, birth) not in self._days:
+            self._days[when.start, when.end, birth] = self._placed(when, birth=birth)
+        return self._days[when.start, when.end, birth]
+
+    def _placed(self, when: When, *, birth: bool) -> Days | None:
         ends = []
         for iso in (when.start, when.end or when.start):
             secret = (birth or iso in self._born) and self.written(iso, birth=birth) != iso

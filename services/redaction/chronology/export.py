@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from services.redaction.chronology.columns import CALLED, Column
+from services.redaction.chronology.columns import Column
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.merged import Event
 from services.redaction.domain.decisions import places_of
@@ -21,17 +21,18 @@ from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.table_edition import fitting, inert, notice
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.editions.workbook_writer import Sheet, write_workbook
+from shared.heap import collector_paused
 
 TYPES = ("csv", "xlsx", "pdf")
 COLUMNS = (
     "date", "end_date", "time", "uncertain", "agency", "source", "event", "notes", "reference",
 )  # fmt: skip
-_PRINTED = ("When", "Agency and source", "Event", "Reference")
+_PRINTED = ("When", "Agency", "Source", "Event", "Reference")
 _TITLE = "Integrated chronology"
 _LABEL = re.compile(r"\[[^\[\]\n\t]{1,60}\]")
 _ASKED = (
-    Column.DATE, Column.TIME, Column.END_DATE, Column.SOURCE, Column.EVENT, Column.SEEN,
-    Column.NOTES,
+    "Date (day first)", "Time", "End date", "Source of information",
+    "Event (what happened, where, and who was there)", "Child seen?", "Comments or outcome",
 )  # fmt: skip
 _HOW = (
     "Write one row for each event, on the first sheet. Keep the headings.",
@@ -53,6 +54,7 @@ class Export:
     kept: Sequence[KeptMention]
 
 
+@collector_paused()
 def export(
     events: Sequence[Event], dating: Dating, file_type: str, episodes: Mapping[str, int]
 ) -> Export:
@@ -73,9 +75,8 @@ def export(
 
 def template() -> bytes:
     """An empty chronology for an agency to fill in, as a workbook."""
-    headings = ["Child seen?" if one is Column.SEEN else CALLED[one] for one in _ASKED]
     how = Sheet("How to fill it in", [(one,) for one in _HOW])
-    return write_workbook([Sheet("Chronology", [headings], 1), how])
+    return write_workbook([Sheet("Chronology", [_ASKED], 1), how])
 
 
 def when_said(event: Event, dating: Dating) -> str:
@@ -130,10 +131,8 @@ def _notes(event: Event, dating: Dating, episode: int) -> list[str]:
 
 
 def _printed(event: Event, dating: Dating, episode: int) -> Sequence[str]:
-    whose = (event.agency, event.said(Column.SOURCE))
-    what = (event.said(Column.EVENT), *_notes(event, dating, episode))
-    lines = ("\n".join(filter(None, part)) for part in (whose, what))
-    return when_said(event, dating), *lines, event.reference
+    what = "\n".join(filter(None, (event.said(Column.EVENT), *_notes(event, dating, episode))))
+    return when_said(event, dating), event.agency, event.said(Column.SOURCE), what, event.reference
 
 
 def _pdf(rows: Sequence[Sequence[str]]) -> bytes:

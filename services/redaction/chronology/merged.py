@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import lru_cache
 from typing import NamedTuple
 
 from services.redaction.chronology.columns import Column
@@ -15,6 +16,7 @@ from services.redaction.chronology.rows import FLAGS, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place
 from services.redaction.chronology.when import When
 from services.redaction.domain.register import DateStyle
+from shared.heap import collector_paused
 
 _DATES = (Column.DATE, Column.END_DATE)
 _TIMES = (Column.TIME, Column.END_TIME)
@@ -51,16 +53,14 @@ class Event(NamedTuple):
     birth: bool
 
     def said(self, role: Column) -> str:
-        """The words in the columns with this role."""
-        return "\n".join(text for _, text in self._cells(role))
+        """The words in the column with this role."""
+        return self._cell(place(self.source.rows.tables[self.row.table][1], role))
 
-    def _cells(self, *roles: Column) -> Iterator[tuple[int, str]]:
-        lines = self.source.copy.lines
-        for at, role in enumerate(self.source.rows.tables[self.row.table][1]):
-            if role in roles:
-                text = " ".join(filter(None, (cell(lines[it].cells, at) for it in self.row.lines)))
-                if text:
-                    yield at, text
+    def _cell(self, at: int) -> str:
+        lines, own = self.source.copy.lines, self.row.lines
+        if len(own) == 1:
+            return cell(lines[own[0]].cells, at)
+        return " ".join(filter(None, (cell(lines[one].cells, at) for one in own)))
 
     @property
     def agency(self) -> str:
@@ -70,7 +70,7 @@ class Event(NamedTuple):
     @property
     def is_note(self) -> bool:
         """Whether it is an author's note, and no event."""
-        return bool(self.row.flags & Flag.NOTE)
+        return bool(self.row.flags and self.row.flags & Flag.NOTE)
 
     @property
     def text(self) -> str:
@@ -112,6 +112,8 @@ class Event(NamedTuple):
 
     def flags(self) -> list[str]:
         """What a reader should know of it."""
+        if not self.row.flags:
+            return []
         found = [said for flag, (said, _) in FLAGS.items() if self.row.flags & flag]
         return ["Author's note", *found] if self.is_note else found
 
@@ -122,20 +124,23 @@ class Event(NamedTuple):
         detector need have known it for one.
         """
         roles = [Column.SEEN, Column.NOTES, *([Column.AGENCY] if self.source.agency else [])]
-        roles += _TIMES if self.row.flags & Flag.TIME else ()
-        unread = self.row.when.remark or self.row.flags & (Flag.DATE | Flag.END)
-        start = self.row.when.start
-        plain = dating.style is DateStyle.EXACT and dating.written(start) == start
-        roles += _DATES if unread and plain and not self.birth else ()
-        heading, _ = self.source.rows.tables[self.row.table]
+        when, flags = self.row.when, self.row.flags
+        if flags or when.remark:
+            roles += _TIMES if flags & Flag.TIME else ()
+            plain = dating.style is DateStyle.EXACT and not self.birth
+            plain = plain and all(dating.written(one) == one for one in (when.start, when.end))
+            roles += _DATES if plain and (when.remark or flags & (Flag.DATE | Flag.END)) else ()
+        heading, columns = self.source.rows.tables[self.row.table]
         headings = self.source.copy.lines[heading].cells if heading >= 0 else ()
         found = [
             f"{name}: {text}" if (name := _short(cell(headings, at))) else text
-            for at, text in self._cells(*roles)
+            for at, role in enumerate(columns)
+            if role in roles and (text := self._cell(at))
         ]
         return [f"Until {self.when.end_time}", *found] if self.when.end_time else found
 
 
+@lru_cache(maxsize=256)
 def _short(heading: str) -> str:
     """A heading without the instructions that follow it."""
     if len(heading) > _LONGEST_HEADING:
@@ -143,6 +148,7 @@ def _short(heading: str) -> str:
     return " ".join(heading.split()).rstrip(":")
 
 
+@collector_paused()
 def merged(sources: Iterable[Source]) -> list[Event]:
     """Every row once, by date, time and sequence; those without a date last, as they stood."""
     events = [event for source in sources for event in _events(source)]

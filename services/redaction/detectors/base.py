@@ -12,7 +12,6 @@ that made it. A step that only moves or cuts a span keeps the name.
 
 from __future__ import annotations
 
-import gc
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -43,6 +42,7 @@ from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.overlap import adopt, moved, resolve
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Span, stamped
+from shared.heap import collector_paused
 
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _TIDIED = _DATES | {Category.PHONE}
@@ -133,18 +133,12 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
 
 @contextmanager
 def _one_text() -> Iterator[None]:
-    """Holds the collector of cycles back while a text is read, and lets go of the text after it.
-
-    Detection makes very many small values and no cycles.
-    """
-    collects = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        finished()
-        if collects:
-            gc.enable()
+    """Holds the collector of cycles back while a text is read, and lets go of the text after it."""
+    with collector_paused():
+        try:
+            yield
+        finally:
+            finished()
 
 
 def _follows(detector: Detector) -> TypeGuard[Follower]:

@@ -36,6 +36,7 @@ from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role, Subject
 from shared.domain.purposes import REDACTED_COPY, WITH_NAMES
+from shared.heap import collector_paused
 from shared.ports.releases import Released, Releases
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext
@@ -128,6 +129,7 @@ def viewer_of(
     raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
 
 
+@collector_paused()
 def opened(viewer: Viewer, workshop: Workshop) -> Chronology:
     """Every row that they may read; the opening of each file is on the log first."""
     vault = workshop.vault
@@ -272,6 +274,6 @@ def exported(
         raise Conflict(
             "verifier-found",
             "The last check found something in this file that could identify somebody, so it was "
-            "not made. Tell the partnership's business manager.",
+            "not made. Try another type of file, or tell the partnership's business manager.",
         )
     return content

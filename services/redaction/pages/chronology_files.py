@@ -29,6 +29,7 @@ def may_confirm(case: str) -> bool:
 
 def add(pages: Blueprint, workshop: Workshop) -> None:
     """The routes."""
+    pages.add_app_template_global(may_confirm, "confirms_columns")
 
     def target(args: Mapping[str, Any]) -> Target:
         with workshop.units() as uow:
@@ -98,12 +99,12 @@ def add(pages: Blueprint, workshop: Workshop) -> None:
 
 
 def _as_found(file: checks.Understood) -> dict[str, str]:
-    """The fields: ``table-2`` says whether it is taken, ``table-2-5`` what a column holds."""
+    """The fields: ``table-2`` says whether it is taken, ``column-2-5`` what a column holds."""
     fields = {}
     for number, table in enumerate(file.tables, start=1):
         fields[f"table-{number}"] = "yes" if table.taken else "no"
         for at, column in enumerate(table.columns, start=1):
-            fields[f"table-{number}-{at}"] = str(column.role)
+            fields[f"column-{number}-{at}"] = str(column.role)
     return fields
 
 
@@ -114,7 +115,7 @@ def _told(
     errors = {}
     for number, table in enumerate(file.tables, start=1):
         name = f"table-{number}"
-        given = [typed[f"{name}-{at + 1}"] for at in range(len(table.columns))]
+        given = [typed[f"column-{number}-{at + 1}"] for at in range(len(table.columns))]
         if typed[name] == "no":
             told.setdefault(table.mapping, [])
         elif typed[name] != "yes" or not set(given) <= set(Column):

@@ -12,6 +12,7 @@ from services.redaction.bootstrap import RECORDS, build
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.policy import Role
+from shared.ports.releases import Released
 from shared.web.settings import WebSettings
 from tests.platform_kit import FakeClock, fake_sign, fake_verify
 from tests.unit.redaction.service.room import APPROVER, OFFICER, SIGN_PDF, FakeProof, Room
@@ -32,6 +33,7 @@ class Site(Room):
 
     really_prove: bool = False
     sandbox: ProcessSandbox = field(default_factory=ProcessSandbox)
+    released: dict[str, Released] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -45,6 +47,7 @@ class Site(Room):
             sign_pdf=SIGN_PDF,
             web=WebSettings(secret_key=b"k" * 32, mount="/redaction", rate_limit=""),
             verify=fake_verify,
+            releases=lambda _case, person, _audience: self.released.get(person),
             **more,
         )
         self.consumers = dict(self.service.consumers)

@@ -1,0 +1,366 @@
+"""The integrated chronology in the service, with the real readers, detectors and verifier."""
+
+from __future__ import annotations
+
+import csv
+import html
+import io
+import re
+
+import pytest
+from openpyxl import load_workbook
+
+from services.redaction.chronology.export import template
+from services.redaction.domain.records import Edition, EditionState, Region
+from services.redaction.handlers import proposals, reviews, withholding
+from shared.ports.releases import Released
+from shared.ports.source import BytesSource
+from shared.ports.vault import Actor
+from shared.reader.released import released_page
+from tests.unit.notification.mailbox_kit import pages
+from tests.unit.redaction.chronology.shapes import REGISTER, as_csv, as_docx, as_pdf
+from tests.unit.redaction.service.room import CASE, OFFICER
+from tests.unit.redaction.service.site import MANAGER, make_site
+
+pytestmark = pytest.mark.slow
+
+REVIEWER, MOTHER, FAMILY = "per-reviewer", "per-mother", "FAMILY:Mother"
+HERE, API = f"/cases/{CASE}/chronology", f"/api/v1/cases/{CASE}/chronology"
+HEADINGS = ["Date", "Source", "Event"]
+SECRET = "A neighbour reported shouting in the night"
+HEALTH = [
+    ["22.05/16", "Clinic notes", "Amelia Okafor was weighed at the clinic"],
+    ["01/02/2016", "Clinic notes", "Home visit, and the ambulance was called"],
+    ["23/05/2016", "Call log", SECRET],
+    ["same day", "Call log", "The call was passed on"],
+]
+POLICE = [
+    ["10 May 2016", "Log", "Officers spoke with Becky Okafor"],
+    ["1 Feb 2016", "Log", "Ambulance called after a home visit"],
+]
+
+
+class Case:
+    """A case whose manager reads with names, with a reviewer and a mother."""
+
+    def __init__(self, site):
+        self.site = site
+        site.open_case(REGISTER)
+        site.hear("reading.chosen", names=True, number=1)
+        for person, role, audience in (
+            (REVIEWER, "reviewer", "REVIEWER"),
+            (MOTHER, "family", FAMILY),
+        ):
+            site.hear("person.access-changed", person=person, revision=1, active=True)
+            site.hear(
+                "membership.granted", membership=f"mem-{person}", person=person, role=role,
+                agency="", audience=audience,
+            )  # fmt: skip
+
+    def send(self, document, rows, agency="health", saved=as_docx, replaces="", headings=HEADINGS):
+        """An agency's chronology arrives and is read."""
+        event = self.site.accepted(document, saved([[headings, *rows]]), replaces=replaces)
+        event.body["agency"] = agency
+        reference = f"{agency[0].upper()}-01"
+        self.site.hear(
+            "document.named", document=document, reference=reference, purpose=agency, audience=""
+        )
+        self.site.again(event)
+        self.site.work()
+
+    def confirm(self, document, status=303, **changed):
+        """The manager sends the form as it is filled in, but for some fields."""
+        place, manager = f"/documents/{document}/chronology/columns", self.site.browser(MANAGER)
+        chosen = r'<select[^>]* name="([^"]+)">.*?value="([^"]+)" selected'
+        fields = {"table-1": "yes", **dict(re.findall(chosen, manager.get(place)))}
+        said = manager.post(place, place, status, **fields | changed)
+        self.site.work()
+        return said
+
+    def share(self, *documents, downloads=True):
+        """They are approved for the reviewer and the mother, and storage says they are released."""
+        for document in documents:
+            self.site.through(document, "REVIEWER", FAMILY)
+        for person, audience in ((REVIEWER, "REVIEWER"), (MOTHER, FAMILY)):
+            with self.site.units() as uow:
+                proved = uow.find(Edition, audience=audience, state=EditionState.PROVED)
+            items = {one.id: (f"item-{one.document}", one.document) for one in proved}
+            self.site.released[person] = Released("rel-1", downloads, items)
+
+    def ask(self, person, method="GET", path=API, **given):
+        """The API's answer."""
+        bearer = {"Authorization": f"Bearer {self.site.token(person)}"}
+        return self.site.app.test_client().open(path, method=method, headers=bearer, **given)
+
+    def rows(self, person, /, **asked):
+        """What a person has of the chronology."""
+        answer = self.ask(person, query_string=asked)
+        assert answer.status_code == 200, answer.text
+        return answer.json["rows"]
+
+    def withhold(self, document, words):
+        """The officer withholds some words from all relatives."""
+        [item] = self.site.items(document)
+        start = reviews.open_reading(item, self.site.vault, Actor("t", "t")).text.index(words)
+        self.site.do(
+            withholding.withhold, f"pas-{start}", document, item=item.id, start=start,
+            end=start + len(words), audiences=["FAMILY"], reason="informant", person=OFFICER,
+            clock=self.site.clock,
+        )  # fmt: skip
+
+
+@pytest.fixture
+def case(make_database, clock):
+    """Nothing has been sent yet."""
+    return Case(make_site(make_database, clock, really_prove=True))
+
+
+@pytest.fixture
+def merged(case):
+    """Two agencies' chronologies, confirmed."""
+    case.send("doc-h", HEALTH)
+    case.send("doc-p", POLICE, "police", as_csv)
+    case.confirm("doc-h")
+    case.confirm("doc-p")
+    return case
+
+
+def column(rows, name):
+    """One field of each row."""
+    return [row[name] for row in rows]
+
+
+def test_rows_join_once_a_person_has_confirmed_the_columns(case):
+    """A wrong mapping is refused and kept as typed; a corrected one changes the rows."""
+    case.send("doc-h", HEALTH)
+    assert case.ask(MANAGER).json == {
+        "total": 0,
+        "rows": [],
+        "left_out": [["H-01", "not-confirmed"]],
+    }
+    assert case.site.sent("chronology.read") == [
+        {"document": "doc-h", "rows": 4, "flagged": 0, "confirmed": False}
+    ]
+    said = case.confirm("doc-h", 422, **{"column-1-2": "event"})
+    assert "for one column only" in said
+    assert said.count('value="event" selected') == 2
+    case.confirm("doc-h", **{"column-1-2": "event", "column-1-3": "notes"})
+    assert column(case.rows(MANAGER), "event") == ["Clinic notes"] * 2 + ["Call log"] * 2
+    case.confirm("doc-h", **{"table-1": "no"})
+    assert case.ask(MANAGER).json == {"total": 0, "rows": [], "left_out": []}
+
+
+def test_the_manager_reads_it_with_names_and_filters_it(merged):
+    """By agency, person, period, words and citation; with the child's age."""
+    rows = merged.rows(MANAGER)
+    assert column(rows, "date") == [
+        f"2016-{day}" for day in ("02-01", "02-01", "05-10", "05-22", "05-23", "05-23")
+    ]
+    assert (rows[3]["age"], rows[3]["reference"]) == ("4 years 1 month", "H-01, row 1")
+    for asked, expected in (
+        ({"agency": "Police"}, [1, 2]),
+        ({"person": "Mother"}, [2]),
+        ({"from": "May 2016", "to": "22/5/16"}, [2, 3]),
+        ({"words": "AMBULANCE home"}, [0, 1]),
+        ({"words": "h-01, row 1"}, [3]),
+    ):
+        assert merged.rows(MANAGER, **asked) == [rows[at] for at in expected], asked
+    manager = merged.site.browser(MANAGER)
+    assert "Enter a date like" in manager.get(f"{HERE}?from=soon", 422)
+    page = manager.post(HERE, HERE, words="Amelia")
+    assert "1 of 6 rows" in page
+    assert "Amelia" not in "".join(re.findall(r'href="[^"]*"', page))
+    assert "weighed" in manager.get(rows[3]["address"].removeprefix("/redaction"))
+    manager.get(f"{HERE}/download?type=csv", 403)
+
+
+def test_a_restricted_case_shows_its_manager_no_word_with_names(merged):
+    """Neither in the rows, nor where the columns are confirmed."""
+    merged.site.hear("reading.chosen", names=False, number=2)
+    manager = merged.site.browser(MANAGER)
+    assert merged.rows(MANAGER, **{"as": "names"}) == []
+    for page in ("/documents/doc-h/chronology", "/documents/doc-h/chronology/columns"):
+        assert not re.search("Amelia|Clinic|2016", manager.get(page))
+    assert "Amelia" in merged.site.browser(OFFICER).get("/documents/doc-h/chronology/columns")
+    merged.site.through("doc-h", "PARTNER")
+    rows = merged.rows(MANAGER)
+    assert (rows[1]["date"], rows[1]["age"]) == ("[Day 0 - 19]", "1 to 4")
+    assert merged.rows(MANAGER, **{"from": "Day 0 - 19", "to": "-19"}) == [rows[1]]
+    assert merged.ask(MANAGER, query_string={"from": "22/5/2016"}).status_code == 422
+    assert "[Child A] was weighed" in manager.get(f"{HERE}/download?type=csv")
+    assert "2016" not in manager.get(f"{HERE}/timeline")
+
+
+def test_duplicates_gaps_and_services_never_asked(merged):
+    """The two accounts of one visit stand side by side; nobody saw the child until May."""
+    manager = merged.site.browser(MANAGER)
+    page = manager.get(f"{HERE}/duplicates")
+    assert "1 likely duplicate" in page
+    assert page.index("Home visit") < page.index("Ambulance called")
+    merged.site.hear("services.asked", services=["police", "gp"])
+    page = manager.get(f"{HERE}/gaps")
+    assert "2 February 2016 to 9 May 2016" in page
+    assert re.search(r"Ambulance service</th><td[^>]*>2 rows", page)
+    assert "no such period" in manager.get(f"{HERE}/gaps?days=182")
+    page = manager.get(f"{HERE}/timeline")
+    assert page.count("chronology-timeline__lane") == 2
+    assert "1 February 2016 to 7 February 2016" in page
+
+
+def test_each_recipient_has_their_own_labels_dates_and_passages(merged):
+    """Nothing that is withheld from a relative is in her rows, her filters or her downloads."""
+    merged.withhold("doc-h", f"23/05/2016\tCall log\t{SECRET}")
+    assert merged.rows(REVIEWER) == []
+    merged.share("doc-h", "doc-p")
+    theirs = merged.rows(REVIEWER)
+    assert theirs[3]["event"] == "[Child A] was weighed at the clinic"
+    assert (theirs[3]["date"], theirs[3]["age"]) == ("2016-05-22", "About 4 years 1 month")
+    assert SECRET in column(theirs, "event")
+    hers = merged.rows(MOTHER)
+    assert column(hers, "date") == [
+        *["[date: February 2016]"] * 2,
+        *["[date: May 2016]"] * 2,
+        *["[Withheld]"] * 2,
+    ]
+    assert hers[2]["event"] == "Officers spoke with Becky Okafor"
+    assert (hers[5]["event"], set(column(hers, "age"))) == ("The call was passed on", {""})
+    assert merged.rows(MOTHER, **{"from": "31/5/2016"}) == hers[2:4]
+    assert merged.rows(MOTHER, words="neighbour") == []
+    mother = merged.site.browser(MOTHER)
+    printed = " ".join(pages(mother.client.get(f"{HERE}/download?type=pdf").data))
+    listed = merged.ask(MOTHER, path=f"{API}/download?type=csv").text
+    assert len(list(csv.reader(io.StringIO(listed)))) == 1 + len(hers)
+    for text in (printed, listed, mother.get(HERE), mother.get(f"{HERE}/timeline")):
+        assert not re.search(r"neighbour|Amelia|\b2[23] May|05-2[23]|22\.05", text)
+    mother.get(f"{HERE}/gaps", 404)
+
+
+def test_a_recipient_has_only_what_storage_says_is_released_now(merged):
+    """An edition that is not in the release, a recall, and the rule for downloads."""
+    merged.share("doc-p", downloads=False)
+    merged.site.through("doc-h")
+    assert set(column(merged.rows(REVIEWER), "agency")) == {"Police"}
+    merged.site.browser(REVIEWER).get(f"{HERE}/download?type=csv", 403)
+    merged.site.withdraw("doc-p")
+    assert merged.rows(REVIEWER) == []
+    merged.share()
+    assert len(merged.rows(REVIEWER)) == len(HEALTH)
+    del merged.site.released[REVIEWER]
+    assert merged.ask(REVIEWER).json == {"total": 0, "rows": [], "left_out": []}
+
+
+def test_a_new_version_replaces_the_rows_and_keeps_marks_and_notes(merged):
+    """Its columns need no second confirmation; a note is its writer's alone."""
+    merged.share("doc-p")
+    call, visit = column(merged.rows(REVIEWER), "key")
+    for key, note in ((visit, "Ask about this"), (call, "Soon gone")):
+        body = {"key": key, "episode": 1, "note": note}
+        assert merged.ask(REVIEWER, "PUT", f"{API}/marks", json=body).status_code == 204
+    assert merged.ask(MOTHER, "PUT", f"{API}/marks", json=body).status_code == 404
+    corrected = [["11 May 2016", *POLICE[0][1:]], ["2 March 2016", "Log", "A new entry was made"]]
+    merged.send("doc-p2", corrected, "police", as_csv, replaces="doc-p")
+    merged.share("doc-p2")
+    found = [(row["date"], row["episode"], row["note"]) for row in merged.rows(REVIEWER)]
+    assert found == [("2016-03-02", 0, ""), ("2016-05-11", 1, "Ask about this")]
+    [marked] = merged.rows(MANAGER, episode="1")
+    assert (marked["key"], marked["note"]) == (visit, "")
+    assert set(column(merged.rows(MOTHER), "episode")) == {0}
+    page = html.unescape(merged.site.browser(REVIEWER).get(f"{HERE}/episodes"))
+    assert "key practice episode 1 (doc-p2, row 1)" in page
+    assert "Soon gone" in page
+
+
+def test_a_row_opens_its_page_of_the_recipients_edition(case):
+    """The edition is typeset anew, so its pages are not the source's."""
+    rows = [[f"{at % 28 + 1}/1/2015", "Diary", f"Visit number {at} was made"] for at in range(90)]
+    case.send("doc-h", rows)
+    case.confirm("doc-h")
+    case.share("doc-h")
+    [edition] = [one for one in case.site.editions("doc-h") if one.audience == "REVIEWER"]
+    source, seen = BytesSource(case.site.opened(edition)), {}
+    for row in case.rows(REVIEWER):
+        page = int(row["address"].removeprefix("/library/bundles/rel-1/read/item-doc-h?page="))
+        if page not in seen:
+            seen[page] = released_page(case.site.sandbox, source, "pdf", page).text
+        assert row["event"] in seen[page]
+    assert len(seen) > 2
+
+
+def test_words_under_a_drawn_box_are_in_no_row(case):
+    """A box hides them in the edition without any decision about text."""
+    case.send("doc-h", HEALTH, saved=as_pdf)
+    case.confirm("doc-h")
+    [item] = case.site.items("doc-h")
+    reading = reviews.open_reading(item, case.site.vault, Actor("t", "t"))
+    for wanted in ("shouting", "01/02/2016"):
+        [word] = [w for w in reading.pages[0].words if reading.text[w.start : w.end] == wanted]
+        box = Region(
+            proposals.new_region_id(), item.id, "doc-h", CASE, 1, word.x0, word.y0 + 2, word.x1,
+            word.y1 - 2, "", OFFICER, case.site.clock.now(),
+        )  # fmt: skip
+        case.site.do(proposals.draw_region, box)
+    case.share("doc-h")
+    rows = case.rows(REVIEWER)
+    assert column(rows, "date") == ["2016-05-22", "2016-05-23", "2016-05-23", "[Withheld]"]
+    assert " ".join(rows[1]["event"].split()) == "A neighbour reported [Covered] in the night"
+
+
+def test_a_word_that_people_decided_to_leave_does_not_stop_a_download(case):
+    """It has other neighbours in the export than in its document."""
+    case.send("doc-h", [["1/2/2016", "Amelia", "The ship of that name was visited"]])
+    case.confirm("doc-h")
+    [name] = [one for one in case.site.proposals("doc-h") if one.entry]
+    body = {"proposals": [name.id], "state": "rejected"}
+    answer = case.ask(OFFICER, "POST", "/api/v1/documents/doc-h/decisions", json=body)
+    assert answer.status_code < 300, answer.text
+    case.share("doc-h")
+    reviewer = case.site.browser(REVIEWER)
+    assert ",Amelia," in reviewer.get(f"{HERE}/download?type=csv")
+    assert "Amelia" in " ".join(pages(reviewer.client.get(f"{HERE}/download?type=pdf").data))
+
+
+def test_a_download_that_holds_a_register_value_is_not_given_out(merged):
+    """Here the register has learnt a name, and the editions are not yet withdrawn."""
+    merged.share("doc-h")
+    added = {"label": "Place 1", "kind": "place", "names": ["Clinic notes"]}
+    merged.site.register({**REGISTER, "entries": [*REGISTER["entries"], added]})
+    page = merged.site.browser(REVIEWER).get(f"{HERE}/download?type=csv", 422)
+    assert "so it was not made" in page
+
+
+def test_a_table_that_was_not_recognised_can_be_chosen_after_approval(case):
+    """Its rows then follow the editions that are there."""
+    rows = [["1/2/2016", "Seen"], ["2/2/2016", "Away"]]
+    case.send("doc-h", rows, headings=["A", "B"])
+    case.share("doc-h")
+    assert case.site.sent("chronology.read") == []
+    assert "doc-h/chronology/columns" in case.site.browser(MANAGER).get(f"{HERE}/files")
+    case.confirm("doc-h")
+    assert column(case.rows(REVIEWER), "event") == ["Seen", "Away"]
+
+
+def test_the_empty_chronology_is_understood_once_it_is_filled_in(case):
+    """Each of its columns has its role, and the sheet of instructions is none."""
+    book, out = load_workbook(io.BytesIO(template())), io.BytesIO()
+    book.active.append(["1/2/2016", "9:30", "", "Diary", "Seen at home", "Yes", "Well"])
+    book.save(out)
+    case.send("doc-h", [], saved=lambda _: out.getvalue())
+    [file] = case.ask(MANAGER, path="/api/v1/documents/doc-h/chronology").json
+    [table] = file["tables"]
+    roles = ["date", "time", "end-date", "source", "event", "seen", "notes"]
+    assert (column(table["columns"], "role"), file["rows"], file["flagged"]) == (roles, 1, 0)
+
+
+@pytest.mark.parametrize("kind", ["csv", "xlsx", "pdf"])
+def test_dates_that_only_resemble_a_date_of_birth_do_not_stop_a_download(case, kind):
+    """The child was born on 3 April 2012: not at noon on a birthday, nor on 4 March."""
+    rows = [
+        ["1 April 2015 to 3 April 2015", "12:00", "Diary", "A stay on the ward"],
+        ["3 April 2011 to 9 May 2012", "", "Diary", "A tenancy was held"],
+        ["4 March 2012", "", "Diary", "A scan was made"],
+    ]
+    case.send("doc-h", rows, headings=["Date", "Time", "Source", "Event"])
+    case.confirm("doc-h")
+    case.share("doc-h")
+    assert column(case.rows(REVIEWER), "date") == ["2011-04-03", "4 March 2012", "2015-04-01"]
+    assert case.ask(REVIEWER, path=f"{API}/download?type={kind}").status_code == 200
