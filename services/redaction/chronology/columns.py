@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from enum import StrEnum
 from functools import lru_cache
 
@@ -38,12 +38,23 @@ CALLED = {
     Column.NOTES: "Other notes",
 }
 
+NOTE_SIGNS = ("#", "^", "\u00ac", "~")
+"""What the source of an author's note begins with."""
+
 _C = Column
-_BIRTH = r"d\.? ?o\.? ?b\b|date of (?:birth|death)|birth ?date|born\b"
+_BIRTH = r"d\.? ?o\.? ?b\b|date\S* of (?:birth|death)|birth ?da(?:te|y)|born\b"
+_EVENT = re.compile(
+    r"(?:(?:significant|key|brief|relevant) )?(?:events?|incidents?|details?|descriptions?|"
+    r"summary|narrative|digwyddiad)\b(?! (?:type|category))|what (?:happened|took)"
+)
+_TELLS = (
+    r"(?:(?:nature|record) of |agency |direct )?(?:contacts? (?:with|made)|communications?\b|"
+    r"involvement|intervention|episode|occurrence|circumstances|(?:entry|information)$)"
+)
 _HEADINGS = tuple(
     (column, re.compile(pattern))
     for column, pattern in (
-        (_C.NOTES, rf"(?:child.?s )?(?:{_BIRTH})|(?:child.?s )?age\b|day of (?:the )?week"),
+        (_C.NOTES, rf"(?:\S+ ){{0,2}}(?:{_BIRTH})|(?:child.?s )?age\b|day of (?:the )?week"),
         (_C.END_TIME, r"(?:end|finish)\w* time|time (?:end|to\b|finish)"),
         (_C.END_DATE, r"(?:end|finish|to) date|date (?:end|to\b|finish)|(?:to|until|end)$"),
         (_C.NOTES, r"date (?:record|enter|added|creat|complet|review|sign|clos|due)"),
@@ -60,34 +71,34 @@ _HEADINGS = tuple(
             _C.SEQUENCE,
             (
                 r"(?:event|entry|item|row|line) (?:ref|no|number|id)|seq|serial|order$"
-                r"|(?:no\.?|number|ref\.?|item|id|#)$"
+                r"|(?:s\W?no\.?|no\.?|number|ref\.?(?: no\.?)?|item|id|#)$"
             ),
         ),
         (_C.SOURCE, r"(?:\w+ ?(?:/|and|&)? ?)?source|witness|(?:document )?reference|ffynhonnell"),
         (_C.AGENCY, r"(?:name of )?(?:agency|organisation|asiantaeth)(?: name)?$|service$"),
         (_C.SEEN, r"(?:was (?:the )?)?child(?:\(?ren\)?)? seen(?: alone)?\W*(?:y\w*\W+n\w*\W*)?$"),
-        (
-            _C.EVENT,
-            (
-                r"(?:(?:significant|key|brief|relevant) )?(?:events?|incidents?|details?|descriptions?|"
-                r"summary|narrative|digwyddiad)\b(?! (?:type|category))|what (?:happened|took)"
-            ),
-        ),
+        (_C.EVENT, f"{_EVENT.pattern}|{_TELLS}"),
         (
             _C.NOTES,
             (
                 r"comment|notes?\b|action|outcome|impact|response|analysis|review|name\b|person|"
-                r"relationship|address|role\b|contact|communication|professional|author|rag\b|type\b"
+                r"relationship|address|role\b|contact|professional|author|rag\b|type\b|"
+                r"risk|rating|location|place\b|venue|child$|subject|family member|initials|sign"
             ),
         ),
     )
 )
 _OTHER_TABLE = re.compile(
-    r"version\b|sign(?:ed|ature)|(?:date )?due\b|deadline|target date|owner|by whom|lead\b|"
-    r"relationship|recommendation|amount|abbreviation|meaning"
+    r"sign(?:ed|ature)|(?:date )?due\b|deadline|(?:target|completion) date|owner|by wh(?:om|en)|"
+    r"lead\b|relationship|recommendation|abbreviation|meaning|timescale|responsib|approv|"
+    r"(?:tele)?phone|e-?mail|[ap]m$|attendance|mark$"
+)
+_NO_CHRONOLOGY = re.compile(
+    r"version\b|revision|(?:\w+ of )?(?:changes?|amendments?)(?: made)?$|amount|debit|credit|"
+    r"(?:unit |total )?(?:balance|cost|price)\b|(?:paid|money) (?:in|out)|invoice|mileage"
 )
 _LABEL = re.compile(rf"(?:child.?s )?(?:{_BIRTH})|date (?:of|complet|sign|sent)|.*:$")
-_SAMPLE = 200
+_SAMPLE, _LONGEST = 200, 300
 _PROSE = 3  # words to a cell
 
 
@@ -100,14 +111,17 @@ def by_heading(heading: str) -> Column | None:
 
 def is_of_another_table(heading: str) -> bool:
     """Whether a heading is one of versions, signatures, actions, relatives or abbreviations."""
-    return bool(_OTHER_TABLE.match(_plain(heading)))
+    return bool(_OTHER_TABLE.match(_plain(heading))) or rules_out(heading)
+
+
+def rules_out(heading: str) -> bool:
+    """Whether it is one of versions or of money, which have dates and descriptions too."""
+    return bool(_NO_CHRONOLOGY.match(_plain(heading)))
 
 
 def is_label(cell: str) -> bool:
     """Whether a cell asks for the value beside it, as on a form."""
-    return bool(_LABEL.fullmatch(plain := _plain(cell)) or _LABEL.match(plain)) and (
-        len(plain.split()) <= 2 * _PROSE
-    )
+    return bool(_LABEL.match(plain := _plain(cell))) and len(plain.split()) <= 2 * _PROSE
 
 
 def is_date(cell: str) -> bool:
@@ -118,43 +132,96 @@ def is_date(cell: str) -> bool:
 
 def recognised(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[Column, ...]:
     """One role for each column; each role but the notes is given once."""
-    sample = rows[:: len(rows) // _SAMPLE + 1]
-    width = max(map(len, (headings, *rows)))
-    cells = [[row[at] for row in sample if at < len(row) and row[at]] for at in range(width)]
-    told = [by_heading(one) for one in headings] + [None] * (width - len(headings))
-    roles: dict[Column, int] = {}
+    table = _Columns(headings, rows)
+    table.give_dates()
+    for role in (_C.TIME, _C.END_DATE, _C.END_TIME, _C.SEQUENCE, _C.SOURCE, _C.SEEN):
+        table.give(role, table.headed(role))
+    table.give_numbers()
+    table.give_words(headings)
+    return tuple(table.roles.get(at, _C.NOTES) for at in range(len(table.cells)))
 
-    def give(role: Column, candidates: Sequence[int]) -> None:
-        free = [at for at in candidates if at not in roles.values()]
-        if free and role not in roles:
-            roles[role] = free[0]
 
-    def headed(role: Column | None) -> list[int]:
-        return [at for at in range(width) if told[at] is role]
+class _Columns:
+    """The filled cells of a sample of rows, column by column, and the roles given so far."""
 
-    dates = [sum(map(is_date, column)) for column in cells]
-    dated = [at for at in headed(None) if dates[at] * 2 >= len(cells[at]) and dates[at]]
-    give(_C.DATE, sorted(headed(_C.DATE), key=lambda at: dates[at] * 2 < max(dates)))
-    if _C.DATE in roles and not dates[roles[_C.DATE]] and dated:  # "Day" beside its date
-        del roles[_C.DATE]
-    give(_C.DATE, sorted(dated, key=lambda at: dates[at] * 2 < max(dates)))
-    length = [sum(map(len, column)) for column in cells]
-    give(_C.EVENT, sorted(headed(_C.EVENT), key=lambda at: -length[at]))
-    for role in (_C.TIME, _C.END_DATE, _C.END_TIME, _C.SEQUENCE, _C.SOURCE, _C.AGENCY, _C.SEEN):
-        give(role, headed(role))
-    timed = [at for at in headed(None) if cells[at] and all(map(_is_time, cells[at]))]
-    give(_C.TIME, timed)
-    give(_C.END_DATE, [at for at in dated if at > roles.get(_C.DATE, width)])
-    give(_C.END_TIME, timed)
-    give(_C.SEQUENCE, [at for at in headed(None) if cells[at] and all(map(_is_serial, cells[at]))])
-    worded = [at for at in range(width) if length[at] and not dates[at] * 2 > len(cells[at])]
-    give(_C.EVENT, sorted(worded, key=lambda at: -length[at]))
-    if _C.AGENCY in roles and _C.SOURCE not in roles:
-        roles[_C.SOURCE] = roles.pop(_C.AGENCY)
-    # Where every heading was renamed, the source stands before the event.
-    give(_C.SOURCE, [at for at in headed(None) if at in worded and at < roles.get(_C.EVENT, 0)])
-    places = {at: role for role, at in roles.items()}
-    return tuple(places.get(at, _C.NOTES) for at in range(width))
+    def __init__(self, headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
+        full = [row for row in rows if sum(map(bool, row)) > 1] or rows  # without titles
+        width = max(map(len, (headings, *rows)))
+        self._rows, sample = full, full[:: len(full) // _SAMPLE + 1]
+        self.cells = [[row[at] for row in sample if row[at:] and row[at]] for at in range(width)]
+        self._told = [*map(by_heading, headings), *[None] * (width - len(headings))]
+        self._dates = [[read_when(one).start for one in it if is_date(one)] for it in self.cells]
+        self._length = [sum(map(len, column)) for column in self.cells]
+        self.roles: dict[int, Column] = {}
+
+    def headed(self, role: Column | None) -> list[int]:
+        """The free columns with such a heading."""
+        return [at for at, told in enumerate(self._told) if told is role and at not in self.roles]
+
+    def give(self, role: Column, candidates: Iterable[int]) -> None:
+        """To the first that is free, unless a column has the role."""
+        free = next((at for at in candidates if at not in self.roles), None)
+        if free is not None and role not in self.roles.values():
+            self.roles[free] = role
+
+    def _mostly(self, test: Callable[[str], bool]) -> list[int]:
+        """The columns without a known heading whose cells are of a kind, the fullest first."""
+        counts = {at: sum(map(test, self.cells[at])) for at in self.headed(None)}
+        found = (at for at, count in counts.items() if 2 * count >= len(self.cells[at]) > 0)
+        return sorted(found, key=lambda at: -len(self.cells[at]))
+
+    def give_dates(self) -> None:
+        """Of two that no heading tells apart, the start is the one that is fuller or earlier."""
+        dates, headed = self._dates, self.headed(_C.DATE)
+        dated = sorted(self._mostly(is_date), key=lambda at: (-len(self.cells[at]), dates[at]))
+        most = max((len(dates[at]) for at in headed), default=0)
+        self.give(_C.DATE, [at for at in headed if 2 * len(dates[at]) >= most > 0])
+        self.give(_C.DATE, [*dated, *headed])  # not "Day" beside its date
+        if dated and self.roles.get(dated[0]) and not self.headed(_C.END_DATE):
+            later = (at for at in dated if min(dates[at]) >= min(dates[dated[0]]))
+            self.give(_C.END_DATE, later)
+
+    def give_numbers(self) -> None:
+        """Times and serial numbers, by their looks."""
+        timed = self._mostly(_is_time)
+        timed.sort(key=lambda at: (-len(self.cells[at]), read_time(self.cells[at][0]).time))
+        self.give(_C.TIME, timed)
+        self.give(_C.END_TIME, timed)
+        self.give(_C.SEQUENCE, (at for at in self._mostly(_is_serial) if not self._repeats(at)))
+
+    def _repeats(self, at: int) -> bool:
+        """As an age or a code does; serial numbers may begin again each day."""
+        cells = self.cells[at]
+        return len(set(cells)) < len(cells) and not ("1" in cells and all(map(str.isdigit, cells)))
+
+    def give_words(self, headings: Sequence[str]) -> None:
+        """The event, the source and the agency."""
+        worded = [
+            at
+            for at, cells in enumerate(self.cells)
+            if at not in self.roles and 2 * len(self._dates[at]) <= len(cells)
+        ]
+        filled = sorted((at for at in worded if self.cells[at]), key=lambda at: -self._length[at])
+        named = [at for at in (*filled, *worded) if self._told[at] is _C.EVENT]
+        plainly = {at for at in named if _EVENT.match(_plain(headings[at]))}
+        named.sort(key=lambda at: not (self.cells[at] and at in plainly))
+        signed = [at for at in reversed(filled[1:]) if at not in named and self._has_notes(at)]
+        self.give(_C.SOURCE, signed)
+        self.give(_C.AGENCY, self.headed(_C.AGENCY))
+        unknown = [at for at in filled if at in self.headed(None)]
+        telling = [at for at in unknown if is_prose(self.cells[at])]
+        wordy = [at for at in named if is_prose(self.cells[at]) or at in plainly]
+        best = self._length[telling[0]] if telling else 0
+        longest = [at for at in filled[:1] if self._length[at] > _PROSE * best]
+        self.give(_C.EVENT, [*wordy, *longest, *telling, *filled, *named])
+        event = next((at for at, role in self.roles.items() if role is _C.EVENT), 0)
+        # Where every heading was renamed, the source stands before the event or has few words.
+        renamed = _C.DATE not in self._told or not named
+        sources = [at for at in sorted(unknown) if at < event or (renamed and at not in telling)]
+        self.give(_C.SOURCE, sorted(sources, key=lambda at: at in telling))
+
+    def _has_notes(self, at: int) -> bool:
+        return any(row[at].startswith(NOTE_SIGNS) for row in self._rows if row[at:])
 
 
 def is_prose(cells: Sequence[str]) -> bool:
@@ -173,7 +240,7 @@ def _is_serial(cell: str) -> bool:
 
 def _plain(heading: str) -> str:
     """Without its number, and without what it explains in brackets or on further lines."""
-    text = re.sub(r"^\W*(?:\d{1,2}[.)] )?(?=\w)", "", heading.lower().replace("_", " "))
+    text = re.sub(r"^\W*(?:\d{1,2}[.)] )?(?=\w)", "", heading[:_LONGEST].lower().replace("_", " "))
     first, *rest = text.split("\n")
     whole = first if len(" ".join(rest).split()) > _PROSE else text
     return " ".join(re.sub(r" \(.*|\*", "", " ".join(whole.split())).split())

@@ -93,7 +93,8 @@ def _sources(run: Run, number: int, agency: str, path: Path, told: Told) -> list
             found.append(
                 Source(cited, _redacted(agency, run), cited, rows, copy, f"Agency {number}")
             )
-            told(f"{path}: {' '.join(_said(found[-1], every, taken))}")
+            strays = tables.strays(part.reading, lines, taken)
+            told(f"{path}: {' '.join(_said(found[-1], every, taken, strays))}")
     for one in held:
         told(f"{path}: {one}")
     if not found:
@@ -110,19 +111,30 @@ def _redacted(agency: str, run: Run) -> str:
 
 
 def _said(
-    source: Source, every: Sequence[tables.Table], taken: Sequence[tables.Table]
+    source: Source,
+    every: Sequence[tables.Table],
+    taken: Sequence[tables.Table],
+    strays: Sequence[int],
 ) -> Iterator[str]:
     """What was understood of a file, without a word of it."""
     rows = source.rows.rows
     yield f"{len(rows)} row{'s' * (len(rows) != 1)}."
     for flag, (said, _) in FLAGS.items():
-        numbers = [str(at) for at, row in enumerate(rows, start=1) if row.flags & flag]
-        if numbers:
-            more = " and others" * (len(numbers) > _MOST_LISTED)
-            yield f"{said}: row {', '.join(numbers[:_MOST_LISTED])}{more}."
+        if numbers := [at for at, row in enumerate(rows, start=1) if row.flags & flag]:
+            yield f"{said}: row {_listed(numbers)}."
+    if strays:
+        yield (
+            f"Passages that may be events but are in no row: {len(strays)}, on page "
+            f"{_listed(sorted(set(strays)))}. Ask for the Word or Excel file."
+        )
     if any(Column.SOURCE not in one.columns for one in taken):
         yield "It has no column for the source."
     if skipped := sum(len(one.skipped) for one in taken):
-        yield f"Lines left out as instructions, or as standing after the table: {skipped}."
-    if others := sum(bool(one.rank) for one in every if one not in taken):
+        yield f"Lines left out as instructions, titles or text after the table: {skipped}."
+    if others := sum(Column.DATE in one.columns for one in every) - len(taken):
         yield f"Other tables with dates that were left out: {others}."
+
+
+def _listed(numbers: Sequence[int]) -> str:
+    more = " and others" * (len(numbers) > _MOST_LISTED)
+    return ", ".join(map(str, numbers[:_MOST_LISTED])) + more

@@ -14,14 +14,28 @@ from collections import defaultdict, deque
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import IntFlag
-from itertools import pairwise
+from itertools import islice, pairwise, zip_longest
 from typing import NamedTuple
 
-from services.redaction.chronology.columns import Column
-from services.redaction.chronology.tables import Line, Table, cell, place
-from services.redaction.chronology.when import DAY, When, read_time, read_when
+from services.redaction.chronology.columns import NOTE_SIGNS, Column, by_heading
+from services.redaction.chronology.tables import Line, Table, cell, headings_of, place
+from services.redaction.chronology.when import (
+    DAY,
+    MONTH,
+    YEAR,
+    When,
+    in_words,
+    read_time,
+    read_when,
+)
 
-_NOTE_SIGNS = ("#", "^", "¬", "~")
+_BLANK = re.compile(
+    r"(?i)[-\u2013\u2014. ]*|n/?a|dd/mm/yy(?:yy)?|choose an item\.?|"
+    r"click (?:or tap |here )+to [\w ]+\.?"
+)
+_MONTH_FIRST = re.compile(r"(?:0?[1-9]|1[0-2])/(?:1[3-9]|[23]\d)/\d\d")
+_ENDING = 200  # letters that are kept of a cell that goes on
+_NEAREST = 40  # earlier rows that a changed one is compared with
 _AS_ABOVE = re.compile(r"(?i)\W*(?:same da(?:y|te)|as above|ditto)\W*|[\"\u201c\u201d]+")
 _UNNUMBERED = 1e9
 _ALIKE = 0.5
@@ -55,7 +69,8 @@ class Row(NamedTuple):
     """``lines`` are several where a page ends inside it; ``key`` lasts from version to version.
 
     ``rank`` orders the rows of one file that have the same date, time and ``sequence``. ``dated``
-    is the line that has its date: an earlier one, if it says "same day".
+    is the line that has its date: an earlier one, if it says "same day". ``event`` is the column
+    that tells it: one of the notes, where a form has several and the row fills another.
     """
 
     key: str
@@ -66,6 +81,7 @@ class Row(NamedTuple):
     rank: int
     flags: int
     dated: int
+    event: int = -1
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +119,7 @@ def rows_of(tables: Sequence[Table], lines: Sequence[Line], *, paged: bool = Fal
     """The rows of the tables that were taken. Only in a ``paged`` file is a row cut by a page."""
     rows: list[Row] = []
     for number, table in enumerate(tables):
-        own = list(_rows(number, table, lines, paged=paged))
+        own = _by_habit(list(_rows(number, table, lines, paged=paged)), table, lines)
         days = [row.when.start for row in own if row.when.start]
         falls = sum((one > other) - (one < other) for one, other in pairwise(days)) > 0
         ranks = range(len(rows), len(rows) + len(own))
@@ -112,54 +128,127 @@ def rows_of(tables: Sequence[Table], lines: Sequence[Line], *, paged: bool = Fal
     return Rows([(one.heading, one.columns) for one in tables], rows)
 
 
+def _by_habit(rows: list[Row], table: Table, lines: Sequence[Line]) -> list[Row]:
+    """What only a whole table shows: that 00:00 means no time, or that months may come first."""
+    midnight = [at for at, row in enumerate(rows) if row.when.time == "00:00"]
+    for at in midnight if len(midnight) > 1 else ():
+        rows[at] = rows[at]._replace(when=rows[at].when._replace(time=""))
+    date = place(table.columns, Column.DATE)
+    unread = (cell(lines[row.dated].cells, date) for row in rows if not row.when.start)
+    if sum(bool(_MONTH_FIRST.match(one)) for one in unread) > 1 and all(
+        row.when.start[MONTH + 1 :] <= "12" for row in rows
+    ):
+        return [row._replace(when=row.when._replace(uncertain=True)) for row in rows]
+    return rows
+
+
 def _rows(number: int, table: Table, lines: Sequence[Line], *, paged: bool) -> Iterator[Row]:
     at = {role: place(table.columns, role) for role in Column}
-    year, last = 0, None
-    for index in table.lines:
-        cells = lines[index].cells
-        filled = [one for column, one in enumerate(cells) if one and column != at[Column.SEQUENCE]]
-        said = cell(cells, at[Column.DATE])
-        whole = [one for one in cells if one]
-        if len(whole) == 1 and 0 < len((band := read_when(whole[0])).start) < DAY and not band.end:
-            year = int(band.start[:4])  # a year or month that heads the rows below it
-        elif not filled and len(whole[0].split()) == 1:
+    told = zip_longest(table.columns, map(by_heading, headings_of(table.heading, lines)))
+    others = [
+        column
+        for column, (role, heading) in enumerate(told)
+        if role is Column.NOTES and heading in {Column.EVENT, None}
+    ]
+    unsaid = {at[Column.SEQUENCE], at[Column.AGENCY]}
+    band, band_at, last = "", -1, None
+    groups = _grouped(table, lines, at, paged=paged)
+    for (own, cells), (_, following) in pairwise([*groups, ([], ["?"] * len(table.columns))]):
+        said, whole = cell(cells, at[Column.DATE]), [one for one in cells if one]
+        alone = read_when(whole[0]) if len(whole) == 1 else When()
+        heads_day = alone.start and not cell(following, at[Column.DATE])
+        if (0 < len(alone.start) < DAY or heads_day) and not alone.remark and not alone.end:
+            band, band_at = alone.start, own[0]  # a year, month or day that heads the rows below
+            continue
+        if all(_is_blank(one, serial=column in unsaid) for column, one in enumerate(cells)):
             continue  # numbered, and never filled in
-        elif last and paged and not said and lines[index].page > lines[last.lines[-1]].page:
-            last = last._replace(lines=(*last.lines, index))
+        merged = not said and lines[own[0]].merged >> at[Column.DATE] & 1
+        if last and (merged or _AS_ABOVE.fullmatch(said)):
+            when, dated = When(last.when.start, uncertain=last.when.uncertain), last.dated
+            when = read_when(cell(lines[dated].cells, at[Column.DATE])) if merged else when
+            when = when if when.start else When(last.when.start)
+        elif not said and len(band) == DAY:
+            when, dated = When(band), band_at
         else:
-            if last:
-                yield last
-            if last and _AS_ABOVE.fullmatch(said):
-                when = When(last.when.start, uncertain=last.when.uncertain)
-                last = _row(number, index, cells, at, when)._replace(dated=last.dated)
-            else:
-                last = _row(number, index, cells, at, read_when(said, year))
-    if last:
+            when, dated = _under(band, said), own[0]
+            band = band[:YEAR] if len(band) == DAY else band
+        event = at[Column.EVENT]
+        if not cell(cells, event):
+            event = next((column for column in others if " " in cell(cells, column)), event)
+        when, sequence, flags = _judged(cells, at, when, event)
+        key = secrets.token_hex(8)
+        last = Row(key, number, tuple(own), when, sequence, 0, flags, dated, event)
         yield last
 
 
-def _row(table: int, line: int, cells: Sequence[str], at: dict[Column, int], when: When) -> Row:
+def _grouped(
+    table: Table, lines: Sequence[Line], at: dict[Column, int], *, paged: bool
+) -> list[tuple[list[int], Sequence[str]]]:
+    """The lines of each row, and its cells."""
+    groups: list[tuple[list[int], Sequence[str]]] = []
+    for index in table.lines:
+        line = lines[index]
+        own, cells = groups[-1] if groups else ([], ())
+        overleaf = paged and own and line.page > lines[own[-1]].page and not line.merged
+        if own and (line.within or (overleaf and _goes_on(cells, line.cells, at))):
+            own.append(index)
+            pairs = zip_longest(cells, line.cells, fillvalue="")
+            groups[-1] = own, [f"{one[-_ENDING:]} {more}".strip() for one, more in pairs]
+        else:
+            groups.append(([index], line.cells))
+    return groups
+
+
+def _goes_on(cells: Sequence[str], more: Sequence[str], at: dict[Column, int]) -> bool:
+    """Whether the first cells on a page are the rest of a row, and no row without a date."""
+    begun, said = (cell(one, at[Column.DATE]) for one in (cells, more))
+    if said:
+        return bool(
+            begun
+            and not read_when(begun).start
+            and len(read_when(said).start) < DAY
+            and read_when(f"{begun} {said}").start
+        )
+    if cell(more, at[Column.SEQUENCE]) or read_time(cell(more, at[Column.TIME])).time:
+        return False
+    ended = cell(cells, at[Column.EVENT]).endswith((".", "!", "?"))
+    anew = [cell(more, at[role])[:1].isupper() for role in (Column.SOURCE, Column.EVENT)]
+    return not (anew[1] and anew[0] and (ended or not cell(cells, at[Column.SOURCE])))
+
+
+def _is_blank(text: str, *, serial: bool) -> bool:
+    return not text or bool(_BLANK.fullmatch(text)) or (serial and len(text.split()) == 1)
+
+
+def _under(band: str, said: str) -> When:
+    """A date that may leave out the year, or the month too, of the band above it."""
+    if len(band) == MONTH and re.fullmatch(r"(?i)\D{0,12}\d\d?(?:st|nd|rd|th)?", said):
+        return read_when(f"{said} {in_words(band)}")
+    return read_when(said, int(band[:YEAR] or 0))
+
+
+def _judged(
+    cells: Sequence[str], at: dict[Column, int], when: When, event: int
+) -> tuple[When, float, int]:
+    """When it happened, with its end and its times; its place in a sequence; its flags."""
     source = cell(cells, at[Column.SOURCE])
-    note = source.startswith(_NOTE_SIGNS)
+    note = source.startswith(NOTE_SIGNS)
     when, flags = _with_end_and_times(when, cells, at)
     if not when.start and not (note and cell(cells, at[Column.DATE]).endswith("0100")):
         flags |= Flag.DATE
     if not source and at[Column.SOURCE] >= 0:
         flags |= Flag.SOURCE
-    if not note and not cell(cells, at[Column.EVENT]):
-        flags |= Flag.EVENT
     numbers = re.findall(r"\d{1,6}", cell(cells, at[Column.SEQUENCE]))[:2]
     sequence = sum(int(one) / 1000**depth for depth, one in enumerate(numbers))
-    flags |= Flag.NOTE if note else 0
-    sequence = sequence if numbers else _UNNUMBERED
-    return Row(secrets.token_hex(8), table, (line,), when, sequence, 0, int(flags), line)
+    flags |= Flag.NOTE if note else 0 if cell(cells, event) else Flag.EVENT
+    return when, sequence if numbers else _UNNUMBERED, int(flags)
 
 
 def _with_end_and_times(
     when: When, cells: Sequence[str], at: dict[Column, int]
 ) -> tuple[When, int]:
     flags = 0
-    if said := cell(cells, at[Column.END_DATE]):
+    if not _BLANK.fullmatch(said := cell(cells, at[Column.END_DATE])):
         end = read_when(said)
         if when.start and end.start and end.start >= when.start[: len(end.start)]:
             when = when._replace(
@@ -170,7 +259,7 @@ def _with_end_and_times(
         else:
             flags |= Flag.END
     for role, field in ((Column.TIME, "time"), (Column.END_TIME, "end_time")):
-        if said := cell(cells, at[role]).strip(" -\u2013"):
+        if not _BLANK.fullmatch(said := cell(cells, at[role])):
             time = read_time(said)
             flags |= 0 if time.time else Flag.TIME
             times = {"end_time": time.end_time or when.end_time} | {
@@ -193,7 +282,8 @@ def with_keys_of(
             free[by(one)].append(at)
         for at, one in list(new.items()):
             waiting = free.get(by(one), deque())
-            found = next((it for it in waiting if likeness(one.words, old[it].words) >= alike), -1)
+            near = islice(waiting, _NEAREST)
+            found = next((it for it in near if likeness(one.words, old[it].words) >= alike), -1)
             if found >= 0:
                 waiting.remove(found)
                 keys[at] = earlier.rows[found].key
@@ -219,7 +309,7 @@ def _described(rows: Rows, lines: Sequence[Line]) -> dict[int, _Described]:
     found = {}
     for at, row in enumerate(rows.rows):
         cells = lines[row.lines[0]].cells
-        event = cell(cells, place(rows.tables[row.table][1], Column.EVENT))
+        event = cell(cells, row.event)
         found[at] = _Described(tuple(cells), row.when.start, event, words_in(event))
     return found
 

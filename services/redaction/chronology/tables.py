@@ -8,44 +8,57 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
+from itertools import groupby, pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
 from services.redaction.chronology import columns
 from services.redaction.chronology.columns import Column, by_heading, is_date
 from services.redaction.chronology.when import read_when
 from services.redaction.detectors.cells.rows import rows_of, with_cells
-from services.redaction.domain.reading import Block, Reading
+from services.redaction.domain.reading import Block, BlockKind, Reading
 
 _AFTERWORD = re.compile(
-    r"(?i)(?:glossary|abbreviations?|key(?: to\b|\W*$)|sign(?:ed|ature)|declaration|end of\b|"
-    r"(?:completed|prepared|compiled|checked) by|date (?:completed|signed)|(?:name|author)\W*$)"
+    r"(?i)(?:glossary|abbreviations?\b|key(?: to\b|\W*$)|declaration\W*$|end of (?:chron|report)|"
+    r"(?:completed|prepared|compiled|checked|approved|signed(?: off)?) by\b|date (?:comple|signed)|"
+    r"(?:name|author|signed|signature)(?:\W*$|:))"
 )
 _INSTRUCTS = re.compile(
     r"(?i)^\W*(?:please|enter|insert|record|state|give|provide|include|describe|use|list|write|"
     r"note|who|what|where|when|how|e\.?g)\b|\b(?:should|must|please)\b|\be\.g\b"
 )
-_EXAMPLE = re.compile(r"(?i)\bdd\W?mm|^\W*(?:e\.?g\b|(?:for )?example)")
+_EXAMPLE = re.compile(
+    r"(?i)\W*(?:dd\W?mm|e\.?g\b|(?:for )?example(?: row| entry| only)?\s*(?:[-:)\]\u2013]|$))"
+)
 _HEADING_WORDS = 6
+_LOOK_AHEAD = 4
+_PASSAGE = 20  # words
 
 
 class Line(NamedTuple):
-    """One row of any table. ``page`` is 0 where the file has none; ``block`` is its place."""
+    """One row of any table. ``page`` is 0 where the file has none; ``block`` is its place.
+
+    ``merged`` has a bit for each column in which the cell above goes on. A ``hidden`` one is a row
+    that its sheet does not show. One ``within`` belongs to the row before, which holds a table.
+    """
 
     cells: Sequence[str]
     table: int
     page: int
     block: int
+    merged: int = 0
+    hidden: bool = False
+    within: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Table:
     """Lines by their places; ``heading`` is -1 where there is none.
 
-    ``skipped`` were taken for instructions, or stand after its end. ``rank`` is 2 where the
-    headings say that it is a chronology, 1 where its content does, else 0.
+    ``skipped`` were taken for instructions or titles, or stand after its end. ``rank`` is 2 where
+    the headings say that it is a chronology, 1 where its content does, else 0.
     """
 
     heading: int
@@ -62,7 +75,34 @@ class Table:
 
 def row_blocks(reading: Reading) -> list[Block]:
     """The rows of its tables, also of those that were typed with tabs."""
-    return rows_of(with_cells(reading))
+    return [row for row, _ in _unnested(reading)]
+
+
+def _unnested(reading: Reading) -> Iterator[tuple[Block, bool]]:
+    """Each row, and whether it lies within the one before.
+
+    A table inside a row with a date is put in the longest column of the table around it.
+    """
+    runs = [list(run) for _, run in groupby(rows_of(with_cells(reading)), lambda row: row.table)]
+    host = 0
+    for before, run, after in zip([[], *runs], runs, [*runs[1:], []], strict=False):
+        if host:  # what follows the inner table in its row
+            yield run[0], all(start == end for start, end in run[0].cells[:host])
+            yield from ((row, False) for row in run[1:])
+            host = 0
+            continue
+        if before and after and before[-1].table == after[0].table:
+            outer = [*before[-_LOOK_AHEAD:], *after[:_LOOK_AHEAD]]
+            if any(is_date(reading.text[a:b]) for row in outer for a, b in row.cells[:2]):
+                lengths = Counter[int]()
+                for row in outer:
+                    lengths.update({at: b - a for at, (a, b) in enumerate(row.cells) if at})
+                host = max(lengths, key=lengths.__getitem__, default=0)
+            texts = [reading.text[a:b] for a, b in run[0].cells]
+            host *= Column.EVENT not in map(by_heading, texts) or not _heads(texts)
+        for row in run:
+            cells = (*[(row.start, row.start)] * host, (row.start, row.end))
+            yield (replace(row, cells=cells, table=after[0].table) if host else row), bool(host)
 
 
 def lines_of(reading: Reading) -> list[Line]:
@@ -70,35 +110,94 @@ def lines_of(reading: Reading) -> list[Line]:
     starts = [one.start for one in reading.pages] or (
         [0, *reading.page_starts] if reading.page_starts else []
     )
-    blocks = [one.start for one in reading.blocks]
+    text, blocks = reading.text, [one.start for one in reading.blocks]
+    hidden = {
+        after.table
+        for one, after in pairwise(reading.blocks)
+        if one.kind is BlockKind.PART and text[one.start : one.end] == "Hidden rows"
+    }
     return [
         Line(
-            [reading.text[start:end].strip() for start, end in row.cells],
+            [text[start:end].strip() for start, end in row.cells],
             row.table,
             bisect_right(starts, row.start),
             bisect_right(blocks, row.start) - 1,
+            row.level,
+            row.table in hidden,
+            within,
         )
-        for row in row_blocks(reading)
+        for row, within in _unnested(reading)
     ]
 
 
 def tables_in(lines: Sequence[Line]) -> list[Table]:
     """Every table of two columns or more, in order."""
-    found: list[Table] = []
+    found: list[list[Table]] = []
+    latest: list[Table] = []  # the pieces of the last that may be a chronology
     for run in _runs(lines):
         heading = run[0] if _heads(lines[run[0]].cells) else -1
-        before = next((one for one in reversed(found) if one.rank), None)
-        if before and _goes_on(before, heading, run, lines):
-            more = _table(before.heading, run[heading >= 0 :], lines, before.columns)
-            found[found.index(before)] = replace(
-                before, lines=before.lines + more.lines, skipped=before.skipped + more.skipped
-            )
+        if latest and _goes_on(latest, heading, run, lines, next_to=latest is found[-1]):
+            first = latest[0]
+            again = first.heading >= 0 and _same(first.heading, run[0], lines)
+            latest.append(_table(first.heading, run[again:], lines, first.columns))
             continue
         heading = heading if heading >= 0 else _unknown_heading(run, lines)
         table = _table(heading, [at for at in run if at > heading], lines)
-        if table.lines and len(table.columns) > 1:
-            found.append(table)
-    return found
+        if len(table.columns) > 1 and (table.lines or table.rank):
+            found.append([table])
+            latest = found[-1] if table.rank else latest
+    return [one for pieces in found if (one := _joined(pieces, lines)).lines]
+
+
+def _joined(pieces: Sequence[Table], lines: Sequence[Line]) -> Table:
+    """As one, with its columns judged by all of its rows."""
+    first = pieces[0]
+    if len(pieces) == 1:
+        return first
+    kept = tuple(at for one in pieces for at in one.lines)
+    skipped = tuple(at for one in pieces for at in one.skipped)
+    roles = columns.recognised(headings_of(first.heading, lines), [lines[at].cells for at in kept])
+    moved = place(roles, Column.DATE) != place(first.columns, Column.DATE)
+    roles = first.columns if moved or Column.EVENT not in roles else roles
+    return Table(first.heading, kept, roles, skipped, first.rank)
+
+
+def strays(reading: Reading, lines: Sequence[Line], taken: Sequence[Table]) -> list[int]:
+    """The page of each passage that stands among or after the rows of a PDF, and is in none.
+
+    Those count that begin with a date, and long ones between rows; running headers do not.
+    """
+    own = {at for one in taken for at in (*one.lines, *one.skipped)}
+    if not reading.pages or not own:
+        return []
+    first = lines[min(own | {one.heading for one in taken if one.heading >= 0})]
+    last, held = lines[max(own)], {lines[at].block for at in own}
+    others = (one for one in tables_in(lines) if one.heading >= 0 and own.isdisjoint(one.lines))
+    held |= {
+        lines[at].block for one in others for at in one.lines if _heads(lines[one.heading].cells)
+    }
+    starts = [page.start for page in reading.pages]
+    loose = [
+        (at, bisect_right(starts, block.start), reading.text[block.start : block.end])
+        for at, block in enumerate(reading.blocks)
+        if at not in held and block.start < reading.pages[-1].end
+    ]
+    pages: dict[str, set[int]] = defaultdict(set)
+    for _, page, text in loose:
+        pages[text].add(page)
+    return [
+        page
+        for at, page, text in loose
+        if at > first.block and len(pages[text]) == 1
+        if _begins_with_date(text) or (at < last.block and len(text.split()) > _PASSAGE)
+    ]
+
+
+def _begins_with_date(text: str) -> bool:
+    """Perhaps after a serial number."""
+    words = text.split(maxsplit=_HEADING_WORDS)[:_HEADING_WORDS]
+    skips = range(1 + words[0].rstrip(".").isdigit()) if words else ()
+    return any(is_date(" ".join(words[at : at + count])) for at in skips for count in (1, 2, 3, 4))
 
 
 def chosen(tables: Sequence[Table]) -> list[bool]:
@@ -128,21 +227,78 @@ def _runs(lines: Sequence[Line]) -> Iterator[list[int]]:
     filled = (at for at, line in enumerate(lines) if any(line.cells))
     for _, group in groupby(filled, lambda at: lines[at].table):
         run: list[int] = []
+        date = -1
         for at in group:
-            if run and _heads(lines[at].cells) and not _explains(run, at, lines):
-                # A title belongs to what follows it.
-                titled = len(_filled(lines[run[-1]].cells)) == 1 and _is_title(lines[run[-1]].cells)
-                if run := run[: len(run) - titled]:
-                    yield run
+            dated = date >= 0 and is_date(cell(lines[at].cells, date))
+            if run and not dated and _begins_anew(run, at, date, lines):
+                yield run
                 run = []
+            if not run:
+                told = list(map(by_heading, lines[at].cells)) if _heads(lines[at].cells) else []
+                date = told.index(Column.DATE) if Column.DATE in told else -1
             run.append(at)
         yield run
 
 
-def _explains(run: Sequence[int], at: int, lines: Sequence[Line]) -> bool:
-    """Whether a line only explains the headings just above it."""
-    wordy = any(len(one.split()) > _HEADING_WORDS for one in lines[at].cells)
-    return len(run) == 1 and wordy and _heads(lines[run[0]].cells) and not _same(run[0], at, lines)
+def _begins_anew(run: Sequence[int], at: int, date: int, lines: Sequence[Line]) -> bool:
+    """Whether a line heads another table. ``date`` is the column headed so above it, or -1."""
+    cells, top = lines[at].cells, lines[run[0]].cells
+    if any(map(is_date, cells)) or len(filled := _filled(cells)) < 2:  # noqa: PLR2004
+        return False
+    below = [one.cells for one in lines[at + 1 : at + _LOOK_AHEAD]]
+    if _heads(cells):
+        if _same(run[0], at, lines) or (date < 0 and not _heads(top)):
+            return True
+        if len(run) == 1 and (_is_second_row(top, cells) or not _is_brief(filled)):
+            return date < 0  # it belongs to the headings above
+        dates = (
+            n
+            for n, one in enumerate(cells)
+            if by_heading(one) is Column.DATE or columns.is_label(one)
+        )
+        return date < 0 or any(
+            n == date or any(read_when(cell(it, n)).start for it in below) for n in dates
+        )
+    if date >= 0:
+        return bool(cell(cells, date)) and _names_columns(filled)
+    over_dates = any(
+        one and is_date(cell(it, n)) for it in below[:1] for n, one in enumerate(cells)
+    )
+    return over_dates and _is_heading_like(cells) and _heads(top)
+
+
+def _is_brief(cells: Sequence[str]) -> bool:
+    return all(len(one.split()) <= _HEADING_WORDS for one in cells)
+
+
+def _names_columns(filled: Sequence[str]) -> bool:
+    return len(filled) > 1 and all(
+        len(one.split()) <= _HEADING_WORDS // 2
+        and (by_heading(one) or columns.is_of_another_table(one))
+        for one in filled
+    )
+
+
+def _is_second_row(top: Sequence[str], cells: Sequence[str]) -> bool:
+    """Whether cells divide the headings above them, some of which stand over several."""
+    divides = any(one and not cell(top, at) and cell(cells, at - 1) for at, one in enumerate(cells))
+    return divides and _is_heading_like(cells)
+
+
+def headings_of(heading: int, lines: Sequence[Line]) -> Sequence[str]:
+    """What the columns are called, in one row or in two."""
+    top, below = [*(one.cells for one in lines[heading : heading + 2]), (), ()][:2]
+    if heading < 0 or not _is_second_row(top, below):
+        return top if heading >= 0 else ()
+    both, over = [], ""
+    for upper, lower in zip_longest(top, below, fillvalue=""):
+        over = upper or (over if lower else "")
+        whole = f"{over} {lower}".strip()
+        alone = by_heading(lower) not in {None, Column.NOTES} and not re.match(
+            r"(?i)end|finish", over
+        )
+        both.append(lower if alone else whole)
+    return both
 
 
 def _is_title(cells: Sequence[str]) -> bool:
@@ -164,8 +320,7 @@ def _heads(cells: Sequence[str]) -> bool:
         role and columns.is_label(one) and not one.endswith(":")
         for role, one in zip(known, filled, strict=True)
     )
-    short = all(len(one.split()) <= _HEADING_WORDS for one in filled)
-    enough = sum(map(bool, known)) > 1 or (short and Column.DATE in known)
+    enough = sum(map(bool, known)) > 1 or (_is_brief(filled) and Column.DATE in known)
     return dates and enough and not any(map(is_date, filled))
 
 
@@ -174,18 +329,41 @@ def _same(one: int, other: int, lines: Sequence[Line]) -> bool:
     return first == second
 
 
-def _goes_on(table: Table, heading: int, run: Sequence[int], lines: Sequence[Line]) -> bool:
+def _goes_on(
+    pieces: Sequence[Table],
+    heading: int,
+    run: Sequence[int],
+    lines: Sequence[Line],
+    *,
+    next_to: bool,
+) -> bool:
+    """Whether a run is more of a table; ``next_to`` says that no other stands between them."""
+    table, first = pieces[0], lines[run[0]]
     if table.heading >= 0 and _same(table.heading, run[0], lines):
         return True
+    if (
+        heading >= 0
+        or _AFTERWORD.match(cell(first.cells, 0))
+        or _names_columns(_filled(first.cells))
+    ):
+        return False
     date = place(table.columns, Column.DATE)
+    dates = [bool(read_when(cell(lines[at].cells, date)).start) for at in run]
     widest = max(len(lines[at].cells) for at in run)
-    first = lines[run[0]].cells
-    turned = lines[run[0]].page > lines[table.lines[-1]].page and not cell(first, date)
-    fits = place(table.columns, Column.EVENT) < widest <= len(table.columns)
-    dated = bool(read_when(cell(first, date)).start) and not any(map(columns.is_label, first))
-    mostly = 2 * sum(is_date(cell(lines[at].cells, date)) for at in run) > len(run) > 1
-    wide = widest == len(table.columns) and not _is_heading_like(first)
-    return heading < 0 and fits and (dated or (wide and (turned or mostly)))
+    if first.hidden and (next_to or any(dates)):
+        return True
+    if widest > len(table.columns) + (table.heading < 0) or columns.is_label(cell(first.cells, 0)):
+        return False
+    overleaf = next_to and run[0] > 0 and first.page > lines[run[0] - 1].page
+    if (
+        overleaf
+        and not cell(first.cells, date)
+        and (any(dates) or len(run) == 1 or not first.cells[0])
+    ):
+        return True
+    fits = place(table.columns, Column.EVENT) < widest
+    mostly = 2 * sum(dates) >= len(run) and (overleaf or not _is_heading_like(first.cells))
+    return fits and (dates[0] or mostly) and (next_to or widest == len(table.columns))
 
 
 def _is_heading_like(cells: Sequence[str]) -> bool:
@@ -222,60 +400,85 @@ def _unknown_heading(run: Sequence[int], lines: Sequence[Line]) -> int:
 def _table(
     heading: int, body: Sequence[int], lines: Sequence[Line], roles: tuple[Column, ...] = ()
 ) -> Table:
-    headings = lines[heading].cells if heading >= 0 else ()
-    if not body:
-        return Table(heading, (), roles)
-    roles = roles or columns.recognised(headings, [lines[at].cells for at in body])
+    headings = headings_of(heading, lines)
+    second = heading + 1 if heading >= 0 and headings is not lines[heading].cells else -1
+    rows = [lines[at].cells for at in body if at != second]
+    roles = roles or columns.recognised(headings, rows)
     date, event = place(roles, Column.DATE), place(roles, Column.EVENT)
     if date < 0 or event < 0:
         return Table(heading, tuple(body), roles)
-    dated = [at for at in body if read_when(cell(lines[at].cells, date)).start]
-    first, last = (dated[0], dated[-1]) if dated else (body[-1] + 1, -1)
+    dated = [at for at in body if _is_dated(lines[at].cells, date)]
+    first, last = (dated[0], dated[-1]) if dated else (len(lines), -1)
     end = _end([at for at in body if at > last], lines)
-    skipped = {at for at in body if at >= end}
-    skipped |= {at for at in body if at <= first and _instructs(lines[at].cells, date)}
+    skipped = {
+        at
+        for at in body
+        if at >= end or at == second or (at < first and _instructs(lines[at].cells, date))
+    }
+    skipped |= set(takewhile(lambda at: any(map(_EXAMPLE.match, lines[at].cells)), dated))
+    skipped |= {at for at in body if not date and _is_subtitle(lines[at])}
     if heading < 0:  # a preamble
         skipped |= {at for at in body if at <= last and _is_preamble(lines[at].cells, at < first)}
     kept = tuple(at for at in body if at not in skipped)
-    told = (by_heading(cell(headings, date)), by_heading(cell(headings, event)))
-    other = any(map(columns.is_of_another_table, headings))
-    likely = 2 * len(dated) >= len(kept) and columns.is_prose(
-        [cell(lines[at].cells, event) for at in kept]
+    told = set(map(by_heading, headings))
+    sure = by_heading(cell(headings, date)) is Column.DATE and (
+        by_heading(cell(headings, event)) is Column.EVENT or Column.SOURCE in told
     )
-    sure = told == (Column.DATE, Column.EVENT) or (
-        told[0] is Column.DATE and Column.SOURCE in map(by_heading, headings)
-    )
-    versions = any(one.lower().startswith(("version", "amount")) for one in headings)
-    rank = 2 if sure and not versions else int(likely and not other)
+    if sure or any(map(columns.is_of_another_table, headings)):
+        rank = 2 * (sure and not any(map(columns.rules_out, headings)))
+    else:
+        full = [lines[at].cells for at in kept if len(_filled(lines[at].cells)) > 1]
+        events = _filled([cell(cells, event) for cells in full])
+        rank = int(3 * min(len(dated), len(events)) >= len(full) and columns.is_prose(events))
     return Table(heading, kept, roles, tuple(sorted(skipped)), rank)
+
+
+def _is_subtitle(line: Line) -> bool:
+    """As "Before the birth" across the table; not so "No contact", nor the end of a date."""
+    first, *others = line.cells
+    return not any(others) and _is_brief([first]) and not re.search(r"(?i)\bnot?\b|\d\d|nil", first)
+
+
+def _is_dated(cells: Sequence[str], date: int) -> bool:
+    """Not so "Date completed", which has its date beside it."""
+    labelled = date > 0 and len(cells[0].split()) <= _HEADING_WORDS and _AFTERWORD.match(cells[0])
+    return bool(read_when(cell(cells, date)).start) and not labelled
 
 
 def _is_preamble(cells: Sequence[str], above: bool) -> bool:  # noqa: FBT001
     filled = _filled(cells)
-    return columns.is_label(filled[0]) or (above and len(filled) == 1)
+    if read_when(filled[0]).start:
+        return False
+    labelled = columns.is_label(filled[0]) or (
+        above and re.search(r"(?i)\bname\b|^agency$", filled[0])
+    )
+    return bool(labelled) or (above and len(filled) == 1)
 
 
 def _end(tail: Sequence[int], lines: Sequence[Line]) -> float:
     """Where, after the last date, a glossary, a signature or another table begins."""
-    for at, following in zip(tail, [*tail[1:], -1], strict=False):
-        filled = _filled(lines[at].cells)
-        titles = len(filled) == 1 and following >= 0 and _is_title(lines[at].cells)
-        heads = len(filled) > 1 and all(
-            len(one.split()) <= _HEADING_WORDS // 2
-            and (by_heading(one) or columns.is_of_another_table(one))
-            for one in filled
+    for at in tail:
+        line, filled = lines[at], _filled(lines[at].cells)
+        following = [one.cells for one in lines[at + 1 : at + 2] if one.table == line.table]
+        titles = (
+            len(filled) == 1
+            and _is_title(line.cells)
+            and any(_is_heading_like(one) or _heads(one) for one in following)
         )
-        begins = _AFTERWORD.match(lines[at].cells[0]) or heads
-        if begins or (titles and _is_heading_like(lines[following].cells)):
+        if not line.merged and (
+            titles or _AFTERWORD.match(line.cells[0]) or (line.cells[0] and _names_columns(filled))
+        ):
             return at
     return float("inf")
 
 
 def _instructs(cells: Sequence[str], date: int) -> bool:
     """Whether a row says how to fill in the table, or gives an example."""
-    said = cell(cells, date)
-    if _EXAMPLE.search(said):
+    said, filled = cell(cells, date), _filled(cells)
+    if any(map(_EXAMPLE.match, filled)) or re.search(r"(?i)\bdd\W?mm|\be\.?g\b|^example", said):
         return True
-    cues = sum(bool(_INSTRUCTS.search(one)) for one in cells)
+    cues = sum(bool(_INSTRUCTS.search(one)) for one in filled)
+    if len(filled) == 1:
+        return bool(cues and cells[0])
     wordy = len(said.split()) > _HEADING_WORDS and bool(re.search(r"(?i)\bdate", said))
-    return not read_when(said).start and bool(said) and (cues > 1 or wordy or _heads(cells))
+    return bool(said) and (cues > 1 or wordy or _heads(cells))

@@ -52,11 +52,13 @@ _WITH_YEAR = (
 _WITHOUT_YEAR = (rf"{_D}(?: of)?{_GAP}{_NAME}", rf"{_NAME} {_D}", rf"{_D}[./]{_M}", _NAME, _D)
 _FULL, _SHORT = (tuple(map(re.compile, forms)) for forms in (_WITH_YEAR, _WITHOUT_YEAR))
 _CLOCK = (
-    r"(?:(?:\d{1,2}[:.]\d\d(?::\d\d)?|\d{4})(?: ?(?:[ap]\.?m|hrs?|hours|h)\b\.?)?"
+    r"(?:(?:\d{1,2}[:.]\d\d(?::\d\d(?:\.\d{1,7})?)?|\d{4})(?: ?(?:[ap]\.?m|hrs?|hours|h)\b\.?)?"
     r"|\d{1,2} ?[ap]\.?m\b\.?|noon|midday)"
 )
 _TIMES = re.compile(rf"({_CLOCK})(?: ?(?:-|to|until) ?({_CLOCK}))?")
-_TIME_LAST = re.compile(rf"(.+?)(?:[ ,@-]+(?:at )?|(?<=\d)t)({_TIMES.pattern})z?")
+_TIME_LAST = re.compile(
+    rf"(.+?)(?:[ ,@-]+(?:at )?|(?<=\d)t)({_TIMES.pattern})(?:z| ?\+\d\d:?\d\d)?"
+)
 _TIME_FIRST = re.compile(rf"({_TIMES.pattern})[ ,]+(?:on )?(.+)")
 _BETWEEN = re.compile(r"\b(?:to|until|till|through|and|or)\b|[-&,;/ ]")
 _WEEKDAY = re.compile(r"\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b[.,]?")
@@ -69,8 +71,14 @@ _WORD = rf"(?!(?:{'|'.join(_NAMES)})(?![a-z]))[a-z][a-z/']*"
 _REMARKS = re.compile(
     rf"(?P<before>(?:{_WORD}[-.:, ]+){{0,4}}|c)(?P<date>.+?)(?P<after>(?:[-., ]+{_WORD}){{0,4}})"
 )
+_UNCLEAR = re.compile(r"\b(?:e\.?g|example)\b|^\D*\d\d?\D+[a-z] \d\d (?:[ap]\.?m|hrs|o.clock)\b")
+"""An example is no date, and in "5 March 10 am" there is no year."""
 _PLAIN_WORDS = frozenset({"", "on", "from", "the", "on the"})
-_DASHES = dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-") | {0x2019: "'"}
+_PLAIN_SIGNS = {
+    **dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-"),
+    **dict.fromkeys(map(ord, "\u00ad\u200b\u200e\u200f\u202a\u202c\ufeff"), ""),
+    0x2019: "'",
+}
 _LONGEST = 90
 _YEARS = range(1900, 2100)
 
@@ -81,9 +89,13 @@ def read_when(cell: str, year: int = 0) -> When:
     if len(cell) > _LONGEST or not any(map(str.isdigit, cell)):
         return When()
     text = _tidy(cell)
+    if _UNCLEAR.search(text):
+        return When()
     uncertain = bool(_DOUBT.search(text))
     text, asides = re.subn(r"\([^()\d]*\)", " ", _WEEKDAY.sub(" ", text))
-    text = " ".join(re.sub(r"[?~()\[\]*]", " ", text).split()).strip(" .,:;-")
+    text = " ".join(re.sub(r"[?~()\[\]*|]|[ t]00:00:00(?:\.0+)?z?$", " ", text).split()).strip(
+        " .,:;-"
+    )
     found, remark = _period(text, year), bool(asides)
     if not found and (parts := _REMARKS.fullmatch(text)):
         found = _period(parts["date"], year)
@@ -98,8 +110,10 @@ def read_when(cell: str, year: int = 0) -> When:
 @lru_cache(maxsize=2048)
 def read_time(cell: str) -> When:
     """The time, or the two times, of a cell that holds no date."""
-    text = _tidy(cell)
-    bare = _DOUBT.sub("", text).strip(" .")
+    text = _tidy(cell) if len(cell) <= _LONGEST else ""
+    bare = re.sub(r"^(?=\d{3}$)", "0", _DOUBT.sub("", text).strip(" .|"))  # 0930 as a number
+    if re.fullmatch(r"0\.\d{3,}", bare):  # a sheet's time that has lost its format
+        return When(time="{:02}:{:02}".format(*divmod(min(round(float(bare) * 1440), 1439), 60)))
     if not _TIMES.fullmatch(bare):  # a sheet may keep a day with its time
         both = read_when(cell)
         return When(time=both.time, end_time=both.end_time, uncertain=both.uncertain)
@@ -123,7 +137,8 @@ def in_words(iso: str) -> str:
 
 
 def _tidy(cell: str) -> str:
-    return " ".join(unicodedata.normalize("NFKC", cell).translate(_DASHES).lower().split())
+    text = unicodedata.normalize("NFKC", cell)[: 2 * _LONGEST]
+    return " ".join(text.translate(_PLAIN_SIGNS).lower().split())
 
 
 def _period(text: str, year: int) -> When | None:
@@ -136,9 +151,13 @@ def _period(text: str, year: int) -> When | None:
     for cut in _BETWEEN.finditer(text):
         last = _moment(text[cut.end() :].strip(), str(year or ""))
         loose = cut[0] in "/ ,"  # these stand inside a date too, so both sides must be days
-        first = last and _moment(text[: cut.start()].strip(" ,"), "" if loose else last.start)
+        before = text[: cut.start()].strip(" ,")
+        first = last and _moment(before, "" if loose else last.start)
         if first and last and not (loose and {len(first.start), len(last.start)} != {DAY}):
-            return When(first.start, last.start, first.time, last.time)
+            start = first.start
+            if start > last.start and not _moment(before, ""):  # the year turned in between
+                start = (_moment(before, str(int(last.start[:YEAR]) - 1)) or When()).start
+            return When(start, last.start, first.time, last.time) if start else None
     return None
 
 
@@ -179,7 +198,12 @@ def _iso(year: int, parts: dict[str, str]) -> str:
 
 def _times(text: str) -> tuple[str, str]:
     found = _TIMES.fullmatch(text)
-    return (_time(found[1]), _time(found[2] or "")) if found else ("", "")
+    if not found:
+        return "", ""
+    first, last = _time(found[1]), _time(found[2] or "")
+    if "p" in (found[2] or "") and found[1][-1].isdigit():  # 2.30-3.30pm
+        first = later if (later := _time(f"{found[1]}pm")) <= last else first
+    return first, last
 
 
 def _time(text: str) -> str:

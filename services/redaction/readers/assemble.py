@@ -24,6 +24,7 @@ from shared.ports.program import Emit, ProgramRefusal
 MAX_TEXT = 20_000_000
 MAX_BLOCKS = 1_000_000
 MAX_LEVEL = 99
+MERGED_COLUMNS = 6
 SPOTS_APART, MAX_SPOTS = 5_000, 10_000
 """Beyond the first number the regions of a page are offered as one: none is ever left out."""
 WHOLE = "i"
@@ -122,9 +123,13 @@ class Assembly:
         return self._append(kind, text, level=level)[0]
 
     def row(
-        self, cells: Sequence[str], table: int, *, header: bool = False
+        self, cells: Sequence[str], table: int, *, header: bool = False, merged: Iterable[int] = ()
     ) -> tuple[int, int] | None:
-        """Append one table row; a row whose cells are all empty is left out."""
+        """Append one table row; a row whose cells are all empty is left out.
+
+        ``merged`` are its columns in which the cell above goes on. The row's level has a bit for
+        each of the first few.
+        """
         cleaned = [clean(cell).replace("\t", " ").strip("\n ") for cell in cells]
         if not any(cleaned):
             return None
@@ -135,9 +140,8 @@ class Assembly:
         for cell in cleaned:
             ranges.append([at, at + len(cell)])
             at += len(cell) + 1
-        return self._append(
-            BlockKind.ROW, "\t".join(cleaned), cells=ranges, table=table, header=header
-        )
+        level = sum({1 << column for column in merged if column < MERGED_COLUMNS})
+        return self._append(BlockKind.ROW, "\t".join(cleaned), level, ranges, table, header=header)
 
     def bold(self, start: int, end: int) -> None:
         """Say that a line just appended is bold; very many are set as plain text."""

@@ -27,10 +27,14 @@ class Line(NamedTuple):
 
 
 class Row(NamedTuple):
-    """Cells, each with its place in the table's grid, of which merged cells take several."""
+    """Cells, each with its place in the table's grid, of which merged cells take several.
+
+    ``merged`` are the places where a cell above, which has words, goes on.
+    """
 
     cells: Sequence[tuple[int, Sequence[Line | Table]]]
     header: bool = False
+    merged: Sequence[int] = ()
 
 
 class Table(NamedTuple):
@@ -53,6 +57,7 @@ def add_table(assembly: Assembly, table: Table) -> None:
     widest = max(([place for place, _ in row.cells] for row in table.rows), key=len, default=[])
     for row in table.rows:
         cells = _in_columns(row, widest)
+        merged = [max(bisect_right(widest, place) - 1, 0) for place in row.merged]
         waiting: list[list[Line]] = [[] for _ in cells]
         for column, cell in enumerate(cells):
             for part in cell:
@@ -61,19 +66,24 @@ def add_table(assembly: Assembly, table: Table) -> None:
                 elif all(len(inner.cells) <= 1 for inner in part.rows):  # a frame around lines
                     waiting[column] += lines_of([part])
                 else:
-                    add_row(assembly, waiting, number, header=row.header)
+                    add_row(assembly, waiting, number, header=row.header, merged=merged)
                     add_table(assembly, part)
                     waiting = [[] for _ in cells]
-        add_row(assembly, waiting, number, header=row.header)
+        add_row(assembly, waiting, number, header=row.header, merged=merged)
 
 
 def add_row(
-    assembly: Assembly, cells: Sequence[Sequence[Line]], table: int, *, header: bool = False
+    assembly: Assembly,
+    cells: Sequence[Sequence[Line]],
+    table: int,
+    *,
+    header: bool = False,
+    merged: Sequence[int] = (),
 ) -> None:
     """Append one row, each cell as its lines."""
     tidy = [[line for line in map(_tidy, cell) if line.text] for cell in cells]
     texts = ["\n".join(line.text for line in cell) for cell in tidy]
-    span = assembly.row(texts, table, header=header)
+    span = assembly.row(texts, table, header=header, merged=merged)
     if span is None:
         return
     at = span[0]

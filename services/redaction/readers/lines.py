@@ -32,8 +32,9 @@ class RawWord:
 
     ``items`` are the addresses of the text objects that draw it, where there are any. ``sure`` is
     how sure text recognition was, of a hundred. ``cell`` is the table, row and column it stands in,
-    where drawn lines tell. A ``turned`` word was read upside down or on its side. A ``spaced`` one
-    ends a line with a space drawn after it. A ``boxed`` one is written one character to a box.
+    where drawn lines tell, and ``down`` how many further rows that is merged with. A ``turned``
+    word was read upside down or on its side. A ``spaced`` one ends a line with a space drawn after
+    it. A ``boxed`` one is written one character to a box.
     """
 
     text: str
@@ -50,6 +51,7 @@ class RawWord:
     turned: bool = False
     spaced: bool = False
     boxed: bool = False
+    down: int = 0
 
 
 class Line:

@@ -30,9 +30,10 @@ Words = list[RawWord]
 
 @dataclass(slots=True)
 class Row:
-    """One table row: for each column the lines of its cell."""
+    """One table row: for each column the lines of its cell, and where the cell above goes on."""
 
     cells: list[list[Words]]
+    merged: Sequence[int] = ()
 
     @property
     def bold(self) -> bool:
@@ -60,6 +61,8 @@ class Tables:
     """Finds the tables among the lines of one page."""
 
     def __init__(self, lines: Sequence[Line]) -> None:
+        self._all = lines
+        self._known = [at for at, line in enumerate(lines) if line.words[0].cell is not None]
         self._lines = lines
         self._asides = [
             at
@@ -69,8 +72,11 @@ class Tables:
 
     def at(self, start: int) -> Table | None:
         """The table that begins at a line, or None."""
-        if self._lines[start].words[0].cell is not None:
-            return _by_known_cells(self._lines[start:])
+        if self._all[start].words[0].cell is not None:
+            return _by_known_cells(self._all[start:])
+        if self._known:  # no other table runs on into one whose cells are known
+            following = bisect_left(self._known, start)
+            self._lines = self._all[: (*self._known[following : following + 1], None)[0]]
         if not self._asides:
             return None
         return self._found(start) or self._under_headings(start)
@@ -131,11 +137,14 @@ def _by_known_cells(lines: Sequence[Line]) -> Table:
     inside = list(takewhile(lambda one: one[1] and first and one[1][0] == first[0], held))
     width = 1 + max(cell[2] for _, cell in inside if cell)
     table, before = Table(taken=len(inside)), -1
+    ends: dict[int, int] = {}
     for line, cell in inside:
         _, row, column = cell or (0, 0, 0)
         if row != before:
-            table.rows.append(Row([[] for _ in range(width)]))
+            merged = [at for at, end in ends.items() if end >= row]
+            table.rows.append(Row([[] for _ in range(width)], merged))
             before = row
+        ends[column] = row + line.words[0].down
         table.rows[-1].cells[column].append(line.words)
     return table
 

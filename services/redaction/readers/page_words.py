@@ -62,7 +62,8 @@ class _Writer:
 
     def _row(self, row: Row, table: int, columns: Sequence[Column]) -> None:
         texts = list(map(self._flowing, row.cells, columns))
-        span = self._assembly.row(["".join(text) for text in texts], table, header=row.bold)
+        cells = ["".join(text) for text in texts]
+        span = self._assembly.row(cells, table, header=row.bold, merged=row.merged)
         at = self._assembly.length if span is None else span[0]
         for cell, text in zip(row.cells, texts, strict=True):
             at = self._note(cell, text, at) + 1

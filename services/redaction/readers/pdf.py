@@ -19,7 +19,9 @@ from services.redaction.readers import font_sample, sight, spots
 from services.redaction.readers import ocr as recognition
 from services.redaction.readers.assemble import Assembly, Found
 from services.redaction.readers.combs import Comb, with_combs
+from services.redaction.readers.dated_tables import DatedTables
 from services.redaction.readers.drawn_regions import recognise_around
+from services.redaction.readers.drawn_tables import cell_by_cell, floors_of, with_cells
 from services.redaction.readers.lines import Line, RawWord, lines_of
 from services.redaction.readers.ocr import GreyImage
 from services.redaction.readers.page_order import (
@@ -88,6 +90,7 @@ class _Shared:
     open_pages: list[Any] = field(default_factory=list)
     samples: int = 0
     distrusted: bool = False
+    dated: DatedTables = field(default_factory=DatedTables)
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
@@ -274,9 +277,13 @@ class _PageReader:
         walls = self._drawn.walls + text.walls
         for line in lines if walls else ():
             line.part_at(walls)
-        if not in_order(lines):
+        ordered = in_order(lines)
+        borders = self._drawn.shapes.borders
+        lines = self._shared.dated.with_cells(with_cells(lines, borders), floors_of(borders))
+        if not ordered and not in_order(cell_by_cell(lines)):
             self._warnings.add("reading-order-unsure")
             lines = sorted_down(lines)
+        lines = cell_by_cell(lines)
         if struck := with_strikes(lines, self._drawn.shapes.strokes):
             self._warnings.add("lines-through-text")
             lines = struck

@@ -6,7 +6,7 @@ import ctypes
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from itertools import chain
+from itertools import chain, pairwise
 from statistics import median
 from typing import Any, NamedTuple
 
@@ -38,15 +38,21 @@ class Shape(NamedTuple):
 
 @dataclass(slots=True)
 class Shapes:
-    """Straight lines that are not upright, each from its left end, and small shapes, as seen."""
+    """Straight lines that are not upright, each from its left end, and small shapes, as seen.
 
+    ``borders`` are the level and upright lines, the sides of outlined boxes among them.
+    """
+
+    borders: list[Box] = field(default_factory=list)
     strokes: list[Stroke] = field(default_factory=list)
     small: list[Shape] = field(default_factory=list)
 
     def add(self, path: Any, box: Box, to_view: ToView) -> None:
-        """Note one path, which is seen in a box; rules and cells cost no look at their points."""
+        """Note one path, which is seen in a box; rules and shading cost no look at their points."""
         x0, y0, x1, y1 = box
         wide, high = x1 - x0, y1 - y0
+        if min(wide, high) <= _THICKEST < max(wide, high):
+            self.borders.append(box)
         if wide <= _LEAST:
             return
         if high <= _THICKEST and wide > 2 * high:
@@ -54,9 +60,14 @@ class Shapes:
             return
         count = pdfium.FPDFPath_CountSegments(path)
         small = max(wide, high) <= _LARGEST_BOX
-        if not 0 < count <= _SEGMENTS or (count == _RECTANGLE and not small):
+        plain = count == _RECTANGLE and not small
+        if not 0 < count <= _SEGMENTS or (plain and not _paint(path)[0]):
             return
         parts = _parts(path, to_view)
+        if not small:
+            self.borders += _borders(parts, outlined=_paint(path)[0])
+        if plain:
+            return
         self.strokes += filter(None, map(_as_stroke, parts))
         if small:
             self.small.append(Shape(box_of(chain(*parts)), parts, *_paint(path)))
@@ -92,6 +103,16 @@ def _parts(path: Any, to_view: ToView) -> list[list[Point]]:
         across, up = m.a * x.value + m.c * y.value + m.e, m.b * x.value + m.d * y.value + m.f
         parts[-1].append(to_view(across, up, across, up)[:2])
     return parts
+
+
+def _borders(parts: list[list[Point]], *, outlined: bool) -> list[Box]:
+    """The level and upright lines of a path: its sides, or its parts where they are thin."""
+    pieces = [side for part in parts for side in pairwise(part)] if outlined else parts
+    return [
+        (x0, y0, x1, y1)
+        for x0, y0, x1, y1 in map(box_of, pieces)
+        if min(x1 - x0, y1 - y0) <= _LEAST and max(x1 - x0, y1 - y0) > _THICKEST
+    ]
 
 
 def _as_stroke(points: list[Point]) -> Stroke | None:

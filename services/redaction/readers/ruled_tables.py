@@ -8,6 +8,7 @@ programs draw them.
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import count, groupby
@@ -28,12 +29,13 @@ _SAME_COLUMN = 4.0
 
 
 class _Placed(NamedTuple):
-    """A word of a table with its row, the wall to its left and the top of its line."""
+    """A word of a table with its row, the wall to its left, and the top and walls of its line."""
 
     row: int
     wall: float
     top: float
     word: RawWord
+    walls: Sequence[float]
 
 
 def cell_by_cell(words: Sequence[RawWord], image: GreyImage, dpi: float) -> list[RawWord]:
@@ -102,7 +104,7 @@ class _Page:
                 near = _nearest(self.levels(wall), begins)
                 begins = near if abs(near - begins) < _SAME_LINE else begins
             row = rows.index(_nearest(rows, begins)) + 1 if rows and above else 0
-            yield _Placed(row, walls[column], top, word)
+            yield _Placed(row, walls[column], top, word, walls)
 
     def levels(self, wall: float) -> list[float]:
         """The level lines of the column to the right of a wall."""
@@ -150,7 +152,14 @@ def _cells(table: Sequence[_Placed], number: int) -> Iterator[list[RawWord]]:
     """The lines of each cell, row by row, every word with its cell."""
     columns: dict[float, int] = {}
     before, column = -_ASKEW, -1
-    for wall in sorted({one.wall for one in table}):
+    lines = {one.top: one.walls[:-1] for one in table}.values()
+    seen = Counter(
+        near
+        for walls in lines
+        for near in {round(x / _ASKEW) + d for x in walls for d in (-1, 0, 1)}
+    )
+    drawn = {x for walls in lines for x in walls if 2 * seen[round(x / _ASKEW)] > len(lines)}
+    for wall in sorted(drawn | {one.wall for one in table}):  # an empty column is one too
         column += wall - before > _ASKEW
         columns[wall], before = column, wall
     parted = _parted([(one.row, columns[one.wall], one.top) for one in table])

@@ -12,6 +12,8 @@ from shared.ports.program import ProgramRefusal
 _DATA = re.compile(rb"<((?:\w+:)?)sheetData>")
 _ROW_END = re.compile(rb"</(?:\w+:)?row>")
 _VALUE_END = re.compile(rb"[^>]</(?:\w+:)?v>|</(?:\w+:)?is>")
+_MERGED = re.compile(rb"mergeCell ref=.([A-F])(\d{1,7}):[A-Z]{1,3}(\d{1,7})\D")
+_LONGEST_MERGE = 64
 _WORTH_COUNTING = 8 << 20
 
 
@@ -35,6 +37,20 @@ def batches(package: Package, part: str) -> Iterator[bytes]:
         if len(waiting) > MAX_XML:
             raise ProgramRefusal("file-too-large")
     yield head + waiting
+
+
+def merged_down(package: Package, part: str) -> dict[tuple[int, int], int]:
+    """The last row of each merged cell in the first columns, by its first row and its column.
+
+    A sheet lists them after its rows, so it is looked through for them first.
+    """
+    found, rest = {}, b""
+    for piece in package.pieces(part):
+        for column, first, last in _MERGED.findall(rest + piece):
+            found[int(first), ord(column) - ord("A")] = int(last)
+        check_size(cells=len(found))
+        rest = piece[-_LONGEST_MERGE:]
+    return found
 
 
 def check_sheets(package: Package, parts: Iterable[str]) -> None:

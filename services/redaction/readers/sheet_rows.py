@@ -30,6 +30,7 @@ class Row:
     hidden_cells: list[str] = field(default_factory=list)
     lacks_value: bool = False
     crossed_out: bool = False
+    number: int = 0
 
 
 Tick = tuple[int, int, str]
@@ -111,7 +112,9 @@ def read_rows(
             row.crossed_out |= has_struck(text)
             unseen = not row.hidden and any(low <= place <= high for low, high in hidden_columns)
             _put(row.hidden_cells if unseen else row.cells, place, said(text))
-        if ticks and (number := element.get("r", "")).isdigit():
+        number = element.get("r", "")
+        row.number = int(number[:9]) if number.isdecimal() else 0
+        if ticks and number.isdigit():
             yield from rows_of_ticks(ticks, int(number))
             _tick(row, ticks, int(number))
         if any(row.cells) or any(row.hidden_cells):

@@ -21,6 +21,14 @@ def check_size(rows: int = 0, cells: int = 0, characters: int = 0) -> None:
         raise ProgramRefusal("table-too-large")
 
 
+class Merged(list[str]):
+    """The cells of a row, with the ``columns`` in which the cell above goes on."""
+
+    def __init__(self, cells: Iterable[str], columns: Sequence[int]) -> None:
+        super().__init__(cells)
+        self.columns = columns
+
+
 class Tables:
     """Writes the tables of one file."""
 
@@ -44,4 +52,5 @@ class Tables:
             if titles:
                 self._assembly.add(BlockKind.PARAGRAPH, "".join(row))
             else:
-                self._assembly.row(row, table, header=at == heading)
+                merged = row.columns if isinstance(row, Merged) else ()
+                self._assembly.row(row, table, header=at == heading, merged=merged)

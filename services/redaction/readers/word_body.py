@@ -241,13 +241,18 @@ class BodyReader:
 
     def _table(self, table: Element) -> Table:
         rows = []
+        filled: set[int] = set()
         for row in _below(table, f"{WORD}tr"):
             properties = row.find(f"{WORD}trPr")
             if properties is not None and properties.find(f"{WORD}del") is not None:
                 self._assembly.warn("tracked-changes")
                 continue
             header = properties is not None and _is_on(properties.find(f"{WORD}tblHeader"))
-            rows.append(Row(list(self._cells(row, _span(properties, "gridBefore", 0))), header))
+            cells = list(self._cells(row, _span(properties, "gridBefore", 0)))
+            pairs = zip(cells, _below(row, f"{WORD}tc"), strict=True)
+            merged = [place for (place, _), cell in pairs if place in filled and _is_merged(cell)]
+            filled = {*merged, *(place for place, parts in cells if any(one[0] for one in parts))}
+            rows.append(Row(cells, header, merged))
         return Table(rows)
 
     def _cells(self, row: Element, place: int) -> Iterator[tuple[int, list[Line | Table]]]:
@@ -441,6 +446,12 @@ def _below(element: Element, tag: str) -> Iterator[Element]:
             yield child
         elif child.tag not in _SILENT and child.tag != f"{WORD}tbl":
             yield from _below(child, tag)
+
+
+def _is_merged(cell: Element) -> bool:
+    """Whether the cell above goes on in it."""
+    merge = cell.find(f"{WORD}tcPr/{WORD}vMerge")
+    return merge is not None and merge.get(f"{WORD}val") != "restart"
 
 
 def _span(properties: Element | None, name: str, otherwise: int) -> int:

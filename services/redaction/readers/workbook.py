@@ -15,14 +15,14 @@ from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
 from services.redaction.domain.reading import BlockKind
-from services.redaction.readers.assemble import Assembly
+from services.redaction.readers.assemble import MERGED_COLUMNS, Assembly
 from services.redaction.readers.cell_values import CellFormats
 from services.redaction.readers.charts import add_chart
 from services.redaction.readers.completeness import shown_in_package
 from services.redaction.readers.crossed_out import said
 from services.redaction.readers.package import Package
 from services.redaction.readers.pictures_inside import hand_out_parts
-from services.redaction.readers.sheet_parts import batches, check_sheets
+from services.redaction.readers.sheet_parts import batches, check_sheets, merged_down
 from services.redaction.readers.sheet_rows import (
     SHEET,
     Row,
@@ -33,7 +33,7 @@ from services.redaction.readers.sheet_rows import (
     rows_of_ticks,
 )
 from services.redaction.readers.sheet_ticks import ticks
-from services.redaction.readers.tables import Tables, check_size
+from services.redaction.readers.tables import Merged, Tables, check_size
 from services.redaction.readers.word_document import chart_texts
 from services.redaction.readers.xml_tree import parse_xml
 from shared.domain.encodings import decode_text
@@ -80,9 +80,9 @@ class _Apart:
     crossed_out: bool = False
     lacks_value: bool = False
 
-    def shown(self, rows: Iterable[Row]) -> Iterator[list[str]]:
+    def shown(self, rows: Iterable[Row], merged: dict[tuple[int, int], int]) -> Iterator[list[str]]:
         """The cells that the sheet shows."""
-        kept = 0
+        kept, ends = 0, dict[int, int]()
         for row in rows:
             self.crossed_out |= row.crossed_out
             self.lacks_value |= row.lacks_value
@@ -93,7 +93,11 @@ class _Apart:
                 continue
             if any(row.hidden_cells):
                 self.columns.append(row.hidden_cells)
-            yield row.cells
+            above = [column for column, end in ends.items() if row.number <= end]
+            for column, text in enumerate(row.cells[:MERGED_COLUMNS] if merged else ()):
+                if text and (row.number, column) in merged:
+                    ends[column] = merged[row.number, column]
+            yield Merged(row.cells, above) if above else row.cells
 
 
 class _Book:
@@ -138,7 +142,8 @@ class _Book:
         self._assembly.part("Hidden sheet" if hidden else "Sheet", number)
         self._assembly.add(BlockKind.HEADING, name, 1)
         apart = _Apart()
-        self._tables.add(apart.shown(self._rows(part, apart.margins)))
+        merged = merged_down(self._package, part)
+        self._tables.add(apart.shown(self._rows(part, apart.margins), merged))
         self._unseen("Hidden rows", apart.rows, "hidden-rows")
         self._unseen("Hidden columns", apart.columns, "hidden-columns")
         self._assembly.part("Sheet header or footer")

@@ -11,7 +11,7 @@ from services.redaction.chronology import tables
 from services.redaction.chronology.columns import Column
 from services.redaction.chronology.copies import Copy
 from services.redaction.chronology.merged import Source, merged
-from services.redaction.chronology.rows import Rows, rows_of, with_keys_of
+from services.redaction.chronology.rows import Flag, Rows, rows_of, with_keys_of
 from services.redaction.chronology.tables import Line
 
 HEADINGS = {
@@ -90,3 +90,15 @@ def test_a_new_version_keeps_the_keys_of_rows_that_were_moved_or_corrected():
     keys, before = ([row.key for row in one.rows] for one in (with_keys_of(*new, *old), old[0]))
     assert keys[1:] == before[2::-1]
     assert keys[0] not in before
+
+
+def test_a_row_is_told_by_the_column_that_it_fills():
+    """Of several for contacts; a comment alone is no event."""
+    rows = [
+        ["Date", "Contact with child", "Communication within agency", "Comment"],
+        ["1/1/2016", "seen at home by the nurse", "", ""],
+        ["2/1/2016", "", "told the manager", ""],
+        ["3/1/2016", "", "", "too late"],
+    ]
+    found = read([Line(cells, 0, 0, 0) for cells in rows]).rows
+    assert [(row.event, row.flags) for row in found] == [(1, 0), (2, 0), (1, Flag.EVENT)]

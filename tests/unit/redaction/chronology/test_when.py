@@ -45,6 +45,12 @@ def test_a_day_is_read_however_it_is_written(typed):
         ("March \u2013 May 2024", When("2024-03", "2024-05")),
         ("from 01-03-16 until 22-05-16", When("2016-03-01", DAY)),
         ("01-03-16-22-05-16", When("2016-03-01", DAY)),
+        ("28 Dec - 3 Jan 2016", When("2015-12-28", "2016-01-03")),
+        ("5/3/25 2.30-3.30pm", When("2025-03-05", time="14:30", end_time="15:30")),
+        ("5/3/25 11.30-1pm", When("2025-03-05", time="11:30", end_time="13:00")),
+        ("2025-03-05T14:10:00.000+01:00", When("2025-03-05", time="14:10")),
+        ("2016-05-22 00:00:00", When(DAY)),
+        ("\u200e22/\u200e05/\u200e2016", When(DAY)),
         ("22/05/16 - 01/03/16", When(DAY, uncertain=True, remark=True)),
     ],
 )
@@ -55,7 +61,7 @@ def test_times_doubt_months_and_periods(typed, read):
 
 @pytest.mark.parametrize(
     "typed", ["", "unknown", "31/02/2016", "05/22/2016", "22 May", "May 16", "01/01/0100", "42512",
-              "22/05/216", "22/05/2016 25:61", "12"]
+              "22/05/216", "22/05/2016 25:61", "12", "5 March 10 am", "e.g. 22/05/2016", "30-2 June 2016"]
 )  # fmt: skip
 def test_nothing_is_guessed(typed):
     """No year, no such day, or the month first: not read."""
@@ -65,7 +71,8 @@ def test_nothing_is_guessed(typed):
 @pytest.mark.parametrize(
     ("typed", "time", "uncertain"),
     [("14:10", "14:10", False), ("? 9.05", "09:05", True), ("12am", "00:00", False),
-     ("0930", "09:30", False), ("25:00", "", False), ("morning", "", False)],
+     ("0930", "09:30", False), ("930", "09:30", False), ("0.590277778", "14:10", False),
+     ("25:00", "", False), ("morning", "", False)],
 )  # fmt: skip
 def test_a_time_by_itself(typed, time, uncertain):
     """Doubt may stand before a time too."""
