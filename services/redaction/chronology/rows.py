@@ -28,6 +28,7 @@ from services.redaction.chronology.when import (
     read_time,
     read_when,
 )
+from shared.heap import collector_paused
 
 _BLANK = re.compile(
     r"(?i)[-\u2013\u2014. ]*|n/?a|dd/mm/yy(?:yy)?|choose an item\.?|"
@@ -115,6 +116,20 @@ class Rows:
         )
 
 
+class _Places(NamedTuple):
+    """The column that has each role, or -1."""
+
+    date: int
+    time: int
+    end_date: int
+    end_time: int
+    sequence: int
+    agency: int
+    source: int
+    event: int
+
+
+@collector_paused()
 def rows_of(tables: Sequence[Table], lines: Sequence[Line], *, paged: bool = False) -> Rows:
     """The rows of the tables that were taken. Only in a ``paged`` file is a row cut by a page."""
     rows: list[Row] = []
@@ -124,7 +139,7 @@ def rows_of(tables: Sequence[Table], lines: Sequence[Line], *, paged: bool = Fal
         falls = sum((one > other) - (one < other) for one, other in pairwise(days)) > 0
         ranks = range(len(rows), len(rows) + len(own))
         ranked = zip(own, reversed(ranks) if falls else ranks, strict=True)
-        rows += [row._replace(rank=rank) for row, rank in ranked]
+        rows += [Row(*row[:5], rank, *row[6:]) for row, rank in ranked]
     return Rows([(one.heading, one.columns) for one in tables], rows)
 
 
@@ -143,46 +158,59 @@ def _by_habit(rows: list[Row], table: Table, lines: Sequence[Line]) -> list[Row]
 
 
 def _rows(number: int, table: Table, lines: Sequence[Line], *, paged: bool) -> Iterator[Row]:
-    at = {role: place(table.columns, role) for role in Column}
+    at = _Places(*(place(table.columns, Column[name.upper()]) for name in _Places._fields))
     told = zip_longest(table.columns, map(by_heading, headings_of(table.heading, lines)))
     others = [
         column
         for column, (role, heading) in enumerate(told)
         if role is Column.NOTES and heading in {Column.EVENT, None}
     ]
-    unsaid = {at[Column.SEQUENCE], at[Column.AGENCY]}
-    band, band_at, last = "", -1, None
+    band, band_at, when, dated = "", -1, When(), -1
     groups = _grouped(table, lines, at, paged=paged)
     for (own, cells), (_, following) in pairwise([*groups, ([], ["?"] * len(table.columns))]):
-        said, whole = cell(cells, at[Column.DATE]), [one for one in cells if one]
-        alone = read_when(whole[0]) if len(whole) == 1 else When()
-        heads_day = alone.start and not cell(following, at[Column.DATE])
-        if (0 < len(alone.start) < DAY or heads_day) and not alone.remark and not alone.end:
-            band, band_at = alone.start, own[0]  # a year, month or day that heads the rows below
+        said = cell(cells, at.date)
+        if heads := _band(cells, over_undated=not cell(following, at.date)):
+            band, band_at = heads, own[0]
             continue
-        if all(_is_blank(one, serial=column in unsaid) for column, one in enumerate(cells)):
-            continue  # numbered, and never filled in
-        merged = not said and lines[own[0]].merged >> at[Column.DATE] & 1
-        if last and (merged or _AS_ABOVE.fullmatch(said)):
-            when, dated = When(last.when.start, uncertain=last.when.uncertain), last.dated
-            when = read_when(cell(lines[dated].cells, at[Column.DATE])) if merged else when
-            when = when if when.start else When(last.when.start)
+        if _is_unused(cells, at):
+            continue
+        if dated >= 0 and (
+            _AS_ABOVE.fullmatch(said) if said else lines[own[0]].merged >> at.date & 1
+        ):
+            when = When(when.start, "" if said else when.end, uncertain=when.uncertain)
         elif not said and len(band) == DAY:
             when, dated = When(band), band_at
         else:
-            when, dated = _under(band, said), own[0]
+            when, dated = _under(band, said) if band else read_when(said), own[0]
             band = band[:YEAR] if len(band) == DAY else band
-        event = at[Column.EVENT]
+        event = at.event
         if not cell(cells, event):
             event = next((column for column in others if " " in cell(cells, column)), event)
-        when, sequence, flags = _judged(cells, at, when, event)
-        key = secrets.token_hex(8)
-        last = Row(key, number, tuple(own), when, sequence, 0, flags, dated, event)
-        yield last
+        whole, flags = _judged(cells, at, when, event)
+        sequence = _sequence(cell(cells, at.sequence))
+        yield Row(secrets.token_hex(8), number, tuple(own), whole, sequence, 0, flags, dated, event)
+
+
+def _band(cells: Sequence[str], *, over_undated: bool) -> str:
+    """The year, month or day of a line that only heads the rows below it."""
+    if len(cells) - cells.count("") != 1:
+        return ""
+    when = read_when(said := max(cells))
+    plain = not when.remark or re.match(r"(?i)(?:year )?\d{4}(?: \(|$)", said)
+    return when.start if plain and not when.end and (over_undated or len(when.start) < DAY) else ""
+
+
+def _is_unused(cells: Sequence[str], at: _Places) -> bool:
+    """Whether a row was numbered or prepared, and never filled in."""
+    for column, text in enumerate(cells):
+        given = column in (at.sequence, at.agency) and " " not in text
+        if not given and not _BLANK.fullmatch(text):
+            return False
+    return True
 
 
 def _grouped(
-    table: Table, lines: Sequence[Line], at: dict[Column, int], *, paged: bool
+    table: Table, lines: Sequence[Line], at: _Places, *, paged: bool
 ) -> list[tuple[list[int], Sequence[str]]]:
     """The lines of each row, and its cells."""
     groups: list[tuple[list[int], Sequence[str]]] = []
@@ -199,9 +227,9 @@ def _grouped(
     return groups
 
 
-def _goes_on(cells: Sequence[str], more: Sequence[str], at: dict[Column, int]) -> bool:
+def _goes_on(cells: Sequence[str], more: Sequence[str], at: _Places) -> bool:
     """Whether the first cells on a page are the rest of a row, and no row without a date."""
-    begun, said = (cell(one, at[Column.DATE]) for one in (cells, more))
+    begun, said = (cell(one, at.date) for one in (cells, more))
     if said:
         return bool(
             begun
@@ -209,15 +237,11 @@ def _goes_on(cells: Sequence[str], more: Sequence[str], at: dict[Column, int]) -
             and len(read_when(said).start) < DAY
             and read_when(f"{begun} {said}").start
         )
-    if cell(more, at[Column.SEQUENCE]) or read_time(cell(more, at[Column.TIME])).time:
+    if cell(more, at.sequence) or read_time(cell(more, at.time)).time:
         return False
-    ended = cell(cells, at[Column.EVENT]).endswith((".", "!", "?"))
-    anew = [cell(more, at[role])[:1].isupper() for role in (Column.SOURCE, Column.EVENT)]
-    return not (anew[1] and anew[0] and (ended or not cell(cells, at[Column.SOURCE])))
-
-
-def _is_blank(text: str, *, serial: bool) -> bool:
-    return not text or bool(_BLANK.fullmatch(text)) or (serial and len(text.split()) == 1)
+    ended = cell(cells, at.event).endswith((".", "!", "?"))
+    anew = all(cell(more, column)[:1].isupper() for column in (at.source, at.event))
+    return not (anew and (ended or not cell(cells, at.source)))
 
 
 def _under(band: str, said: str) -> When:
@@ -227,46 +251,47 @@ def _under(band: str, said: str) -> When:
     return read_when(said, int(band[:YEAR] or 0))
 
 
-def _judged(
-    cells: Sequence[str], at: dict[Column, int], when: When, event: int
-) -> tuple[When, float, int]:
-    """When it happened, with its end and its times; its place in a sequence; its flags."""
-    source = cell(cells, at[Column.SOURCE])
+def _judged(cells: Sequence[str], at: _Places, when: When, event: int) -> tuple[When, int]:
+    """When it happened, with its end and its times, and its flags."""
+    source = cell(cells, at.source)
     note = source.startswith(NOTE_SIGNS)
-    when, flags = _with_end_and_times(when, cells, at)
-    if not when.start and not (note and cell(cells, at[Column.DATE]).endswith("0100")):
+    when, flags = _with_end(when, cell(cells, at.end_date))
+    when, unread = _with_times(when, cell(cells, at.time), cell(cells, at.end_time))
+    flags |= unread
+    if not when.start and not (note and cell(cells, at.date).endswith("0100")):
         flags |= Flag.DATE
-    if not source and at[Column.SOURCE] >= 0:
+    if not source and at.source >= 0:
         flags |= Flag.SOURCE
-    numbers = re.findall(r"\d{1,6}", cell(cells, at[Column.SEQUENCE]))[:2]
-    sequence = sum(int(one) / 1000**depth for depth, one in enumerate(numbers))
     flags |= Flag.NOTE if note else 0 if cell(cells, event) else Flag.EVENT
-    return when, sequence if numbers else _UNNUMBERED, int(flags)
+    return when, int(flags)
 
 
-def _with_end_and_times(
-    when: When, cells: Sequence[str], at: dict[Column, int]
-) -> tuple[When, int]:
-    flags = 0
-    if not _BLANK.fullmatch(said := cell(cells, at[Column.END_DATE])):
-        end = read_when(said)
-        if when.start and end.start and end.start >= when.start[: len(end.start)]:
-            when = when._replace(
-                end=end.end or end.start,
-                end_time=end.time,
-                uncertain=when.uncertain or end.uncertain,
-            )
-        else:
-            flags |= Flag.END
-    for role, field in ((Column.TIME, "time"), (Column.END_TIME, "end_time")):
-        if not _BLANK.fullmatch(said := cell(cells, at[role])):
-            time = read_time(said)
-            flags |= 0 if time.time else Flag.TIME
-            times = {"end_time": time.end_time or when.end_time} | {
-                field: time.time or getattr(when, field)
-            }
-            when = when._replace(uncertain=when.uncertain or time.uncertain)._replace(**times)
-    return when, flags
+def _sequence(said: str) -> float:
+    if said.isdecimal() and len(said) < DAY:
+        return int(said)
+    numbers = re.findall(r"\d{1,6}", said)[:2] if said else []
+    parts = (int(one) / 1000.0**depth for depth, one in enumerate(numbers))
+    return sum(parts) if numbers else _UNNUMBERED
+
+
+def _with_end(when: When, said: str) -> tuple[When, int]:
+    if not said or _BLANK.fullmatch(said):
+        return when, 0
+    end = read_when(said)
+    if not (when.start and end.start and end.start >= when.start[: len(end.start)]):
+        return when, Flag.END
+    doubt = when.uncertain or end.uncertain
+    return when._replace(end=end.end or end.start, end_time=end.time, uncertain=doubt), 0
+
+
+def _with_times(when: When, begins: str, ends: str) -> tuple[When, int]:
+    if not begins and not ends:
+        return when, 0
+    first, last = read_time(begins), read_time(ends)
+    read = (first.time or _BLANK.fullmatch(begins)) and (last.time or _BLANK.fullmatch(ends))
+    times = first.time or when.time, last.time or first.end_time or when.end_time
+    doubt = when.uncertain or first.uncertain or last.uncertain
+    return When(when.start, when.end, *times, doubt, when.remark), 0 if read else Flag.TIME
 
 
 def with_keys_of(

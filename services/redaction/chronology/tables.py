@@ -19,6 +19,7 @@ from services.redaction.chronology.columns import Column, by_heading, is_date
 from services.redaction.chronology.when import read_when
 from services.redaction.detectors.cells.rows import rows_of, with_cells
 from services.redaction.domain.reading import Block, BlockKind, Reading
+from shared.heap import collector_paused
 
 _AFTERWORD = re.compile(
     r"(?i)(?:glossary|abbreviations?\b|key(?: to\b|\W*$)|declaration\W*$|end of (?:chron|report)|"
@@ -105,6 +106,7 @@ def _unnested(reading: Reading) -> Iterator[tuple[Block, bool]]:
             yield (replace(row, cells=cells, table=after[0].table) if host else row), bool(host)
 
 
+@collector_paused()
 def lines_of(reading: Reading) -> list[Line]:
     """The same with their words."""
     starts = [one.start for one in reading.pages] or (
@@ -416,7 +418,7 @@ def _table(
         if at >= end or at == second or (at < first and _instructs(lines[at].cells, date))
     }
     skipped |= set(takewhile(lambda at: any(map(_EXAMPLE.match, lines[at].cells)), dated))
-    skipped |= {at for at in body if not date and _is_subtitle(lines[at])}
+    skipped |= {at for at in set(body).difference(dated) if not date and _is_subtitle(lines[at])}
     if heading < 0:  # a preamble
         skipped |= {at for at in body if at <= last and _is_preamble(lines[at].cells, at < first)}
     kept = tuple(at for at in body if at not in skipped)
@@ -441,7 +443,7 @@ def _is_subtitle(line: Line) -> bool:
 
 def _is_dated(cells: Sequence[str], date: int) -> bool:
     """Not so "Date completed", which has its date beside it."""
-    labelled = date > 0 and len(cells[0].split()) <= _HEADING_WORDS and _AFTERWORD.match(cells[0])
+    labelled = date > 0 and _AFTERWORD.match(cells[0]) and _is_brief(cells[:1])
     return bool(read_when(cell(cells, date)).start) and not labelled
 
 

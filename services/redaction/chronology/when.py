@@ -51,6 +51,7 @@ _WITH_YEAR = (
 )
 _WITHOUT_YEAR = (rf"{_D}(?: of)?{_GAP}{_NAME}", rf"{_NAME} {_D}", rf"{_D}[./]{_M}", _NAME, _D)
 _FULL, _SHORT = (tuple(map(re.compile, forms)) for forms in (_WITH_YEAR, _WITHOUT_YEAR))
+_PLAIN = re.compile(rf"(?P<d>\d\d?)/{_M}/{_YYYY}")
 _CLOCK = (
     r"(?:(?:\d{1,2}[:.]\d\d(?::\d\d(?:\.\d{1,7})?)?|\d{4})(?: ?(?:[ap]\.?m|hrs?|hours|h)\b\.?)?"
     r"|\d{1,2} ?[ap]\.?m\b\.?|noon|midday)"
@@ -88,6 +89,8 @@ def read_when(cell: str, year: int = 0) -> When:
     """What a cell says; nothing if it cannot be read. ``year`` is for a date that names none."""
     if len(cell) > _LONGEST or not any(map(str.isdigit, cell)):
         return When()
+    if plain := _PLAIN.fullmatch(cell):  # nearly every one
+        return When(_iso(int(plain["y"]), plain.groupdict()))
     text = _tidy(cell)
     if _UNCLEAR.search(text):
         return When()

@@ -16,6 +16,7 @@ from services.redaction.readers.lines import Box, Line, RawWord
 _NEAR = 3.5  # points: a double line is one, and so is a line that is drawn in pieces
 _MOST_RULES = 400  # each way; more are a drawing
 _ROOM = 0.6  # of the size of type
+_FEW_CELLS = 12
 _LEAST_WIDTH = 250.0  # points of a table of one row; a narrower one is boxes for an answer
 
 
@@ -61,6 +62,15 @@ class _Grid:
         self.walls: list[Box] = [(one.at, one.start, one.at, one.end) for one in walls]
         self.is_table = len(self._widest) > 1 and (
             len(self._levels) > 1 or self.right - self.left > _LEAST_WIDTH
+        )
+
+    def is_frame(self, walls: Sequence[_Rule]) -> bool:
+        """Whether it only divides a form into a few parts, which have boxes of their own."""
+        own = {(x, top) for x, top, _, _ in self.walls}
+        return len(self._levels) * len(self._widest) <= _FEW_CELLS and any(
+            self.left < one.at < self.right and self.top < one.start < self.bottom
+            for one in walls
+            if (one.at, one.start) not in own
         )
 
     def holds(self, word: RawWord) -> bool:
@@ -188,7 +198,7 @@ def _grids(borders: Sequence[Box]) -> Iterator[_Grid]:
             own, met = own + other[0], met | other[1]
         groups += [(own, met)] if met else []
     grids = (_Grid(own, list(met)) for own, met in groups)
-    yield from (one for one in grids if one.is_table)
+    yield from (one for one in grids if one.is_table and not one.is_frame(walls))
 
 
 def floors_of(borders: Sequence[Box]) -> list[float]:
