@@ -31,6 +31,7 @@ from services.redaction.chronology import tables
 from services.redaction.chronology.copies import copy_of
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.export import export
+from services.redaction.chronology.lines import lines_of
 from services.redaction.chronology.merged import Source, merged
 from services.redaction.chronology.rows import rows_of
 from services.redaction.detectors.cells.rows import with_cells
@@ -92,11 +93,12 @@ def _merging(files: int, rows: int) -> tuple[float, float]:
         read.append((reading, DETECT(with_cells(reading), register)))
     began, sources = time.process_time(), []
     for number, (reading, spans) in enumerate(read):
-        lines = tables.lines_of(reading)
+        lines = lines_of(reading)
         copy = copy_of(reading, lines, pipeline.Wanted(audience, register, spans, ""), labeller)
         name = f"Agency {number}"
         sources.append(Source(name, name, name, rows_of(tables.tables_in(lines), lines), copy))
-    made = export(merged(sources), Dating(audience, register), "csv", {})
+    dating = Dating(audience, register)
+    made = export(merged(sources, dating), dating, "csv", {})
     taken = time.process_time() - began
     if made.content.count(b"\r\n") != files * rows + 1:
         raise RuntimeError("rows were lost or doubled")

@@ -185,7 +185,11 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             ground, units["intake"], vault, sandbox, viewers_of(viewings.over(units["storage"]))
         ),
         build_redaction(
-            ground, units["redaction"], vault, sandbox, released.over(units["storage"], clock)
+            ground,
+            units["redaction"],
+            vault,
+            sandbox,
+            released.over(units["storage"], clock, called),
         ),
         storage_service,
         build_notification(ground, units["notification"], vault, panel),

@@ -73,6 +73,7 @@ class UnderstoodSchema(Schema):
     rows = fields.Integer()
     flagged = fields.Integer()
     to_mend = fields.List(fields.Dict())
+    strays = fields.List(fields.Integer())
 
 
 class ColumnsSchema(Schema):

@@ -131,7 +131,7 @@ def build(
     ]
     if serve_vault:
         blueprints.append(
-            vault_api.blueprint(vault, viewings.over(units), released.over(units, clock))
+            vault_api.blueprint(vault, viewings.over(units), released.over(units, clock, called))
         )
     if publisher:
         blueprints.append(public_log.blueprint(publisher))

@@ -28,7 +28,9 @@ def released(client: ServiceClient, case: str, person: str, audience: str) -> Re
         if (found := answer["released"]) is None:
             return None
         items = {str(key): (str(item), str(cited)) for key, (item, cited) in found["items"].items()}
-        return Released(str(found["release"]), found["downloads"] is True, items)
+        return Released(
+            str(found["release"]), found["downloads"] is True, items, str(found["reader"])
+        )
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise client.unreadable() from error
 

@@ -11,11 +11,13 @@ class Released:
     """A release that is open for reading in a browser.
 
     ``items`` has, by edition, the id of its item in the release and what it is cited as.
+    ``reader`` is what its recipient is called, for a watermark.
     """
 
     release: str
     downloads: bool
     items: Mapping[str, tuple[str, str]]
+    reader: str = ""
 
 
 Releases = Callable[[str, str, str], Released | None]

@@ -41,6 +41,7 @@ CALLED = {
 NOTE_SIGNS = ("#", "^", "\u00ac", "~")
 """What the source of an author's note begins with."""
 
+HEADING_WORDS = 6
 _C = Column
 _BIRTH = r"d\.? ?o\.? ?b\b|date\S* of (?:birth|death)|birth ?da(?:te|y)|born\b"
 _EVENT = re.compile(
@@ -244,3 +245,22 @@ def _plain(heading: str) -> str:
     first, *rest = text.split("\n")
     whole = first if len(" ".join(rest).split()) > _PROSE else text
     return " ".join(re.sub(r" \(.*|\*", "", " ".join(whole.split())).split())
+
+
+def are_headings(cells: Sequence[str]) -> bool:
+    """Whether these are the headings of a table with dates, be they those of birth."""
+    filled = [one for one in cells if one]
+    if len(filled) < 2 or any(read_when(one).start for one in filled[:3]):  # noqa: PLR2004
+        return False
+    known = [by_heading(one) for one in filled]
+    dates = Column.DATE in known or any(
+        role and is_label(one) and not one.endswith(":")
+        for role, one in zip(known, filled, strict=True)
+    )
+    enough = sum(map(bool, known)) > 1 or (is_brief(filled) and Column.DATE in known)
+    return dates and enough and not any(map(is_date, filled))
+
+
+def is_brief(cells: Sequence[str]) -> bool:
+    """Whether each is as short as a heading."""
+    return all(len(one.split()) <= HEADING_WORDS for one in cells)

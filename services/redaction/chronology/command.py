@@ -11,8 +11,10 @@ from services.redaction.chronology.columns import Column
 from services.redaction.chronology.copies import copy_of
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.export import TYPES, export
+from services.redaction.chronology.lines import lines_of
 from services.redaction.chronology.merged import Source, merged
 from services.redaction.chronology.rows import FLAGS, rows_of
+from services.redaction.chronology.strays import strays
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.reading import PageSource
 from services.redaction.offline import Run
@@ -52,8 +54,9 @@ def merge(run: Run, files: Sequence[tuple[str, Path]], told: Told) -> int:
             sources += _sources(run, number, agency, path, told)
         except Invalid as refusal:
             raise Invalid(refusal.code, f"{path}: {refusal.message}") from refusal
-    events = merged(sources)
-    made = export(events, Dating(run.audience, run.register), file_type, {})
+    dating = Dating(run.audience, run.register)
+    events = merged(sources, dating)
+    made = export(events, dating, file_type, {})
     report = pipeline.prove(f"chronology.{file_type}", made.content, run.register, run.audience)
     if not report.clean:
         raise Invalid("verifier-found", offline.where_found(report.findings, [""], run.register))
@@ -81,7 +84,7 @@ def _sources(run: Run, number: int, agency: str, path: Path, told: Told) -> list
         raise Invalid("page-not-read", "no machine has read a page of it. Install tesseract-ocr.")
     found = []
     for part in parts:
-        lines = tables.lines_of(part.reading)
+        lines = lines_of(part.reading)
         every = tables.tables_in(lines)
         taken = [one for one, yes in zip(every, tables.chosen(every), strict=True) if yes]
         rows = rows_of(taken, lines, paged=bool(part.reading.pages))
@@ -93,8 +96,8 @@ def _sources(run: Run, number: int, agency: str, path: Path, told: Told) -> list
             found.append(
                 Source(cited, _redacted(agency, run), cited, rows, copy, f"Agency {number}")
             )
-            strays = tables.strays(part.reading, lines, taken)
-            told(f"{path}: {' '.join(_said(found[-1], every, taken, strays))}")
+            loose = strays(part.reading, lines, taken)
+            told(f"{path}: {' '.join(_said(found[-1], every, taken, loose))}")
     for one in held:
         told(f"{path}: {one}")
     if not found:
@@ -114,7 +117,7 @@ def _said(
     source: Source,
     every: Sequence[tables.Table],
     taken: Sequence[tables.Table],
-    strays: Sequence[int],
+    loose: Sequence[int],
 ) -> Iterator[str]:
     """What was understood of a file, without a word of it."""
     rows = source.rows.rows
@@ -122,10 +125,10 @@ def _said(
     for flag, (said, _) in FLAGS.items():
         if numbers := [at for at, row in enumerate(rows, start=1) if row.flags & flag]:
             yield f"{said}: row {_listed(numbers)}."
-    if strays:
+    if loose:
         yield (
-            f"Passages that may be events but are in no row: {len(strays)}, on page "
-            f"{_listed(sorted(set(strays)))}. Ask for the Word or Excel file."
+            f"Passages that may be events but are in no row: {len(loose)}, on page "
+            f"{_listed(sorted(set(loose)))}. Ask for the Word or Excel file."
         )
     if any(Column.SOURCE not in one.columns for one in taken):
         yield "It has no column for the source."

@@ -9,12 +9,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from services.redaction import pipeline
-from services.redaction.chronology.tables import Line, row_blocks
-from services.redaction.chronology.when import read_when
+from services.redaction.chronology.lines import Line, row_blocks
+from services.redaction.chronology.when import read_time, read_when
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
+from services.redaction.domain.policy import date_style
 from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.register import DateStyle
 from services.redaction.domain.spans import BY_HAND, Category, Replacement
 from services.redaction.editions.apply import edited_blocks
 from services.redaction.editions.table_edition import shown_cell
@@ -22,6 +24,7 @@ from shared.heap import collector_paused
 
 HIDDEN, BIRTH = "hidden", "birth"
 COVERED = "[Covered]"
+_DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _OPENING = 40  # letters by which a row is known on a page
 
 
@@ -31,21 +34,25 @@ class Copy:
 
     ``guarded`` has, by "line column", the cells whose date or time must not be worked out: they
     are ``HIDDEN``, or a ``BIRTH``. ``kept`` has, by line, the words that people decided to leave.
+    ``dates`` is how its edition writes them.
     """
 
     lines: Sequence[Line]
     guarded: dict[str, str] = field(default_factory=dict)
     kept: dict[str, list[str]] = field(default_factory=dict)
+    dates: DateStyle = DateStyle.EXACT
 
     def to_bytes(self) -> bytes:
         """For sealing."""
-        return json.dumps([self.lines, self.guarded, self.kept], ensure_ascii=False).encode()
+        return json.dumps(
+            [self.lines, self.guarded, self.kept, self.dates], ensure_ascii=False
+        ).encode()
 
     @classmethod
     def from_bytes(cls, data: bytes) -> Copy:
         """What ``to_bytes`` was given."""
-        lines, guarded, kept = json.loads(data)
-        return cls(list(map(Line._make, lines)), guarded, kept)
+        lines, guarded, kept, dates = json.loads(data)
+        return cls(list(map(Line._make, lines)), guarded, kept, DateStyle(dates))
 
 
 @collector_paused()
@@ -62,6 +69,7 @@ def copy_of(
     by_hand = [(one.start, one.end) for one in wanted.spans if one.detector == BY_HAND]
     hidden = Covered([*by_hand, *((one.start, one.end) for one in (*wanted.withheld, *covers))])
     births = Covered((s.start, s.end) for s in wanted.spans if s.category is Category.DATE_OF_BIRTH)
+    dated = Covered((one.start, one.end) for one in wanted.spans if one.category in _DATES)
     rows = row_blocks(reading)
     places = [
         (at, column, Block(BlockKind.PARAGRAPH, *cell))
@@ -73,9 +81,14 @@ def copy_of(
     edited = edited_blocks(replace(reading, blocks=tuple(one for *_, one in places)), made)
     cells, guarded = [list(line.cells) for line in lines], {}
     for (at, column, cell), cut in zip(places, edited, strict=True):
-        if hidden.touches(cell.start, cell.end):
+        said = cells[at][column]
+        # A number that was taken out must not come back as a time, or as a date without signs.
+        figures = said.isdecimal() or (read_time(said).time and not read_when(said).start)
+        if hidden.touches(cell.start, cell.end) or (
+            figures and not dated.touches(cell.start, cell.end)
+        ):
             guarded[f"{at} {column}"] = HIDDEN
-        elif births.touches(cell.start, cell.end) and read_when(cells[at][column]).start:
+        elif births.touches(cell.start, cell.end) and read_when(said).start:
             guarded[f"{at} {column}"] = BIRTH
         cells[at][column] = shown_cell(cut.cells[0]).strip()
     starts, kept = [row.start for row in rows], dict[str, list[str]]()
@@ -87,7 +100,7 @@ def copy_of(
         Line(own if any(own) or not withheld.touches(row.start, row.end) else (), *line[1:])
         for own, row, line in zip(cells, rows, lines, strict=True)
     ]
-    return Copy(shown, guarded, kept)
+    return Copy(shown, guarded, kept, date_style(wanted.audience, wanted.register))
 
 
 def _covered(reading: Reading, wanted: pipeline.Wanted) -> Iterator[Replacement]:

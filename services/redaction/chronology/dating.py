@@ -7,6 +7,8 @@ words, so that no question tells more than reading does.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date, timedelta
 
 from services.redaction.chronology.when import DAY, MONTH, When, days_of, in_words, read_when
@@ -19,30 +21,31 @@ from shared.domain.audience import Audience
 
 Days = tuple[date, date]
 _COUNTED = re.compile(r"(?i)\[?(?:day ?0)? ?(?:([-+]) ?(\d{1,5}))?\]?")
+_FURTHEST = timedelta(days=99_999)
 _WEEKS_FROM, _MONTHS_FROM, _YEARS_FROM = 14, 3, 24
 
 
 class Dating:
-    """The date policy of one audience under one register."""
+    """The date policy of one audience: no finer than the register's, or than was ``approved``."""
 
-    def __init__(self, audience: Audience, register: Register) -> None:
-        self.audience, self.register = audience, register
-        self.style = policy.date_style(audience, register)
+    def __init__(
+        self, audience: Audience, register: Register, approved: Iterable[DateStyle] = ()
+    ) -> None:
+        styles = (policy.date_style(audience, register), *approved)
+        self.style = max(styles, key=tuple(DateStyle).index)
+        self.audience = audience
+        self.register = replace(register, dates=((audience.kind, self.style),))
         self._born: dict[str, list[str]] = {}
         for entry in register.entries:
             if entry.dob:
                 self._born.setdefault(entry.dob.isoformat(), []).append(entry.label)
-        self._mistakable = {
-            f"{one[:4]}-{one[8:]}-{one[5:7]}" for one in self._born
-        } - self._born.keys()
         self._written: dict[tuple[str, bool], str] = {}
         self._days: dict[tuple[str, str, bool], Days | None] = {}
 
     def written(self, iso: str, *, birth: bool = False) -> str:
         """The ISO date itself where the audience may see it, else what their documents say."""
         if self.style is DateStyle.EXACT and not birth and iso not in self._born:
-            # In figures the verifier would read a date of birth with day and month swapped.
-            return in_words(iso) if iso in self._mistakable else iso
+            return iso
         if (iso, birth) not in self._written:
             owners = self._born.get(iso) or ([""] if birth else [])
             spans = [_span(Category.DATE_OF_BIRTH, one) for one in owners] or [_span(Category.DATE)]
@@ -72,13 +75,24 @@ class Dating:
     def _placed(self, when: When, *, birth: bool) -> Days | None:
         ends = []
         for iso in (when.start, when.end or when.start):
-            secret = (birth or iso in self._born) and self.written(iso, birth=birth) != iso
+            secret = self.is_secret(iso, birth=birth)
             if self.style is DateStyle.DAY and (secret or len(iso) != DAY):
                 return None  # a month among counted days would tell which day is Day 0
             if secret and self.style is DateStyle.MONTH:
                 return None
             ends.append(days_of(iso[:MONTH] if secret or self.style is DateStyle.MONTH else iso))
         return ends[0][0], ends[1][1]
+
+    @property
+    def bounds(self) -> Days:
+        """The first and last day that can be asked for; counted days give no fixed date away."""
+        if self.style is DateStyle.DAY and self.register.incident:
+            return self.register.incident - _FURTHEST, self.register.incident + _FURTHEST
+        return date(1900, 1, 1), date(2099, 12, 31)
+
+    def is_secret(self, iso: str, *, birth: bool = False) -> bool:
+        """Whether it is a date of birth that the audience may not read."""
+        return (birth or iso in self._born) and self.written(iso, birth=birth) != iso
 
     def called(self, day: date) -> str:
         """A day that ``days`` gave, in words that ``read`` understands."""
@@ -108,7 +122,9 @@ class Dating:
 
     def age(self, child: Entry, when: When, *, birth: bool = False) -> str:
         """How old a child was, if the audience may know as much of the date of birth."""
-        if not child.dob or len(when.start) < MONTH or not self.days(when, birth=birth):
+        # Beside the month of birth, a change of age among counted days would give Day 0 away.
+        placed = self.style is not DateStyle.DAY and self.days(when, birth=birth)
+        if not child.dob or len(when.start) < MONTH or not placed:
             return ""
         born, day = child.dob, days_of(when.start)[0]
         knows, reads = (
@@ -122,7 +138,7 @@ class Dating:
             return _exact_age((day - born).days, months - (day.day < born.day))
         if months < 0:
             return "Not yet born"
-        if reads is not Treatment.KEEP or self.style is DateStyle.DAY:
+        if reads is not Treatment.KEEP:
             return policy.age_band(f"{months // 12} years").removeprefix("age ").capitalize()
         return f"About {_in_months(months)}" if months else "Month of birth"
 

@@ -112,7 +112,7 @@ def kept_in(rows: Sequence[Sequence[str]], kept: Sequence[Sequence[str]]) -> lis
 
 def as_row(event: Event, dating: Dating, episode: int = 0) -> Sequence[str]:
     """A value for each of the ``COLUMNS``."""
-    doubt = event.when.uncertain or not (event.row.when.start or event.is_note)
+    doubt = event.when.uncertain or not (event.when.start or event.is_note or event.hidden)
     return (
         *event.dates(dating),
         event.when.time,

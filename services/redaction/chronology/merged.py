@@ -14,7 +14,7 @@ from services.redaction.chronology.copies import BIRTH, HIDDEN, Copy
 from services.redaction.chronology.dating import Dating, Days
 from services.redaction.chronology.rows import FLAGS, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place
-from services.redaction.chronology.when import When
+from services.redaction.chronology.when import MONTH, When
 from services.redaction.domain.register import DateStyle
 from shared.heap import collector_paused
 
@@ -42,18 +42,21 @@ class Source:
 class Event(NamedTuple):
     """A row in the merged chronology. ``number`` counts the rows that the audience has of its file.
 
-    ``when`` is the true date, for ``Dating`` alone to write, and empty where the audience may not
-    know it at all.
+    ``when`` is the true date, for ``Dating`` alone to write, and empty where it is ``hidden``:
+    withheld or covered.
     """
 
     source: Source
     row: Row
     number: int
     when: When
-    birth: bool
+    birth: bool = False
+    hidden: bool = False
 
     def said(self, role: Column) -> str:
         """The words in the column with this role."""
+        if role is Column.EVENT:
+            return self._cell(self.row.event)
         return self._cell(place(self.source.rows.tables[self.row.table][1], role))
 
     def _cell(self, at: int) -> str:
@@ -101,7 +104,7 @@ class Event(NamedTuple):
 
     def dates(self, dating: Dating, *, worded: bool = False) -> tuple[str, str]:
         """Its start and its end as the audience reads them."""
-        if self.row.when.start and not self.when.start:
+        if self.hidden:
             return "[Withheld]", ""
         write = dating.worded if worded else dating.written
         return write(self.when.start, birth=self.birth), write(self.when.end, birth=self.birth)
@@ -112,7 +115,7 @@ class Event(NamedTuple):
 
     def flags(self) -> list[str]:
         """What a reader should know of it."""
-        if not self.row.flags:
+        if not self.row.flags or self.hidden:
             return []
         found = [said for flag, (said, _) in FLAGS.items() if self.row.flags & flag]
         return ["Author's note", *found] if self.is_note else found
@@ -135,7 +138,7 @@ class Event(NamedTuple):
         found = [
             f"{name}: {text}" if (name := _short(cell(headings, at))) else text
             for at, role in enumerate(columns)
-            if role in roles and (text := self._cell(at))
+            if role in roles and at != self.row.event and (text := self._cell(at))
         ]
         return [f"Until {self.when.end_time}", *found] if self.when.end_time else found
 
@@ -149,8 +152,12 @@ def _short(heading: str) -> str:
 
 
 @collector_paused()
-def merged(sources: Iterable[Source]) -> list[Event]:
-    """Every row once, by date, time and sequence; those without a date last, as they stood."""
+def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Event]:
+    """Every row once, by date, time and sequence; those without a date last, as they stood.
+
+    Where ``dating`` shows days but not that of a birth, the birth stands first in its month.
+    """
+    exact = dating if dating and dating.style is DateStyle.EXACT else None
     events = [event for source in sources for event in _events(source)]
     places = {id(event.source): at for at, event in enumerate(events)}
 
@@ -158,7 +165,10 @@ def merged(sources: Iterable[Source]) -> list[Event]:
         when, row = event.when, event.row
         if not when.start:
             return _UNDATED, "", 0, places[id(event.source)], event.number
-        return when.start, when.time, row.sequence, places[id(event.source)], row.rank
+        start = when.start
+        if exact and exact.is_secret(start, birth=event.birth):
+            start = start[:MONTH]
+        return start, when.time, row.sequence, places[id(event.source)], row.rank
 
     return sorted(events, key=order)
 
@@ -166,29 +176,35 @@ def merged(sources: Iterable[Source]) -> list[Event]:
 def _events(source: Source) -> Iterator[Event]:
     lines, number = source.copy.lines, 0
     guarded = {int(one.partition(" ")[0]) for one in source.copy.guarded}
+    hidden = {
+        int(key.partition(" ")[0]) for key, one in source.copy.guarded.items() if one == HIDDEN
+    }
     for row in source.rows.rows:
         if not lines[row.lines[0]].cells and not any(lines[at].cells for at in row.lines):
             continue
         number += 1
-        if row.lines[0] in guarded or row.dated in guarded:
+        if row.band in hidden:
+            yield Event(source, row, number, When(), hidden=True)
+        elif row.dated in guarded or not guarded.isdisjoint(row.lines):
             yield Event(source, row, number, *_guarded(source, row))
         else:
-            yield Event(source, row, number, row.when, False)  # noqa: FBT003
+            yield Event(source, row, number, row.when)
 
 
-def _guarded(source: Source, row: Row) -> tuple[When, bool]:
+def _guarded(source: Source, row: Row) -> tuple[When, bool, bool]:
     roles = source.rows.tables[row.table][1]
     dates, times = (
         {
             source.copy.guarded.get(f"{line} {place(roles, role)}")
             for role in group
-            for line in (row.lines[0], row.dated)
+            for line in (*row.lines, row.dated)
         }
         for group in (_DATES, _TIMES)
     )
     if HIDDEN in dates:
-        return When(), False
-    return row.when._replace(time="", end_time="") if HIDDEN in times else row.when, BIRTH in dates
+        return When(), False, True
+    when = row.when._replace(time="", end_time="") if HIDDEN in times else row.when
+    return when, BIRTH in dates, False
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,8 @@ from itertools import islice, pairwise, zip_longest
 from typing import NamedTuple
 
 from services.redaction.chronology.columns import NOTE_SIGNS, Column, by_heading
-from services.redaction.chronology.tables import Line, Table, cell, headings_of, place
+from services.redaction.chronology.lines import Line
+from services.redaction.chronology.tables import Table, cell, headings_of, place
 from services.redaction.chronology.when import (
     DAY,
     MONTH,
@@ -39,6 +40,7 @@ _ENDING = 200  # letters that are kept of a cell that goes on
 _NEAREST = 40  # earlier rows that a changed one is compared with
 _AS_ABOVE = re.compile(r"(?i)\W*(?:same da(?:y|te)|as above|ditto)\W*|[\"\u201c\u201d]+")
 _UNNUMBERED = 1e9
+_TELLING = 3  # words
 _ALIKE = 0.5
 
 
@@ -72,6 +74,7 @@ class Row(NamedTuple):
     ``rank`` orders the rows of one file that have the same date, time and ``sequence``. ``dated``
     is the line that has its date: an earlier one, if it says "same day". ``event`` is the column
     that tells it: one of the notes, where a form has several and the row fills another.
+    ``band`` is the line above that gives it its year, month or day, or -1.
     """
 
     key: str
@@ -83,6 +86,7 @@ class Row(NamedTuple):
     flags: int
     dated: int
     event: int = -1
+    band: int = -1
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,7 +169,7 @@ def _rows(number: int, table: Table, lines: Sequence[Line], *, paged: bool) -> I
         for column, (role, heading) in enumerate(told)
         if role is Column.NOTES and heading in {Column.EVENT, None}
     ]
-    band, band_at, when, dated = "", -1, When(), -1
+    band, band_at, when, dated, lent = "", -1, When(), -1, -1
     groups = _grouped(table, lines, at, paged=paged)
     for (own, cells), (_, following) in pairwise([*groups, ([], ["?"] * len(table.columns))]):
         said = cell(cells, at.date)
@@ -179,16 +183,18 @@ def _rows(number: int, table: Table, lines: Sequence[Line], *, paged: bool) -> I
         ):
             when = When(when.start, "" if said else when.end, uncertain=when.uncertain)
         elif not said and len(band) == DAY:
-            when, dated = When(band), band_at
+            when, dated, lent = When(band), band_at, band_at
         else:
             when, dated = _under(band, said) if band else read_when(said), own[0]
+            lent = band_at if band and when != read_when(said) else -1
             band = band[:YEAR] if len(band) == DAY else band
         event = at.event
         if not cell(cells, event):
             event = next((column for column in others if " " in cell(cells, column)), event)
         whole, flags = _judged(cells, at, when, event)
         sequence = _sequence(cell(cells, at.sequence))
-        yield Row(secrets.token_hex(8), number, tuple(own), whole, sequence, 0, flags, dated, event)
+        key = secrets.token_hex(8)
+        yield Row(key, number, tuple(own), whole, sequence, 0, flags, dated, event, lent)
 
 
 def _band(cells: Sequence[str], *, over_undated: bool) -> str:
@@ -317,7 +323,8 @@ def with_keys_of(
     match(lambda one: one.cells)
     match(lambda one: (one.day, one.event))
     match(lambda one: one.day, _ALIKE)
-    match(lambda one: one.event)
+    # A date was corrected, unless these words are so usual that they may be another event.
+    match(lambda one: one.event if len(one.words) >= _TELLING else id(one))
     return replace(
         rows, rows=[row._replace(key=keys.get(at, row.key)) for at, row in enumerate(rows.rows)]
     )

@@ -7,19 +7,21 @@ that goes on without headings, on the next page or among a sheet's hidden rows, 
 from __future__ import annotations
 
 import re
-from bisect import bisect_right
-from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
-from itertools import groupby, pairwise, takewhile, zip_longest
-from typing import NamedTuple
+from dataclasses import dataclass
+from itertools import groupby, takewhile, zip_longest
 
 from services.redaction.chronology import columns
-from services.redaction.chronology.columns import Column, by_heading, is_date
+from services.redaction.chronology.columns import (
+    HEADING_WORDS,
+    Column,
+    are_headings,
+    by_heading,
+    is_brief,
+    is_date,
+)
+from services.redaction.chronology.lines import Line
 from services.redaction.chronology.when import read_when
-from services.redaction.detectors.cells.rows import rows_of, with_cells
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from shared.heap import collector_paused
 
 _AFTERWORD = re.compile(
     r"(?i)(?:glossary|abbreviations?\b|key(?: to\b|\W*$)|declaration\W*$|end of (?:chron|report)|"
@@ -33,25 +35,7 @@ _INSTRUCTS = re.compile(
 _EXAMPLE = re.compile(
     r"(?i)\W*(?:dd\W?mm|e\.?g\b|(?:for )?example(?: row| entry| only)?\s*(?:[-:)\]\u2013]|$))"
 )
-_HEADING_WORDS = 6
 _LOOK_AHEAD = 4
-_PASSAGE = 20  # words
-
-
-class Line(NamedTuple):
-    """One row of any table. ``page`` is 0 where the file has none; ``block`` is its place.
-
-    ``merged`` has a bit for each column in which the cell above goes on. A ``hidden`` one is a row
-    that its sheet does not show. One ``within`` belongs to the row before, which holds a table.
-    """
-
-    cells: Sequence[str]
-    table: int
-    page: int
-    block: int
-    merged: int = 0
-    hidden: bool = False
-    within: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,70 +58,12 @@ class Table:
         return [*cells, *[""] * (len(self.columns) - len(cells))]
 
 
-def row_blocks(reading: Reading) -> list[Block]:
-    """The rows of its tables, also of those that were typed with tabs."""
-    return [row for row, _ in _unnested(reading)]
-
-
-def _unnested(reading: Reading) -> Iterator[tuple[Block, bool]]:
-    """Each row, and whether it lies within the one before.
-
-    A table inside a row with a date is put in the longest column of the table around it.
-    """
-    runs = [list(run) for _, run in groupby(rows_of(with_cells(reading)), lambda row: row.table)]
-    host = 0
-    for before, run, after in zip([[], *runs], runs, [*runs[1:], []], strict=False):
-        if host:  # what follows the inner table in its row
-            yield run[0], all(start == end for start, end in run[0].cells[:host])
-            yield from ((row, False) for row in run[1:])
-            host = 0
-            continue
-        if before and after and before[-1].table == after[0].table:
-            outer = [*before[-_LOOK_AHEAD:], *after[:_LOOK_AHEAD]]
-            if any(is_date(reading.text[a:b]) for row in outer for a, b in row.cells[:2]):
-                lengths = Counter[int]()
-                for row in outer:
-                    lengths.update({at: b - a for at, (a, b) in enumerate(row.cells) if at})
-                host = max(lengths, key=lengths.__getitem__, default=0)
-            texts = [reading.text[a:b] for a, b in run[0].cells]
-            host *= Column.EVENT not in map(by_heading, texts) or not _heads(texts)
-        for row in run:
-            cells = (*[(row.start, row.start)] * host, (row.start, row.end))
-            yield (replace(row, cells=cells, table=after[0].table) if host else row), bool(host)
-
-
-@collector_paused()
-def lines_of(reading: Reading) -> list[Line]:
-    """The same with their words."""
-    starts = [one.start for one in reading.pages] or (
-        [0, *reading.page_starts] if reading.page_starts else []
-    )
-    text, blocks = reading.text, [one.start for one in reading.blocks]
-    hidden = {
-        after.table
-        for one, after in pairwise(reading.blocks)
-        if one.kind is BlockKind.PART and text[one.start : one.end] == "Hidden rows"
-    }
-    return [
-        Line(
-            [text[start:end].strip() for start, end in row.cells],
-            row.table,
-            bisect_right(starts, row.start),
-            bisect_right(blocks, row.start) - 1,
-            row.level,
-            row.table in hidden,
-            within,
-        )
-        for row, within in _unnested(reading)
-    ]
-
-
 def tables_in(lines: Sequence[Line]) -> list[Table]:
     """Every table of two columns or more, in order."""
     found: list[list[Table]] = []
     latest: list[Table] = []  # the pieces of the last that may be a chronology
     for run in _runs(lines):
-        heading = run[0] if _heads(lines[run[0]].cells) else -1
+        heading = run[0] if are_headings(lines[run[0]].cells) else -1
         if latest and _goes_on(latest, heading, run, lines, next_to=latest is found[-1]):
             first = latest[0]
             again = first.heading >= 0 and _same(first.heading, run[0], lines)
@@ -162,44 +88,6 @@ def _joined(pieces: Sequence[Table], lines: Sequence[Line]) -> Table:
     moved = place(roles, Column.DATE) != place(first.columns, Column.DATE)
     roles = first.columns if moved or Column.EVENT not in roles else roles
     return Table(first.heading, kept, roles, skipped, first.rank)
-
-
-def strays(reading: Reading, lines: Sequence[Line], taken: Sequence[Table]) -> list[int]:
-    """The page of each passage that stands among or after the rows of a PDF, and is in none.
-
-    Those count that begin with a date, and long ones between rows; running headers do not.
-    """
-    own = {at for one in taken for at in (*one.lines, *one.skipped)}
-    if not reading.pages or not own:
-        return []
-    first = lines[min(own | {one.heading for one in taken if one.heading >= 0})]
-    last, held = lines[max(own)], {lines[at].block for at in own}
-    others = (one for one in tables_in(lines) if one.heading >= 0 and own.isdisjoint(one.lines))
-    held |= {
-        lines[at].block for one in others for at in one.lines if _heads(lines[one.heading].cells)
-    }
-    starts = [page.start for page in reading.pages]
-    loose = [
-        (at, bisect_right(starts, block.start), reading.text[block.start : block.end])
-        for at, block in enumerate(reading.blocks)
-        if at not in held and block.start < reading.pages[-1].end
-    ]
-    pages: dict[str, set[int]] = defaultdict(set)
-    for _, page, text in loose:
-        pages[text].add(page)
-    return [
-        page
-        for at, page, text in loose
-        if at > first.block and len(pages[text]) == 1
-        if _begins_with_date(text) or (at < last.block and len(text.split()) > _PASSAGE)
-    ]
-
-
-def _begins_with_date(text: str) -> bool:
-    """Perhaps after a serial number."""
-    words = text.split(maxsplit=_HEADING_WORDS)[:_HEADING_WORDS]
-    skips = range(1 + words[0].rstrip(".").isdigit()) if words else ()
-    return any(is_date(" ".join(words[at : at + count])) for at in skips for count in (1, 2, 3, 4))
 
 
 def chosen(tables: Sequence[Table]) -> list[bool]:
@@ -236,7 +124,9 @@ def _runs(lines: Sequence[Line]) -> Iterator[list[int]]:
                 yield run
                 run = []
             if not run:
-                told = list(map(by_heading, lines[at].cells)) if _heads(lines[at].cells) else []
+                told = (
+                    list(map(by_heading, lines[at].cells)) if are_headings(lines[at].cells) else []
+                )
                 date = told.index(Column.DATE) if Column.DATE in told else -1
             run.append(at)
         yield run
@@ -248,10 +138,10 @@ def _begins_anew(run: Sequence[int], at: int, date: int, lines: Sequence[Line]) 
     if any(map(is_date, cells)) or len(filled := _filled(cells)) < 2:  # noqa: PLR2004
         return False
     below = [one.cells for one in lines[at + 1 : at + _LOOK_AHEAD]]
-    if _heads(cells):
-        if _same(run[0], at, lines) or (date < 0 and not _heads(top)):
+    if are_headings(cells):
+        if _same(run[0], at, lines) or (date < 0 and not are_headings(top)):
             return True
-        if len(run) == 1 and (_is_second_row(top, cells) or not _is_brief(filled)):
+        if len(run) == 1 and (_is_second_row(top, cells) or not is_brief(filled)):
             return date < 0  # it belongs to the headings above
         dates = (
             n
@@ -266,16 +156,12 @@ def _begins_anew(run: Sequence[int], at: int, date: int, lines: Sequence[Line]) 
     over_dates = any(
         one and is_date(cell(it, n)) for it in below[:1] for n, one in enumerate(cells)
     )
-    return over_dates and _is_heading_like(cells) and _heads(top)
-
-
-def _is_brief(cells: Sequence[str]) -> bool:
-    return all(len(one.split()) <= _HEADING_WORDS for one in cells)
+    return over_dates and _is_heading_like(cells) and are_headings(top)
 
 
 def _names_columns(filled: Sequence[str]) -> bool:
     return len(filled) > 1 and all(
-        len(one.split()) <= _HEADING_WORDS // 2
+        len(one.split()) <= HEADING_WORDS // 2
         and (by_heading(one) or columns.is_of_another_table(one))
         for one in filled
     )
@@ -305,25 +191,11 @@ def headings_of(heading: int, lines: Sequence[Line]) -> Sequence[str]:
 
 def _is_title(cells: Sequence[str]) -> bool:
     first = next(filter(None, cells[:1]), "")
-    return bool(first) and not read_when(first).start and len(first.split()) <= 2 * _HEADING_WORDS
+    return bool(first) and not read_when(first).start and len(first.split()) <= 2 * HEADING_WORDS
 
 
 def _filled(cells: Sequence[str]) -> list[str]:
     return [one for one in cells if one]
-
-
-def _heads(cells: Sequence[str]) -> bool:
-    """Whether these are the headings of a table with dates, be they those of birth."""
-    filled = _filled(cells)
-    if len(filled) < 2 or any(read_when(one).start for one in filled[:3]):  # noqa: PLR2004
-        return False
-    known = [by_heading(one) for one in filled]
-    dates = Column.DATE in known or any(
-        role and columns.is_label(one) and not one.endswith(":")
-        for role, one in zip(known, filled, strict=True)
-    )
-    enough = sum(map(bool, known)) > 1 or (_is_brief(filled) and Column.DATE in known)
-    return dates and enough and not any(map(is_date, filled))
 
 
 def _same(one: int, other: int, lines: Sequence[Line]) -> bool:
@@ -371,7 +243,7 @@ def _goes_on(
 def _is_heading_like(cells: Sequence[str]) -> bool:
     filled = _filled(cells)
     return len(filled) > 1 and all(
-        len(one.split("\n")[0].split()) <= _HEADING_WORDS and not read_when(one).start
+        len(one.split("\n")[0].split()) <= HEADING_WORDS and not read_when(one).start
         for one in filled
     )
 
@@ -438,12 +310,12 @@ def _table(
 def _is_subtitle(line: Line) -> bool:
     """As "Before the birth" across the table; not so "No contact", nor the end of a date."""
     first, *others = line.cells
-    return not any(others) and _is_brief([first]) and not re.search(r"(?i)\bnot?\b|\d\d|nil", first)
+    return not any(others) and is_brief([first]) and not re.search(r"(?i)\bnot?\b|\d\d|nil", first)
 
 
 def _is_dated(cells: Sequence[str], date: int) -> bool:
     """Not so "Date completed", which has its date beside it."""
-    labelled = date > 0 and _AFTERWORD.match(cells[0]) and _is_brief(cells[:1])
+    labelled = date > 0 and _AFTERWORD.match(cells[0]) and is_brief(cells[:1])
     return bool(read_when(cell(cells, date)).start) and not labelled
 
 
@@ -465,7 +337,7 @@ def _end(tail: Sequence[int], lines: Sequence[Line]) -> float:
         titles = (
             len(filled) == 1
             and _is_title(line.cells)
-            and any(_is_heading_like(one) or _heads(one) for one in following)
+            and any(_is_heading_like(one) or are_headings(one) for one in following)
         )
         if not line.merged and (
             titles or _AFTERWORD.match(line.cells[0]) or (line.cells[0] and _names_columns(filled))
@@ -482,5 +354,5 @@ def _instructs(cells: Sequence[str], date: int) -> bool:
     cues = sum(bool(_INSTRUCTS.search(one)) for one in filled)
     if len(filled) == 1:
         return bool(cues and cells[0])
-    wordy = len(said.split()) > _HEADING_WORDS and bool(re.search(r"(?i)\bdate", said))
-    return bool(said) and (cues > 1 or wordy or _heads(cells))
+    wordy = len(said.split()) > HEADING_WORDS and bool(re.search(r"(?i)\bdate", said))
+    return bool(said) and (cues > 1 or wordy or are_headings(cells))

@@ -35,6 +35,7 @@ class Timeline:
     steps: list[Days]
     lanes: list[Lane]
     unplaced: int
+    bounds: Days
 
     def moved(self, by: float, times: float) -> Days:
         """The period shown, moved ``by`` a share of its length and ``times`` as long."""
@@ -42,11 +43,9 @@ class Timeline:
         length = last - first + 1
         start = first + round(length * (by + (1 - times) / 2))
         ends = (start, start + max(1, round(length * times)) - 1)
-        one, other = (date.fromordinal(min(max(it, _FIRST), _LAST)) for it in ends)
+        least, most = (one.toordinal() for one in self.bounds)
+        one, other = (date.fromordinal(min(max(it, least), most)) for it in ends)
         return one, other
-
-
-_FIRST, _LAST = date(1900, 1, 1).toordinal(), date(2099, 12, 31).toordinal()
 
 
 def timeline(
@@ -59,7 +58,7 @@ def timeline(
     told = [one for one in events if not one.is_note]
     placed = [(days, one) for one in told if (days := one.days(dating))]
     if not placed and not all(period):
-        return Timeline([], [], len(told))
+        return Timeline([], [], len(told), dating.bounds)
     first = period[0] or min(days[0] for days, _ in placed)
     last = period[1] or max(days[1] for days, _ in placed)
     edges = _edges(first, max(first, last), dating)
@@ -76,7 +75,9 @@ def timeline(
         if until > at:
             lane.running[at : until + 1] = [True] * (until + 1 - at)
     steps = [(start, following - _DAY) for start, following in pairwise(edges)]
-    return Timeline(steps, [lanes[name] for name in sorted(lanes)], len(told) - len(placed))
+    return Timeline(
+        steps, [lanes[name] for name in sorted(lanes)], len(told) - len(placed), dating.bounds
+    )
 
 
 def _edges(first: date, last: date, dating: Dating) -> list[date]:

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from services.redaction.chronology import tables
 from services.redaction.chronology.columns import Column, by_heading, is_date, is_prose
+from services.redaction.chronology.lines import Line, lines_of
 from services.redaction.chronology.rows import FLAGS, rows_of
-from services.redaction.chronology.tables import Line, cell, place
+from services.redaction.chronology.strays import strays
+from services.redaction.chronology.tables import cell, place
 from services.redaction.chronology.when import in_words
 from services.redaction.domain.chronology_records import ChronologyFile
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Review
 from services.redaction.handlers.case_reading import allows_names
 from services.redaction.handlers.chronology_files import MERGER, Found, found_in, readable_items
@@ -59,7 +61,10 @@ class ToMend:
 
 @dataclass(frozen=True, slots=True)
 class Understood:
-    """One file. Its words are empty for somebody who may not read it with names."""
+    """One file. Its words are empty for somebody who may not read it with names.
+
+    ``strays`` has the page of each passage of a PDF that may be an event and is in no row.
+    """
 
     item: str
     path: str
@@ -68,6 +73,7 @@ class Understood:
     flagged: int
     period: str
     to_mend: Sequence[ToMend]
+    strays: Sequence[int]
 
 
 def target_of(document: str, uow: UnitOfWork) -> Target:
@@ -90,14 +96,15 @@ def understood(document: str, who: Subject, workshop: Workshop) -> list[Understo
     actor = Actor(who.person, "check-chronology") if words else MERGER
     made = []
     for item in items:
-        lines = tables.lines_of(open_reading(item, workshop.vault, actor))
+        reading = open_reading(item, workshop.vault, actor)
+        lines = lines_of(reading)
         if found := found_in(lines, review, workshop):
-            made.append(_understood(item, found, lines, words=words))
+            made.append(_understood(item, found, reading, lines, words=words))
     return made
 
 
 def _understood(
-    item: Item, found: Sequence[Found], lines: Sequence[Line], *, words: bool
+    item: Item, found: Sequence[Found], reading: Reading, lines: Sequence[Line], *, words: bool
 ) -> Understood:
     taken = [one.table for one in found if one.taken]
     rows = rows_of(taken, lines, paged=bool(item.pages))
@@ -106,7 +113,7 @@ def _understood(
     for number, row in enumerate(rows.rows, start=1):
         if problems := [said for flag, said in FLAGS.items() if row.flags & flag]:
             cells, roles = lines[row.lines[0]].cells, taken[row.table].columns
-            begins = [cell(cells, place(roles, one)) for one in (Column.DATE, Column.EVENT)]
+            begins = [cell(cells, at) for at in (place(roles, Column.DATE), row.event)]
             to_mend.append(ToMend(number, _begins(begins) * words, problems))
     return Understood(
         item=item.id,
@@ -116,6 +123,7 @@ def _understood(
         flagged=rows.flagged,
         period=f"{in_words(days[0])} to {in_words(days[-1])}" if days and words else "",
         to_mend=to_mend[:MOST_LISTED],
+        strays=strays(reading, lines, taken),
     )
 
 

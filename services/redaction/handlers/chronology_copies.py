@@ -7,7 +7,7 @@ from dataclasses import replace
 from services.redaction import pipeline
 from services.redaction.chronology.copies import Copy, copy_of, on_pages
 from services.redaction.chronology.export import as_csv, kept_in
-from services.redaction.chronology.tables import lines_of
+from services.redaction.chronology.lines import lines_of
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item, Review

@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from services.redaction.chronology import tables
 from services.redaction.chronology.columns import CALLED, Column
 from services.redaction.chronology.copies import Copy
+from services.redaction.chronology.lines import Line, lines_of
 from services.redaction.chronology.rows import Rows, rows_of, with_keys_of
-from services.redaction.chronology.tables import Line, Table
+from services.redaction.chronology.tables import Table
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.chronology_records import (
     AskedServices,
@@ -85,8 +86,8 @@ def found_in(
         known = {one.id: one.columns for one in uow.find(ColumnMapping, case=review.case)}
     salt, mappings = workshop.vault.open_value(review.case, SALT, sealed), {**known, **(told or {})}
     found = []
-    for table, likely in zip(every, tables.chosen(every), strict=True):
-        headings = "|".join(table.headings(lines))
+    for at, (table, likely) in enumerate(zip(every, tables.chosen(every), strict=True)):
+        headings = "|".join(table.headings(lines)) if table.heading >= 0 else f"table {at}"
         mapping = fingerprint(salt, f"{review.agency} {len(table.columns)} {headings}")
         if mapping not in mappings:
             found.append(Found(table, mapping, likely, confirmed=False))
@@ -132,7 +133,7 @@ def confirm(
             raise Conflict("document-closed", "This document was replaced or taken back.")
         theirs = [one for one in current_files(item.case, uow) if one.agency == review.agency]
         others = [(uow.get(Item, one.id), uow.get(Review, one.document)) for one in theirs]
-    lines = tables.lines_of(open_reading(item, workshop.vault, MERGER))
+    lines = lines_of(open_reading(item, workshop.vault, MERGER))
     widths = {one.mapping: len(one.table.columns) for one in found_in(lines, review, workshop)}
     for mapping, roles in told.items():
         if mapping not in widths or len(roles) not in {0, widths[mapping]}:
@@ -152,8 +153,11 @@ def confirm(
             )
             (uow.save if uow.count(ColumnMapping, id=mapping) else uow.add)(record)
         _keep([one for one in files if one], uow)
-        body = {"document": review.id, "request": ""}  # its editions may be there already
-        uow.emit("chronology.requested", case=item.case, aggregate=f"{item.id}.rows", body=body)
+        for document in sorted({its.id for _, its in every.values()}):  # it may have editions
+            body = {"document": document, "request": ""}
+            uow.emit(
+                "chronology.requested", case=item.case, aggregate=f"{document}.rows", body=body
+            )
         uow.commit()
 
 
@@ -168,15 +172,23 @@ def _file(
     vault = workshop.vault
     with workshop.units() as uow:
         known = next(iter(uow.find(ChronologyFile, id=item.id)), None)
-        earlier = known or _earlier(item, review, uow)
-    lines = tables.lines_of(open_reading(item, vault, MERGER))
+        before = [] if known else _earlier(review, uow)
+    lines = lines_of(open_reading(item, vault, MERGER))
     taken = [one for one in found_in(lines, review, workshop, told) if one.taken]
     rows = rows_of([one.table for one in taken], lines, paged=bool(item.pages))
     if not rows.rows and not known:
         return None
-    if earlier:
-        before = lines if known else open_lines(earlier, vault, MERGER)
-        rows = with_keys_of(rows, lines, open_rows(earlier, vault), before)
+    own = {tuple(line.cells) for line in lines}
+    candidates = (
+        [(known, lines)] if known else [(one, open_lines(one, vault, MERGER)) for one in before]
+    )
+    earlier, its_lines = max(
+        candidates, key=lambda one: sum(tuple(it.cells) in own for it in one[1]), default=(None, ())
+    )
+    keyed = rows
+    if earlier:  # while no table is taken, the rows from before are kept for their keys
+        was = open_rows(earlier, vault)
+        keyed = with_keys_of(rows, lines, was, its_lines) if rows.rows else was
     file = ChronologyFile(
         id=item.id,
         document=item.document,
@@ -185,7 +197,7 @@ def _file(
         agency=review.agency,
         request=request or (earlier.request if earlier else ""),
         object=f"{item.reading}.lines",
-        sealed_rows=vault.seal_value(item.case, _ROWS, rows.to_bytes()),
+        sealed_rows=vault.seal_value(item.case, _ROWS, keyed.to_bytes()),
         rows=len(rows.rows),
         flagged=rows.flagged,
         confirmed=all(one.confirmed for one in taken),
@@ -195,8 +207,8 @@ def _file(
     return file
 
 
-def _earlier(item: Item, review: Review, uow: UnitOfWork) -> ChronologyFile | None:
-    """The chronology of the nearest version before that had one, in the same place if there."""
+def _earlier(review: Review, uow: UnitOfWork) -> list[ChronologyFile]:
+    """The chronologies of the nearest version before that had any."""
     seen: list[Review] = [review]
     while seen[-1].replaces and all(one.id != seen[-1].replaces for one in seen):
         found = uow.find(Review, id=seen[-1].replaces)
@@ -205,10 +217,10 @@ def _earlier(item: Item, review: Review, uow: UnitOfWork) -> ChronologyFile | No
         seen += found
     for one in seen:
         files = uow.find(ChronologyFile, document=one.id)
-        files = [it for it in files if one is not review or it.version < item.version]
+        files = [it for it in files if one is not review or it.version < review.version]
         if files:
-            return max(files, key=lambda it: (it.version, it.id.endswith(f".{item.path}")))
-    return None
+            return [it for it in files if it.version == max(each.version for each in files)]
+    return []
 
 
 def _keep(files: Sequence[ChronologyFile], uow: UnitOfWork) -> None:

@@ -37,7 +37,7 @@ def mark(chronology: Chronology, key: str, episode: int, note: str, workshop: Wo
     viewer = chronology.viewer
     if all(one.row.key != key for one in chronology.events):
         raise Invalid("row-missing", "There is no such row.")
-    sealed = workshop.vault.seal_value(viewer.case, _NOTE, note.encode())
+    sealed = workshop.vault.seal_value(viewer.case, _NOTE, note.encode(errors="replace"))
     if episodes_of(viewer, workshop).get(key, 0) != episode:
         facts: dict[str, str | int] = {"actor": viewer.person, "row": key, "episode": episode}
         workshop.vault.log(LogEntry(new_id("log"), "chronology-row-marked", viewer.case, facts))

@@ -15,10 +15,8 @@ from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.export import export
 from services.redaction.chronology.merged import Event, Source, merged
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile
-from services.redaction.domain.policy import may_stay
 from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item, Review
 from services.redaction.domain.register import Entry, EntryKind
-from services.redaction.domain.spans import Category
 from services.redaction.handlers.case_reading import allows_names
 from services.redaction.handlers.chronology_files import (
     MERGER,
@@ -88,6 +86,7 @@ class Chronology:
 
     def child(self, label: str = "") -> Entry | None:
         """Whose age is shown: the child with this label, else the child whom the case is about."""
+        label = label if label in self.people else ""
         children = [one for one in self.dating.register.entries if one.is_child and one.dob]
         children.sort(key=lambda one: (one.label != label, one.role != "child"))
         return next((one for one in children if label == one.label or one.role == "child"), None)
@@ -178,9 +177,16 @@ def opened(viewer: Viewer, workshop: Workshop) -> Chronology:
         rows = open_rows(file, vault)
         sources.append(Source(file.id, agencies[file.agency], cited, rows, Copy.from_bytes(data)))
     people = {label: words for label, words in names.items() if label in named}
-    dating = Dating(viewer.audience, register)
+    dating = Dating(viewer.audience, register, (one.copy.dates for one in sources))
     return Chronology(
-        viewer, record.reference, dating, merged(sources), items, people, left_out, released_as
+        viewer,
+        record.reference,
+        dating,
+        merged(sources, dating),
+        items,
+        people,
+        left_out,
+        released_as,
     )
 
 
@@ -230,8 +236,7 @@ def _agencies(files: Sequence[ChronologyFile], kinds: Mapping[str, str]) -> dict
 
 def _names(entry: Entry, audience: Audience) -> list[str]:
     """What stands for a person in this audience's rows. A surname may be a whole family's."""
-    by_name = audience.kind is AudienceKind.OWN or may_stay(entry, Category.PERSON, audience)
-    if not by_name:
+    if audience.kind is not AudienceKind.OWN:
         return [f"[{entry.label}]"]
     return [*entry.names, *(name.split()[0] for name in entry.names if "," not in name)]
 

@@ -13,7 +13,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Protocol
 
-from services.redaction.chronology.tables import row_blocks
+from services.redaction.chronology.lines import row_blocks
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.authorship import PARTNERSHIP

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
 from typing import Any
 
@@ -58,6 +59,7 @@ class Asked:
     kept: Mapping[str, str]
     filter: Filter
     errors: Mapping[str, str]
+    at: datetime
 
     @cached_property
     def events(self) -> Sequence[Event]:
@@ -96,7 +98,8 @@ def blueprint(workshop: Workshop, releases: Releases) -> Blueprint:
         chronology, episodes = views.opened(viewer, workshop), marks.episodes_of(viewer, workshop)
         kept = {name: sent[name] for name in ("as", *FIELDS) if sent.get(name)}
         typed = kept | {"words": _opened_words(case, kept.get("words", ""), workshop)}
-        return Asked(chronology, episodes, typed, kept, *filter_of(typed, chronology, episodes))
+        wanted, errors = filter_of(typed, chronology, episodes)
+        return Asked(chronology, episodes, typed, kept, wanted, errors, workshop.clock.now())
 
     _add_reading(pages, workshop, asked)
     _add_review(pages, workshop, asked)

@@ -43,9 +43,9 @@ class Shapes:
     ``borders`` are the level and upright lines, the sides of outlined boxes among them.
     """
 
-    borders: list[Box] = field(default_factory=list)
     strokes: list[Stroke] = field(default_factory=list)
     small: list[Shape] = field(default_factory=list)
+    borders: list[Box] = field(default_factory=list)
 
     def add(self, path: Any, box: Box, to_view: ToView) -> None:
         """Note one path, which is seen in a box; rules and shading cost no look at their points."""

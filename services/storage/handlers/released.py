@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from services.storage.domain.records import Release
 from services.storage.handlers.reading import release_view
 from shared.ports.clock import Clock
@@ -9,7 +11,7 @@ from shared.ports.releases import Released, Releases
 from shared.ports.unit_of_work import UnitOfWorkFactory
 
 
-def over(units: UnitOfWorkFactory, clock: Clock) -> Releases:
+def over(units: UnitOfWorkFactory, clock: Clock, called: Callable[[str], str] = str) -> Releases:
     """The question. A release that is sealed to its recipient's key is not read in a browser."""
 
     def look(case: str, person: str, audience: str) -> Released | None:
@@ -22,6 +24,6 @@ def over(units: UnitOfWorkFactory, clock: Clock) -> Releases:
             one.edition: (one.id, view.citation(one, 1).removesuffix(", page 1"))
             for one in view.items
         }
-        return Released(view.release.id, view.downloads, items)
+        return Released(view.release.id, view.downloads, items, called(person))
 
     return look

@@ -10,9 +10,9 @@ import pytest
 from services.redaction.chronology import tables
 from services.redaction.chronology.columns import Column
 from services.redaction.chronology.copies import Copy
+from services.redaction.chronology.lines import Line
 from services.redaction.chronology.merged import Source, merged
 from services.redaction.chronology.rows import Flag, Rows, rows_of, with_keys_of
-from services.redaction.chronology.tables import Line
 
 HEADINGS = {
     "date": ("Date", "Start Date", "Date or Period of Event", "When", "Date (& time)"),
@@ -74,6 +74,16 @@ def test_no_row_is_lost_or_doubled_and_they_come_in_order(seed):
     assert days == sorted(days)
 
 
+def test_a_usual_event_on_another_day_is_a_new_row():
+    """It takes no marks from the one that was removed."""
+    old, new = (
+        (read(lines), lines)
+        for day in ("1/1/2014", "5/5/2016")
+        for lines in [[Line(["Date", "Event"], 0, 0, 0), Line([day, "Home visit"], 0, 0, 1)]]
+    )
+    assert with_keys_of(*new, *old).rows[0].key != old[0].rows[0].key
+
+
 def test_a_new_version_keeps_the_keys_of_rows_that_were_moved_or_corrected():
     """A row that is new gets a key of its own."""
 
@@ -82,9 +92,11 @@ def test_a_new_version_keeps_the_keys_of_rows_that_were_moved_or_corrected():
         return read(lines), lines
 
     visit, call = ["1/1/2016", "visit to the house"], ["2/1/2016", "call from the school nurse"]
-    old = version(visit, call, ["31/2/2016", "letter was sent"], ["4/1/2016", "meeting was held"])
+    old = version(
+        visit, call, ["31/2/2016", "letter was sent home"], ["4/1/2016", "meeting was held"]
+    )
     new = version(
-        ["4/1/2016", "police were called"], ["3/1/2016", "letter was sent"],
+        ["4/1/2016", "police were called"], ["3/1/2016", "letter was sent home"],
         ["2/1/2016", "long call from the school nurse"], visit,
     )  # fmt: skip
     keys, before = ([row.key for row in one.rows] for one in (with_keys_of(*new, *old), old[0]))

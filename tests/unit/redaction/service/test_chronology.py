@@ -85,7 +85,7 @@ class Case:
             with self.site.units() as uow:
                 proved = uow.find(Edition, audience=audience, state=EditionState.PROVED)
             items = {one.id: (f"item-{one.document}", one.document) for one in proved}
-            self.site.released[person] = Released("rel-1", downloads, items)
+            self.site.released[person] = Released("rel-1", downloads, items, "A Reader")
 
     def ask(self, person, method="GET", path=API, **given):
         """The API's answer."""
@@ -184,11 +184,12 @@ def test_a_restricted_case_shows_its_manager_no_word_with_names(merged):
     assert "Amelia" in merged.site.browser(OFFICER).get("/documents/doc-h/chronology/columns")
     merged.site.through("doc-h", "PARTNER")
     rows = merged.rows(MANAGER)
-    assert (rows[1]["date"], rows[1]["age"]) == ("[Day 0 - 19]", "1 to 4")
+    assert (rows[1]["date"], rows[1]["age"]) == ("[Day 0 - 19]", "")
     assert merged.rows(MANAGER, **{"from": "Day 0 - 19", "to": "-19"}) == [rows[1]]
     assert merged.ask(MANAGER, query_string={"from": "22/5/2016"}).status_code == 422
     assert "[Child A] was weighed" in manager.get(f"{HERE}/download?type=csv")
     assert "2016" not in manager.get(f"{HERE}/timeline")
+    assert "Day 0 - 99999 to" in manager.get(f"{HERE}/timeline?from=-99999")
 
 
 def test_duplicates_gaps_and_services_never_asked(merged):
@@ -232,6 +233,7 @@ def test_each_recipient_has_their_own_labels_dates_and_passages(merged):
     assert len(list(csv.reader(io.StringIO(listed)))) == 1 + len(hers)
     for text in (printed, listed, mother.get(HERE), mother.get(f"{HERE}/timeline")):
         assert not re.search(r"neighbour|Amelia|\b2[23] May|05-2[23]|22\.05", text)
+    assert ">A Reader, " in mother.get(HERE)
     mother.get(f"{HERE}/gaps", 404)
 
 
@@ -362,5 +364,62 @@ def test_dates_that_only_resemble_a_date_of_birth_do_not_stop_a_download(case, k
     case.send("doc-h", rows, headings=["Date", "Time", "Source", "Event"])
     case.confirm("doc-h")
     case.share("doc-h")
-    assert column(case.rows(REVIEWER), "date") == ["2011-04-03", "4 March 2012", "2015-04-01"]
+    assert column(case.rows(REVIEWER), "date") == ["2011-04-03", "2012-03-04", "2015-04-01"]
     assert case.ask(REVIEWER, path=f"{API}/download?type={kind}").status_code == 200
+
+
+def test_dates_stay_as_coarse_as_they_were_approved(case):
+    """A register that asks for less afterwards shows nothing more."""
+    case.site.register({**REGISTER, "dates": {"REVIEWER": "month"}})
+    case.send("doc-h", HEALTH)
+    case.confirm("doc-h")
+    case.share("doc-h")
+    case.site.register(REGISTER)
+    case.site.work()
+    assert column(case.rows(REVIEWER), "date")[:2] == ["[date: February 2016]", "[date: May 2016]"]
+
+
+def test_a_birth_does_not_stand_between_its_neighbours_days(case):
+    """The reviewer may know the month of birth alone, and nothing of a child in no document."""
+    sibling = {"label": "Child B", "kind": "person", "role": "sibling", "names": ["Tobias"]}
+    case.site.register(
+        {**REGISTER, "entries": [*REGISTER["entries"], sibling | {"dob": "2010-01-09"}]}
+    )
+    case.send("doc-h", [[f"{day}/4/2012", "Diary", f"Entry {day} was made"] for day in (2, 3, 4)])
+    case.confirm("doc-h")
+    case.share("doc-h")
+    dates = ["[date of birth: April 2012]", "2012-04-02", "2012-04-04"]
+    assert column(case.rows(REVIEWER), "date") == dates
+    assert "2 years" not in case.site.browser(REVIEWER).get(f"{HERE}?person=Child+B", 422)
+
+
+def test_a_withheld_year_dates_no_row_below_it(case):
+    """The rows leave their year to the line above them."""
+    case.send("doc-h", [["2014", "", ""], ["5 May", "Diary", "A visit was made"], HEALTH[0]])
+    case.confirm("doc-h")
+    case.withhold("doc-h", "2014")
+    case.share("doc-h")
+    assert column(case.rows(REVIEWER), "date") == ["2014-05-05", "2016-05-22"]
+    assert column(case.rows(MOTHER), "date") == ["[date: May 2016]", "[Withheld]"]
+
+
+def test_a_number_that_was_taken_out_does_not_come_back_as_a_time(case):
+    """Whatever its column is said to hold."""
+    rows = [["1/2/2016", "1742", "Officers called at the house"]]
+    case.send("doc-p", rows, "police", headings=["Date", "Collar number", "Event"])
+    case.confirm("doc-p", **{"column-1-2": "time"})
+    case.share("doc-p")
+    assert [column(case.rows(one), "time") for one in (MANAGER, REVIEWER)] == [["17:42"], [""]]
+
+
+def test_marks_outlast_a_table_that_was_left_out_by_mistake(case):
+    """And every document of that agency comes back, also one that was approved meanwhile."""
+    case.send("doc-1", HEALTH)
+    case.send("doc-2", POLICE)
+    case.confirm("doc-1")
+    body = {"key": case.rows(MANAGER)[0]["key"], "episode": 1}
+    assert case.ask(MANAGER, "PUT", f"{API}/marks", json=body).status_code == 204
+    case.confirm("doc-1", **{"table-1": "no"})
+    case.share("doc-1", "doc-2")
+    case.confirm("doc-1")
+    assert column(case.rows(REVIEWER), "episode") == [1, 0, 0, 0, 0, 0]

@@ -1,0 +1,91 @@
+"""The rows of all tables in a reading, as lines of cells."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby, pairwise
+from typing import NamedTuple
+
+from services.redaction.chronology.columns import Column, are_headings, by_heading, is_date
+from services.redaction.detectors.cells.rows import rows_of, with_cells
+from services.redaction.domain.reading import Block, BlockKind, Reading
+from shared.heap import collector_paused
+
+_LOOK_AHEAD = 4
+
+
+class Line(NamedTuple):
+    """One row of any table. ``page`` is 0 where the file has none; ``block`` is its place.
+
+    ``merged`` has a bit for each column in which the cell above goes on. A ``hidden`` one is a row
+    that its sheet does not show. One ``within`` belongs to the row before, which holds a table.
+    """
+
+    cells: Sequence[str]
+    table: int
+    page: int
+    block: int
+    merged: int = 0
+    hidden: bool = False
+    within: bool = False
+
+
+def row_blocks(reading: Reading) -> list[Block]:
+    """The rows of its tables, also of those that were typed with tabs."""
+    return [row for row, _ in _unnested(reading)]
+
+
+def _unnested(reading: Reading) -> Iterator[tuple[Block, bool]]:
+    """Each row, and whether it lies within the one before.
+
+    A table inside a row with a date is put in the longest column of the table around it.
+    """
+    runs = [list(run) for _, run in groupby(rows_of(with_cells(reading)), lambda row: row.table)]
+    host = 0
+    for before, run, after in zip([[], *runs], runs, [*runs[1:], []], strict=False):
+        if host:  # what follows the inner table in its row
+            yield run[0], all(start == end for start, end in run[0].cells[:host])
+            yield from ((row, False) for row in run[1:])
+            host = 0
+            continue
+        if before and after and before[-1].table == after[0].table:
+            outer = [*before[-_LOOK_AHEAD:], *after[:_LOOK_AHEAD]]
+            if any(is_date(reading.text[a:b]) for row in outer for a, b in row.cells[:2]):
+                lengths = Counter[int]()
+                for row in outer:
+                    lengths.update({at: b - a for at, (a, b) in enumerate(row.cells) if at})
+                host = max(lengths, key=lengths.__getitem__, default=0)
+            texts = [reading.text[a:b] for a, b in run[0].cells]
+            host *= Column.EVENT not in map(by_heading, texts) or not are_headings(texts)
+        for row in run:
+            cells = (*[(row.start, row.start)] * host, (row.start, row.end))
+            yield (replace(row, cells=cells, table=after[0].table) if host else row), bool(host)
+
+
+@collector_paused()
+def lines_of(reading: Reading) -> list[Line]:
+    """The same with their words. Stored rows and copies name lines by their places in this list."""
+    starts = [one.start for one in reading.pages] or (
+        [0, *reading.page_starts] if reading.page_starts else []
+    )
+    text, blocks = reading.text, [one.start for one in reading.blocks]
+    hidden = {
+        after.table
+        for one, after in pairwise(reading.blocks)
+        if one.kind is BlockKind.PART and text[one.start : one.end] == "Hidden rows"
+    }
+    return [
+        Line(
+            [text[start:end].strip() for start, end in row.cells],
+            row.table,
+            bisect_right(starts, row.start),
+            bisect_right(blocks, row.start) - 1,
+            row.level,
+            row.table in hidden,
+            within,
+        )
+        for row, within in _unnested(reading)
+    ]
