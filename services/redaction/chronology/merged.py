@@ -6,7 +6,8 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache
+from functools import cache, lru_cache
+from operator import attrgetter
 from typing import NamedTuple
 
 from services.redaction.chronology.columns import Column
@@ -20,7 +21,6 @@ from shared.heap import collector_paused
 
 _DATES = (Column.DATE, Column.END_DATE)
 _TIMES = (Column.TIME, Column.END_TIME)
-_UNDATED = "9999"
 _LONGEST_HEADING = 60
 
 
@@ -157,20 +157,22 @@ def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Even
 
     Where ``dating`` shows days but not that of a birth, the birth stands first in its month.
     """
+    dated: list[Event] = []
+    undated: list[Event] = []
+    for source in sources:
+        own = list(_events(source))
+        dated += sorted([one for one in own if one.when.start], key=attrgetter("row.rank"))
+        undated += [one for one in own if not one.when.start]
     exact = dating if dating and dating.style is DateStyle.EXACT else None
-    events = [event for source in sources for event in _events(source)]
-    places = {id(event.source): at for at, event in enumerate(events)}
 
-    def order(event: Event) -> tuple[str, str, float, int, int]:
-        when, row = event.when, event.row
-        if not when.start:
-            return _UNDATED, "", 0, places[id(event.source)], event.number
-        start = when.start
-        if exact and exact.is_secret(start, birth=event.birth):
-            start = start[:MONTH]
-        return start, when.time, row.sequence, places[id(event.source)], row.rank
+    @cache
+    def moment(when: When, birth: bool) -> str:  # noqa: FBT001
+        secret = exact and exact.is_secret(when.start, birth=birth)
+        return f"{when.start[:MONTH] if secret else when.start} {when.time}"
 
-    return sorted(events, key=order)
+    dated.sort(key=attrgetter("row.sequence"))  # each sort keeps the order of its equals
+    dated.sort(key=lambda one: moment(one.when, one.birth))
+    return dated + undated
 
 
 def _events(source: Source) -> Iterator[Event]:

@@ -27,6 +27,7 @@ from services.redaction.pages import chronology_files
 from services.redaction.pages.read import VIEWS
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.domain.policy import Action, Target
+from shared.heap import collector_paused
 from shared.ports.releases import Releases
 from shared.reader.screens import label_pieces, number_in, screen_of
 from shared.web.downloads import download
@@ -160,6 +161,7 @@ def _add_reading(pages: Blueprint, workshop: Workshop, asked: Callable[[str], As
 
     @pages.get("/cases/<case>/chronology")
     @reads
+    @collector_paused()
     def rows(case: str) -> Page:
         return listed(asked(case))
 
@@ -179,6 +181,7 @@ def _add_reading(pages: Blueprint, workshop: Workshop, asked: Callable[[str], As
 
     @pages.get("/cases/<case>/chronology/timeline")
     @reads
+    @collector_paused()
     def picture(case: str) -> Page:
         now = asked(case)
         period = (now.filter.first, now.filter.last)
@@ -203,6 +206,7 @@ def _add_review(pages: Blueprint, workshop: Workshop, asked: Callable[[str], Ask
 
     @pages.get("/cases/<case>/chronology/duplicates")
     @reviews
+    @collector_paused()
     def duplicates(case: str) -> Page:
         now = asked(case)
         pairs = list(analysis.duplicates(now.chronology.events, now.chronology.dating))
@@ -210,6 +214,7 @@ def _add_review(pages: Blueprint, workshop: Workshop, asked: Callable[[str], Ask
 
     @pages.get("/cases/<case>/chronology/gaps")
     @reviews
+    @collector_paused()
     def gaps(case: str) -> Page:
         now, wanted = asked(case), number_in(request.args.get("days", ""))
         least, events = wanted if wanted in GAP_DAYS else GAP_DAYS[1], now.chronology.events
@@ -226,6 +231,7 @@ def _add_review(pages: Blueprint, workshop: Workshop, asked: Callable[[str], Ask
 
     @pages.get("/cases/<case>/chronology/episodes")
     @reviews
+    @collector_paused()
     def episodes(case: str) -> Page:
         now = asked(case)
         notes = marks.notes_of(now.chronology.viewer, workshop)
