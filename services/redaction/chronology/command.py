@@ -57,7 +57,8 @@ def merge(run: Run, files: Sequence[tuple[str, Path]], told: Told) -> int:
     dating = Dating(run.audience, run.register)
     events = merged(sources, dating)
     made = export(events, dating, file_type, {})
-    report = pipeline.prove(f"chronology.{file_type}", made.content, run.register, run.audience)
+    name = f"chronology.{file_type}"
+    report = pipeline.prove(name, made.content, run.register, run.audience, made.kept)
     if not report.clean:
         raise Invalid("verifier-found", offline.where_found(report.findings, [""], run.register))
     try:

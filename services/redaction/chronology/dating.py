@@ -94,6 +94,12 @@ class Dating:
         """Whether it is a date of birth that the audience may not read."""
         return (birth or iso in self._born) and self.written(iso, birth=birth) != iso
 
+    @property
+    def mistakable(self) -> list[str]:
+        """The ISO days that it may write which are a date of birth with day and month swapped."""
+        swapped = {f"{one[:4]}-{one[8:]}-{one[5:7]}" for one in self._born} - self._born.keys()
+        return sorted(swapped) if self.style is DateStyle.EXACT else []
+
     def called(self, day: date) -> str:
         """A day that ``days`` gave, in words that ``read`` understands."""
         if self.style is DateStyle.DAY and self.register.incident:

@@ -48,7 +48,7 @@ _HOW = (
 
 @dataclass(frozen=True, slots=True)
 class Export:
-    """A file, and what the verifier must know of the words that people decided to leave in it."""
+    """A file, and what the verifier must know of the words and dates that may stand in it."""
 
     content: bytes
     kept: Sequence[KeptMention]
@@ -64,6 +64,8 @@ def export(
     write = _printed if printed else as_row
     rows += (write(event, dating, episodes.get(event.row.key, 0)) for event in events)
     kept = kept_in(rows, [(), *(event.kept for event in events)])
+    days = {day for event in events for day in (event.when.start, event.when.end)}
+    kept += [KeptMention("", day, "") for day in dating.mistakable if day in days]
     if printed:
         return Export(_pdf(rows), kept)
     if file_type == "csv":

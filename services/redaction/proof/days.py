@@ -22,8 +22,6 @@ MONTH_STARTS = {number: start for start, number in _STARTS.items()}
 _GAP = r"(?:\s*[./,\-'\u2013]\s*|\s+(?:of\s+)?)"
 _END = r"(?:st|nd|rd|th)?"
 _NUMERIC = re.compile(rf"(?<!\d)(?=(\d{{1,4}}){_END}{_GAP}(\d{{1,2}}){_GAP}(\d{{1,4}})(?!\d))")
-_ISO = re.compile(r"\d{4}-(?:0[1-9]|1[0-2])-\d\d(?!\d)")
-"""A day as ISO 8601 has it, which is read one way only."""
 _END_OF_ISO = re.compile(r"(?<=(?<![\w./-])(?:19|20)\d\d-)\d\d-\d\d[\s,]")
 """Month and day of a whole ISO date, which make no second date with the hour or year after them."""
 _DAY_FIRST = re.compile(
@@ -45,9 +43,7 @@ def days(text: str) -> Iterator[Day]:
     """Every day the text may mention; a run of digits is read in each order it may have."""
     for hit in _NUMERIC.finditer(text):
         first, middle, last = hit.groups()
-        if _ISO.match(text, hit.start()):
-            yield int(first), int(middle), int(last)
-        elif len(first) == _FULL_YEAR:
+        if len(first) == _FULL_YEAR:
             yield from _both_ways(int(first), int(middle), int(last))
         elif len(last) in {2, _FULL_YEAR} and not _END_OF_ISO.match(text, hit.start()):
             yield from _both_ways(int(last), int(middle), int(first))

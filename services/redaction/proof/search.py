@@ -27,6 +27,7 @@ from services.redaction.proof.wordlike import plainly_a_word
 _HANDLE = re.compile(r"[@_/\\#.&=?]|\d|[a-z][A-Z]")
 _EDGES = ".,;:!?()[]{}<>'\"/"
 _SPELLED = re.compile(r"(?<![^\W_])[^\W_](?:[\s.\-][^\W_]){3,}(?![^\W_])")
+_ISO_DAY = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
 _NOTE = re.compile(r"\d(?:(?<=[A-Za-z]{4}\d)|(?<=[/.-]\d{5}))\d?(?![^\W_])")
 _NOTED_DAY = re.compile(r"(?<!\d)\d\d[/.-]\d\d[/.-]\d{4}$")
 _NOTED_WORD = re.compile(r"(?<![^\W_])[A-Za-z]{4}$")  # longer names are found inside words
@@ -93,7 +94,12 @@ def _forms(ready: Matcher, text: str) -> tuple[set[str], set[str]]:
     folded = plain(text)
     view = View("kept", text, glued=True, cells=True)
     exact = {needle.form for needle in _exactly(ready, view, folded, spaced(folded))}
-    return exact, {needle.form for needle in ready.near.find(folded, spaced(folded))}
+    near = {needle.form for needle in ready.near.find(folded, spaced(folded))}
+    iso = _ISO_DAY.fullmatch(folded)
+    if iso and (int(iso[1]), int(iso[2]), int(iso[3])) not in ready.needles.days:
+        swapped = {needle.form for needle in ready.days(folded)}  # with day and month exchanged
+        return exact - swapped, near | swapped
+    return exact, near
 
 
 def _all(ready: Matcher, view: View, folded: str) -> Iterator[Needle]:

@@ -347,3 +347,11 @@ def test_a_surname_inside_the_one_that_may_be_seen_is_no_find():
     assert found("Mrs Horváthová's phone", **seen) == set()
     assert found("Horváth came", **seen) == {"horvath"}
     assert found("Horváthová-horvathreport.pdf", **seen) == {"horvath"}
+
+
+def test_a_kept_iso_day_that_only_resembles_a_birth_date_is_let_by_anywhere():
+    """The birth date itself is not, nor is the same day written otherwise."""
+    kept = [("", "2019-04-05", ""), ("", "2019-05-04", "")]
+    assert not found("seen on 2019-04-05 at home", kept=kept)
+    assert found("seen on 2019-04-05 and on 2019-05-04 at home", kept=kept)
+    assert found("seen on 2019-04-05 and on 05/04/2019 at home", kept=kept)

@@ -67,9 +67,3 @@ def test_days_finds_no_day_with_a_year_where_there_is_none(text):
 def test_the_end_of_an_iso_date_begins_no_second_date(text, found):
     """Unless the figures may be a reference that holds a date."""
     assert bool({(12, 4, 3), (2012, 4, 3)} & set(days(text))) is found
-
-
-def test_an_iso_date_is_read_one_way_and_any_other_in_figures_both():
-    """Only the standard's form cannot have day and month swapped."""
-    assert set(days("2012-03-04")) == {(2012, 3, 4)}
-    assert all((2012, 4, 3) in set(days(one)) for one in ("2012/03/04", "2012-3-4", "04/03/2012"))

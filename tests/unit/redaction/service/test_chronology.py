@@ -13,10 +13,12 @@ from openpyxl import load_workbook
 from services.redaction.chronology.export import template
 from services.redaction.domain.records import Edition, EditionState, Region
 from services.redaction.handlers import proposals, reviews, withholding
+from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.ports.releases import Released
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from shared.reader.released import released_page
+from tests.platform_kit import fake_sign
 from tests.unit.notification.mailbox_kit import pages
 from tests.unit.redaction.chronology.shapes import REGISTER, as_csv, as_docx, as_pdf
 from tests.unit.redaction.service.room import CASE, OFFICER
@@ -423,3 +425,35 @@ def test_marks_outlast_a_table_that_was_left_out_by_mistake(case):
     case.share("doc-1", "doc-2")
     case.confirm("doc-1")
     assert column(case.rows(REVIEWER), "episode") == [1, 0, 0, 0, 0, 0]
+
+
+def test_guests_have_only_what_their_link_is_for(merged):
+    """A relative the chronology of her case, an officer what was understood for his request."""
+    merged.share("doc-h")
+
+    def status(person, role, bound_to, path):
+        now = int(merged.site.clock.now().timestamp())
+        claims = AccessClaims(
+            TokenKind.GUEST, "intake", person, "lockgate", now, now + 300, session="ses-1",
+            revision=1, roles=(role,), agency="health", scopes=(bound_to,),
+        )  # fmt: skip
+        client = merged.site.app.test_client()
+        client.set_cookie("lockgate-access", mint(claims, fake_sign("intake")))
+        return client.get(path).status_code
+
+    assert [status(MOTHER, "family", one, HERE) for one in (CASE, "case-2")] == [200, 404]
+    asked = (("req-1", "doc-h"), ("req-2", "doc-h"), ("req-1", "doc-p"))
+    assert [
+        status("per-guest", "agency-officer", request, f"/documents/{document}/chronology")
+        for request, document in asked
+    ] == [200, 404, 404]
+
+
+def test_an_event_that_is_heard_twice_changes_nothing(merged):
+    """As after a crash between its work and its acknowledgement."""
+    merged.share("doc-h", "doc-p")
+    before = merged.rows(REVIEWER)
+    for body in merged.site.sent("chronology.requested"):
+        merged.site.hear("chronology.requested", **body)
+    assert merged.rows(REVIEWER) == before
+    assert len(before) == len(HEALTH + POLICE)
