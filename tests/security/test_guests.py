@@ -23,6 +23,7 @@ OF_AN_OFFICER = {
     Action.NIL_RETURN_SIGN,
 }
 STAYING = {"intake /", "intake /session/alive"}
+TEMPLATE = "redaction /chronology-template.xlsx"  # empty, and the same for everybody
 
 
 @pytest.fixture
@@ -61,7 +62,7 @@ def reached(services: list[Tested], role: Role, bound_to: str) -> dict[str, set[
 
 
 def test_a_relative_reaches_their_own_bundle_and_nothing_else(services):
-    """Besides their first page, their messages, their choices and staying signed in."""
+    """Besides their first page, their messages, choices and chronology, and staying signed in."""
     found = reached(services, Role.FAMILY, CASE)
     bundle = {path for path in found if path.startswith("storage") and "/rel-own" in path}
     messages = {f"intake {api}/cases/{CASE}/messages" for api in ("", "/api/v1")}
@@ -71,7 +72,12 @@ def test_a_relative_reaches_their_own_bundle_and_nothing_else(services):
         for api in ("", "/api/v1")
         for step in ("", "/choice", "/way", "/advocate", "/contribution")
     }
-    assert found.keys() - bundle == {*STAYING, *lists, *messages, *choices}
+    chronology = {
+        f"redaction {api}/cases/{CASE}/chronology{page}"
+        for api in ("", "/api/v1")
+        for page in ("", "/download")
+    } | {f"redaction /cases/{CASE}/chronology/timeline"}
+    assert found.keys() - bundle == {*STAYING, TEMPLATE, *lists, *messages, *choices, *chronology}
     assert set().union(*(found[path] for path in bundle)) == {Action.RELEASE_READ}
 
 
@@ -79,7 +85,7 @@ def test_an_officer_reaches_their_own_request_and_nothing_else(services):
     """Bound to another request, they reach nothing of the same case and agency."""
     found = reached(services, Role.AGENCY_OFFICER, "req-own")
     own = {path for path in found if any(about in path for about in ABOUT_A_REQUEST)}
-    assert found.keys() - own == STAYING
+    assert found.keys() - own == {*STAYING, TEMPLATE}
     assert all(path.startswith("intake ") for path in own)
     assert set().union(*(found[path] for path in own)) == OF_AN_OFFICER
     assert reached(services[:1], Role.AGENCY_OFFICER, "req-third").keys() == STAYING
