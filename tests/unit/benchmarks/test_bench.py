@@ -6,6 +6,7 @@ import importlib
 import inspect
 import io
 import os
+import shutil
 import sys
 from pathlib import Path
 
@@ -143,7 +144,8 @@ def test_a_measurement_that_fails_is_not_left_out_in_silence(
 def test_what_the_machine_lacks_is_said(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     """Without the release's commit or tesseract there is a sentence, and no figure."""
     monkeypatch.setattr(release, "COMMIT", "0000000")
-    assert "history lacks commit 0000000" in bench.lacks(jobs.Job("n", "letters", released=True))
+    lacking = "history lacks commit 0000000" if shutil.which("git") else "git is not installed"
+    assert lacking in bench.lacks(jobs.Job("n", "letters", released=True))
     monkeypatch.setenv("PATH", str(tmp_path))
     chosen = [job for job in jobs.jobs(quick=True) if job.name.startswith("case letter")]
     results, failed = bench.measured(chosen, tmp_path)
