@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from services.redaction import pipeline
-from services.redaction.chronology.lines import Line, row_blocks
+from services.redaction.chronology.lines import Line, row_blocks, tuples_as
 from services.redaction.chronology.when import read_time, read_when
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
@@ -52,7 +52,7 @@ class Copy:
     def from_bytes(cls, data: bytes) -> Copy:
         """What ``to_bytes`` was given."""
         lines, guarded, kept, dates = json.loads(data)
-        return cls(list(map(Line._make, lines)), guarded, kept, DateStyle(dates))
+        return cls(tuples_as(Line, lines), guarded, kept, DateStyle(dates))
 
 
 @collector_paused()

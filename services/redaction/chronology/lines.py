@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import groupby, pairwise
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from services.redaction.chronology.columns import Column, are_headings, by_heading, is_date
 from services.redaction.detectors.cells.rows import rows_of, with_cells
@@ -15,6 +16,7 @@ from services.redaction.domain.reading import Block, BlockKind, Reading
 from shared.heap import collector_paused
 
 _LOOK_AHEAD = 4
+_Tuple = TypeVar("_Tuple", bound=tuple[object, ...])
 
 
 class Line(NamedTuple):
@@ -89,3 +91,8 @@ def lines_of(reading: Reading) -> list[Line]:
         )
         for row, within in _unnested(reading)
     ]
+
+
+def tuples_as(kind: type[_Tuple], values: Iterable[Iterable[object]]) -> list[_Tuple]:
+    """Named tuples from all of their fields, without a call into Python for each."""
+    return list(map(partial(tuple.__new__, kind), values))  # type: ignore[arg-type]

@@ -6,13 +6,15 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cache, lru_cache
+from functools import lru_cache
+from itertools import count, repeat
 from operator import attrgetter
 from typing import NamedTuple
 
 from services.redaction.chronology.columns import Column
 from services.redaction.chronology.copies import BIRTH, HIDDEN, Copy
 from services.redaction.chronology.dating import Dating, Days
+from services.redaction.chronology.lines import tuples_as
 from services.redaction.chronology.rows import FLAGS, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place
 from services.redaction.chronology.when import MONTH, When
@@ -163,25 +165,32 @@ def merged(sources: Iterable[Source], dating: Dating | None = None) -> list[Even
         own = list(_events(source))
         dated += sorted([one for one in own if one.when.start], key=attrgetter("row.rank"))
         undated += [one for one in own if not one.when.start]
-    exact = dating if dating and dating.style is DateStyle.EXACT else None
-
-    @cache
-    def moment(when: When, birth: bool) -> str:  # noqa: FBT001
-        secret = exact and exact.is_secret(when.start, birth=birth)
-        return f"{when.start[:MONTH] if secret else when.start} {when.time}"
-
     dated.sort(key=attrgetter("row.sequence"))  # each sort keeps the order of its equals
-    dated.sort(key=lambda one: moment(one.when, one.birth))
+    exact = dating if dating and dating.style is DateStyle.EXACT else None
+    days = {(one.when.start, one.birth) for one in dated} if exact else set()
+    secret = {(day, birth) for day, birth in days if exact and exact.is_secret(day, birth=birth)}
+
+    def moment(event: Event) -> str:
+        day = event.when.start
+        return (
+            f"{day[:MONTH] if secret and (day, event.birth) in secret else day} {event.when.time}"
+        )
+
+    dated.sort(key=moment)
     return dated + undated
 
 
 def _events(source: Source) -> Iterator[Event]:
-    lines, number = source.copy.lines, 0
+    lines, number, rows = source.copy.lines, 0, source.rows.rows
+    if not source.copy.guarded and all(map(attrgetter("cells"), lines)):  # as nearly always
+        whens, no = map(attrgetter("when"), rows), repeat(False)  # noqa: FBT003
+        yield from tuples_as(Event, zip(repeat(source), rows, count(1), whens, no, no))
+        return
     guarded = {int(one.partition(" ")[0]) for one in source.copy.guarded}
     hidden = {
         int(key.partition(" ")[0]) for key, one in source.copy.guarded.items() if one == HIDDEN
     }
-    for row in source.rows.rows:
+    for row in rows:
         if not lines[row.lines[0]].cells and not any(lines[at].cells for at in row.lines):
             continue
         number += 1

@@ -18,7 +18,7 @@ from itertools import islice, pairwise, zip_longest
 from typing import NamedTuple
 
 from services.redaction.chronology.columns import NOTE_SIGNS, Column, by_heading
-from services.redaction.chronology.lines import Line
+from services.redaction.chronology.lines import Line, tuples_as
 from services.redaction.chronology.tables import Table, cell, headings_of, place
 from services.redaction.chronology.when import (
     DAY,
@@ -111,12 +111,12 @@ class Rows:
     def from_bytes(cls, data: bytes) -> Rows:
         """What ``to_bytes`` was given."""
         tables, raw, rows = json.loads(zlib.decompress(data))
-        whens = list(map(When._make, raw))
+        whens = tuples_as(When, raw)
         for row in rows:
             row[3] = whens[row[3]]
         return cls(
             [(heading, tuple(map(Column, roles))) for heading, roles in tables],
-            list(map(Row._make, rows)),
+            tuples_as(Row, rows),
         )
 
 
