@@ -95,4 +95,4 @@ def lines_of(reading: Reading) -> list[Line]:
 
 def tuples_as(kind: type[_Tuple], values: Iterable[Iterable[object]]) -> list[_Tuple]:
     """Named tuples from all of their fields, without a call into Python for each."""
-    return list(map(partial(tuple.__new__, kind), values))  # type: ignore[arg-type]
+    return list(map(partial(tuple.__new__, kind), values))
