@@ -6,6 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from shared.contracts.envelope import Event
+from shared.ports.newest import keep_newest
 from shared.ports.records import Record
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -36,11 +37,7 @@ def on_chronology_read(event: Event, uow: UnitOfWork) -> None:
         body["confirmed"],
         event.sequence,
     )
-    known = uow.find(ChronologyFact, id=heard.id)
-    if not known:
-        uow.add(heard)
-    elif heard.sequence > known[0].sequence:
-        uow.save(heard)
+    keep_newest(heard, uow)
 
 
 def chronologies_in(documents: Collection[str], uow: UnitOfWork) -> dict[str, ChronologyFact]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.notification.domain.records import Draft
 from shared.contracts.envelope import Event
+from shared.ports.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -22,8 +23,4 @@ def on_pack_drafted(event: Event, uow: UnitOfWork) -> None:
         created_at=event.occurred_at,
         sequence=event.sequence,
     )
-    known = uow.find(Draft, id=heard.id)
-    if not known:
-        uow.add(heard)
-    elif heard.sequence > known[0].sequence:
-        uow.save(heard)
+    keep_newest(heard, uow)

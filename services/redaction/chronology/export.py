@@ -5,10 +5,8 @@ No cell can act as a formula, and the same events give the same bytes.
 
 from __future__ import annotations
 
-import csv
-import io
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from services.redaction.chronology.columns import Column
@@ -18,7 +16,7 @@ from services.redaction.domain.decisions import places_of
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.kept import KeptMention, kept_mentions
-from services.redaction.editions.table_edition import fitting, inert, notice
+from services.redaction.editions.table_edition import as_csv, fitting, inert, notice
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.editions.workbook_writer import Sheet, write_workbook
 from shared.heap import collector_paused
@@ -88,13 +86,6 @@ def when_said(event: Event, dating: Dating) -> str:
     until = f" to {end}" if end and end != start else ""
     doubt = " (uncertain)" if event.when.uncertain else ""
     return f"{start or 'No date'}{time}{until}{doubt}"
-
-
-def as_csv(rows: Iterable[Sequence[str]]) -> bytes:
-    """In UTF-8."""
-    made = io.StringIO(newline="")
-    csv.writer(made, lineterminator="\r\n").writerows(map(inert, row) for row in rows)
-    return made.getvalue().encode()
 
 
 def kept_in(rows: Sequence[Sequence[str]], kept: Sequence[Sequence[str]]) -> list[KeptMention]:

@@ -13,7 +13,7 @@ from __future__ import annotations
 import csv
 import io
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from services.redaction.domain.reading import BlockKind, Reading
@@ -87,10 +87,13 @@ def build_csv(reading: Reading, replacements: Sequence[Replacement]) -> bytes:
     Raises:
         Invalid: ``replacements-invalid``.
     """
+    return as_csv(row for leaf in _leaves(reading, replacements) for row in leaf.rows)
+
+
+def as_csv(rows: Iterable[Sequence[str]]) -> bytes:
+    """Rows as CSV in UTF-8, with no value that can act as a formula."""
     made = io.StringIO(newline="")
-    writer = csv.writer(made, lineterminator="\r\n")
-    for leaf in _leaves(reading, replacements):
-        writer.writerows([inert(text) for text in row] for row in leaf.rows)
+    csv.writer(made, lineterminator="\r\n").writerows(map(inert, row) for row in rows)
     return made.getvalue().encode("utf-8")
 
 

@@ -6,11 +6,12 @@ from dataclasses import replace
 
 from services.redaction import pipeline
 from services.redaction.chronology.copies import Copy, copy_of, on_pages
-from services.redaction.chronology.export import as_csv, kept_in
+from services.redaction.chronology.export import kept_in
 from services.redaction.chronology.lines import lines_of
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item, Review
+from services.redaction.editions.table_edition import as_csv
 from services.redaction.handlers.approvals import item_decisions
 from services.redaction.handlers.chronology_files import MERGER, import_document
 from services.redaction.handlers.editions import (

@@ -25,6 +25,7 @@ from services.redaction.handlers.reviews import current_items, open_reading
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
+from shared.ports.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
@@ -243,8 +244,4 @@ def _keep(files: Sequence[ChronologyFile], uow: UnitOfWork) -> None:
 def on_services_asked(event: Event, uow: UnitOfWork) -> None:
     """Keep the newest list, in whatever order it is heard."""
     heard = AskedServices(event.case, tuple(event.body["services"]), event.sequence)
-    known = uow.find(AskedServices, id=event.case)
-    if not known:
-        uow.add(heard)
-    elif heard.sequence > known[0].sequence:
-        uow.save(heard)
+    keep_newest(heard, uow)

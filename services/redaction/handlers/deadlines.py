@@ -6,6 +6,7 @@ from datetime import date
 
 from services.redaction.domain.second_reading import Deadline
 from shared.contracts.envelope import Event
+from shared.ports.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 
 DUTIES = {"C5": "Rapid review to the Panel", "C10": "Local review published"}
@@ -17,11 +18,7 @@ def on_deadline_changed(event: Event, uow: UnitOfWork) -> None:
     body = event.body
     due_on = date.fromisoformat(body["due_on"]) if body["due_on"] else None
     heard = Deadline(body["clock"], event.case, body["code"], due_on, event.sequence)
-    known = uow.find(Deadline, id=heard.id)
-    if not known:
-        uow.add(heard)
-    elif heard.sequence > known[0].sequence:
-        uow.save(heard)
+    keep_newest(heard, uow)
 
 
 def next_deadline(case: str, uow: UnitOfWork) -> tuple[date, str] | None:
