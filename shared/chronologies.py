@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from shared.contracts.envelope import Event
-from shared.ports.newest import keep_newest
+from shared.newest import keep_newest
 from shared.ports.records import Record
 from shared.ports.unit_of_work import UnitOfWork
 

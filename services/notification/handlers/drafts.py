@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.notification.domain.records import Draft
 from shared.contracts.envelope import Event
-from shared.ports.newest import keep_newest
+from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 
 

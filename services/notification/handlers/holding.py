@@ -21,6 +21,7 @@ from services.notification.handlers.telling import tell_all
 from services.notification.pack_parts import signature_ids
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
+from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
@@ -37,11 +38,7 @@ def on_text_checked(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock
     body = event.body
     reason = _TEXT if event.type == "decision.blocked" else ""
     heard = Obstacle(text_id(body["decision"], body["version"]), event.case, reason, event.sequence)
-    known = uow.find(Obstacle, id=heard.id)
-    if not known:
-        uow.add(heard)
-    elif heard.sequence > known[0].sequence:
-        uow.save(heard)
+    keep_newest(heard, uow)
     settle_packs(event, uow, vault=vault, clock=clock)
 
 

@@ -25,7 +25,7 @@ from services.redaction.handlers.reviews import current_items, open_reading
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.ports.newest import keep_newest
+from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 

@@ -6,7 +6,7 @@ from datetime import date
 
 from services.redaction.domain.second_reading import Deadline
 from shared.contracts.envelope import Event
-from shared.ports.newest import keep_newest
+from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 
 DUTIES = {"C5": "Rapid review to the Panel", "C10": "Local review published"}

@@ -6,6 +6,7 @@ from services.storage.domain.reader_records import PackFact
 from services.storage.handlers.releases import settle
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
+from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -13,9 +14,5 @@ from shared.ports.unit_of_work import UnitOfWork
 def on_pack_readable(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     """Release these documents to the Panel and no others; the newest word on a pack counts."""
     heard = PackFact(event.body["pack"], event.case, tuple(event.body["documents"]), event.sequence)
-    known = uow.find(PackFact, id=heard.id)
-    if not known:
-        uow.add(heard)
-    elif heard.sequence > known[0].sequence:
-        uow.save(heard)
+    keep_newest(heard, uow)
     settle(event.case, uow=uow, log=log, clock=clock)
