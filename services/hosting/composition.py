@@ -63,6 +63,7 @@ from shared.adapters.texts_notify import open_texter
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.adapters.witness_http import ask_witness
 from shared.contracts.events import SERVICES
+from shared.cores import count_cores
 from shared.crypto.document_keys import DocumentKey, operator_document_key, own_document_key
 from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.crypto.notes import NoteSigner
@@ -80,7 +81,7 @@ from shared.ports.releases import Releases, nothing_released
 from shared.ports.sandbox import Sandbox
 from shared.ports.vault import Vault
 from shared.runtime import compose
-from shared.runtime.runner import Running, run_service
+from shared.runtime.runner import Lanes, Running, run_service
 from shared.service import Service
 from shared.settings import Settings, read_secret
 from shared.web.settings import WebSettings
@@ -92,6 +93,7 @@ RECORDS: dict[str, Sequence[Record]] = {
     notification.NAME: notification.RECORDS,
 }
 LOG_ORIGIN = "lockgate/log"
+_MOST_CONSUMERS = 8  # they detect and build in one interpreter, which more would only wait for
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,10 +152,10 @@ class Site:
         """Start every relay, consumer and timer; they end when ``stop`` is set."""
         self.ground.bus.declare()
         verify, clock = self.ground.identity.verify, self.ground.clock
-        return [
-            run_service(service, self.ground.bus, verify=verify, clock=clock, stop=stop)
-            for service in self.services
-        ]
+        # One more than there are cores, so that long work on every core leaves a letter its turn.
+        lanes = {redaction.NAME: Lanes(consumers=min(count_cores() + 1, _MOST_CONSUMERS))}
+        run = partial(run_service, bus=self.ground.bus, verify=verify, clock=clock, stop=stop)
+        return [run(service, lanes=lanes.get(service.name)) for service in self.services]
 
 
 def open_sandbox(settings: Settings) -> Sandbox:

@@ -37,6 +37,7 @@ from shared.adapters.rabbit_message import Delivery, copy_of, dead_letter, outgo
 from shared.adapters.rabbit_nodes import Limits, Nodes
 from shared.adapters.rabbit_publisher import Outgoing, Publisher
 from shared.adapters.routes import routing_table
+from shared.contracts.events import UNORDERED
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.bus import DeadLetter, Handle, Message, Outcome, Together, Verdict
 from shared.ports.clock import Clock
@@ -134,7 +135,8 @@ class RabbitBus:
             self._known(queue)
         with self._nodes.connection() as connection:
             parts = [part for queue in queues for part in topology.part_queues(queue, self._parts)]
-            if not all(_exists(connection, part) for part in parts):
+            unordered = [part for queue in queues for part in self._list_unordered(queue)]
+            if not all(_exists(connection, part) for part in (*parts, *unordered)):
                 return "queue-gone"
             try:
                 for queue in queues:
@@ -162,7 +164,12 @@ class RabbitBus:
             )
 
     def _part(self, message: Message) -> int:
+        if message.type in UNORDERED:
+            return topology.UNORDERED_PART
         return topology.part_of(message.case, self._parts)
+
+    def _list_unordered(self, queue: str) -> list[str]:
+        return topology.list_unordered_parts(queue, self._routes)
 
     def close(self) -> None:
         """Close the publishing connection."""
@@ -181,7 +188,8 @@ class RabbitBus:
         """
         self._known(queue)
         parts = tuple(topology.part_queues(queue, self._parts))
-        lines = Lines(queue, parts, topology.workers_queue(queue), self._limits.share)
+        unordered = tuple(self._list_unordered(queue))
+        lines = Lines(queue, parts, topology.workers_queue(queue), self._limits.share, unordered)
         work = Work(lambda received: self._work(received, handle), together)
         pause, last_good = 0.1, time.monotonic()
         with ThreadPoolExecutor(1, thread_name_prefix=queue) as worker:
@@ -258,6 +266,7 @@ class RabbitBus:
         self._known(queue)
         names = [
             *topology.part_queues(queue, self._parts),
+            *self._list_unordered(queue),
             *(topology.delay_queue(queue, seconds) for seconds in topology.DELAYS),
         ]
         with self._nodes.channel() as channel:

@@ -4,7 +4,7 @@ A claimed message belongs to its consumer until the lease runs out; a living con
 dead one loses it and the message comes again, also when a clock jumped meanwhile. Deliveries that
 end without a verdict are counted, and the one that would exceed the limit becomes a dead letter
 instead. While one message of a case is in hand on a queue, no other of that case is handed out
-there.
+there; the types of ``UNORDERED`` do not count.
 """
 
 from __future__ import annotations
@@ -50,6 +50,7 @@ from shared.adapters.db import (
 from shared.adapters.lease import Lease, holder_is_gone, lease_token
 from shared.adapters.routes import DELIVERY_LIMIT, routing_table
 from shared.adapters.tables import NAMING, POSITION
+from shared.contracts.events import UNORDERED
 from shared.domain.errors import Invalid
 from shared.ports.bus import DeadLetter, Handle, Message, Outcome, Received, Together, Verdict
 from shared.ports.clock import Clock
@@ -248,6 +249,7 @@ class SqlBus:
             other.c.queue == MESSAGES.c.queue,
             other.c.case_id == MESSAGES.c.case_id,
             other.c.position != MESSAGES.c.position,
+            other.c.type.not_in(UNORDERED),
             other.c.leased_until > now,
             other.c.leased_until <= sane,
         )
@@ -262,7 +264,7 @@ class SqlBus:
                     MESSAGES.c.leased_until <= now,
                     MESSAGES.c.leased_until > sane,
                 ),
-                or_(MESSAGES.c.case_id == "", ~in_hand),
+                or_(MESSAGES.c.case_id == "", MESSAGES.c.type.in_(UNORDERED), ~in_hand),
             )
             .order_by(MESSAGES.c.position)
             .limit(1)

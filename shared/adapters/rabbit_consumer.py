@@ -5,7 +5,8 @@ when a worker leaves, the next in line is handed the following message before wh
 not finished is back. So a worker that stops, or gives back a part because it had messages of more
 than its share, finishes what it was handed and leaves between two messages. Where it cannot (it
 died, or the work in hand takes long), the next in line hands the first message back once: what came
-back meanwhile then goes first, and a case keeps its order.
+back meanwhile then goes first, and a case keeps its order. A part that keeps no order is every
+worker's at once, so a worker that is busy with one of its messages is handed no other of them.
 
 After a crash every message that was in hand comes again, counted as failed, whether it was the
 cause or not. So that only the cause is given up, those that failed least are begun first, and
@@ -56,6 +57,12 @@ class Lines:
     parts: tuple[str, ...]
     workers: str
     share_seconds: float
+    unordered: tuple[str, ...] = ()
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """All parts by their numbers: those that keep an order first."""
+        return (*self.parts, *self.unordered)
 
 
 @dataclass(frozen=True, slots=True)
@@ -169,7 +176,7 @@ class Consumption:
 
     def _take_rest(self) -> None:
         """Stand in the line for each part; where one worker has them all, if nobody does."""
-        for number, queue in enumerate(self._lines.parts):
+        for number, queue in enumerate(self._lines.names):
             taken = self._work.together and self._consumers(queue)
             if number not in self._parts and not taken:
                 self._take(number)
@@ -184,7 +191,7 @@ class Consumption:
         """Be handed so many messages of a part at once."""
         part.most, part.had = most, False
         part.channel.basic_qos(prefetch_count=most)
-        part.channel.basic_consume(self._lines.parts[part.number], partial(self._arrived, part))
+        part.channel.basic_consume(self._lines.names[part.number], partial(self._arrived, part))
 
     def _arrived(
         self,
@@ -199,7 +206,7 @@ class Consumption:
             part.in_a_row = 0
         first = part.most == 1 and not part.had
         # Not "is there now": who goes is no longer counted before what they held is back.
-        early = first and part.shared and not received.failures
+        early = first and part.shared and self._keeps_order(part) and not received.failures
         doubtful = early or (received.failures > 0 and not part.in_a_row)
         due = now + _COLLECT if doubtful else now
         part.waiting.append(_Held(part, method.delivery_tag, received, early, now, due))
@@ -214,12 +221,16 @@ class Consumption:
         self._take_rest()
         if self._work.together:
             return
-        had = sorted((part for part in self._parts.values() if part.had), key=self._holds)
+        ordered = filter(self._keeps_order, self._parts.values())
+        had = sorted((part for part in ordered if part.had), key=self._holds)
         if len(had) <= math.ceil(len(self._lines.parts) / self._crowd):
             return
         had[0].leaves = True
         if self._holds(had[0]) == 1 and self._is_busy_long():
             self._release(had[0])
+
+    def _keeps_order(self, part: _Part) -> bool:
+        return part.number < len(self._lines.parts)
 
     def _is_busy_long(self) -> bool:
         return bool(self._begun) and time.monotonic() - self._begun_at > _LONG
@@ -297,7 +308,7 @@ class Consumption:
 
     def _turn(self, held: _Held) -> tuple[bool, int, float, float]:
         failures = held.delivery.failures
-        turn = (held.part.number + failures) % len(self._lines.parts) if failures else 0
+        turn = (held.part.number + failures) % len(self._lines.names) if failures else 0
         return held.early, failures, turn, held.arrived
 
     def _several(self, held: _Held) -> list[_Held]:

@@ -5,6 +5,8 @@
                            hears; ``<queue>.1`` to ``<queue>.N`` are its parts
     <queue>.N              quorum queue of the cases that fall to part N; one active consumer at a
                            time, so that a case's messages come one after another whoever works
+    <queue>.0              quorum queue of the types that keep no order, where a queue hears any;
+                           whichever worker is free takes the next message
     <service>.dead         direct exchange for dead letters; routing key is the queue's name
     <queue>.dead           quorum queue of dead letters, browsed and replayed by people
     <service>.retry        topic exchange; QUEUE.SECONDS.PART waits in ``<queue>.retry.SECONDS``
@@ -28,9 +30,12 @@ from typing import Any
 
 from pika.adapters.blocking_connection import BlockingChannel
 
+from shared.contracts.events import UNORDERED
+
 EXCHANGE = "lockgate.events"
 PARTS = 4
-"""Into how many parts each queue is divided; as many workers can be busy on it at once."""
+"""Into how many parts each queue is divided; as many cases can be worked on at once."""
+UNORDERED_PART = 0
 
 DELAYS = (1, 5, 30, 300)
 """Seconds that a message can wait; a wish in between is rounded up."""
@@ -100,21 +105,27 @@ def plan(
         exchanges |= {queue: "topic", f"{service}.retry": "topic", f"{service}.dead": "direct"}
         queues |= _queues(queue, limit, parts)
         bindings += _bindings(queue, parts)
+        for name in list_unordered_parts(queue, routes):
+            queues[name] = _give_up_after(limit, queue)
+            bindings.append(Binding(queue, name, f"#.{UNORDERED_PART}"))
     heard = ((kind, queue) for kind, queues in routes.items() for queue in queues)
     bindings += [Binding(exchange, queue, f"{kind}.*", to_queue=False) for kind, queue in heard]
     return Topology(exchanges, queues, tuple(bindings))
 
 
-def _queues(queue: str, limit: int, parts: int) -> dict[str, dict[str, Any]]:
-    unlimited = {**_QUORUM, "x-delivery-limit": _UNLIMITED}
-    worked = {
+def _give_up_after(limit: int, queue: str) -> dict[str, Any]:
+    return {
         **_QUORUM,
         **_AT_LEAST_ONCE,
-        "x-single-active-consumer": True,
         "x-delivery-limit": limit - 1,  # the broker counts returns: one less than deliveries
         "x-dead-letter-exchange": dead_exchange(queue),
         "x-dead-letter-routing-key": queue,
     }
+
+
+def _queues(queue: str, limit: int, parts: int) -> dict[str, dict[str, Any]]:
+    unlimited = {**_QUORUM, "x-delivery-limit": _UNLIMITED}
+    worked = {**_give_up_after(limit, queue), "x-single-active-consumer": True}
     made: dict[str, dict[str, Any]] = dict.fromkeys(part_queues(queue, parts), worked)
     made |= {dead_queue(queue): unlimited, workers_queue(queue): _QUORUM}
     for seconds in DELAYS:
@@ -212,6 +223,12 @@ def part_queue(queue: str, part: int) -> str:
 def part_queues(queue: str, parts: int) -> list[str]:
     """All parts of a queue, in order."""
     return [part_queue(queue, part) for part in range(1, parts + 1)]
+
+
+def list_unordered_parts(queue: str, routes: Mapping[str, tuple[str, ...]]) -> list[str]:
+    """The part of a queue that all its workers share; none if it hears no type that goes there."""
+    heard = any(queue in routes.get(kind, ()) for kind in UNORDERED)
+    return [part_queue(queue, UNORDERED_PART)] if heard else []
 
 
 def dead_exchange(queue: str) -> str:

@@ -28,6 +28,10 @@ def is_quick(queue: str) -> bool:
     return queue.endswith(f".{_QUICK}")
 
 
+UNORDERED = frozenset({"document.accepted", "edition.approved"})
+"""Slow work on one file. It neither waits for other messages of its case nor holds them up."""
+
+
 def _id() -> fields.String:
     return fields.String(required=True, validate=validate.Regexp(r"\A[A-Za-z0-9._-]{1,80}\Z"))
 

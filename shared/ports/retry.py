@@ -32,6 +32,11 @@ def is_write_conflict(error: LockgateError) -> bool:
     return isinstance(error, Conflict) and error.code.endswith(("-stale", "-exists"))
 
 
+def is_lost_race(error: LockgateError) -> bool:
+    """Whether it is either of those."""
+    return is_serialization_failure(error) or is_write_conflict(error)
+
+
 def retry_transaction(
     work: Callable[[], T],
     *,

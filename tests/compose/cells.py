@@ -19,6 +19,7 @@ def on_broker(service: str) -> set[str]:
     reads = {
         f"read {service}.{lane}.{end}" for lane in LANES for end in (*PARTS, "workers", "dead")
     }
+    reads |= {f"read {service}.work.0"} if service in {"redaction", "notification"} else set()
     kept = dead_letters() if service == "notification" else set()
     return produced | writes | reads | kept
 

@@ -136,7 +136,7 @@ def test_message_arrives_as_it_was_sent(bus, kit):
 
 def test_message_goes_to_every_queue_that_hears_its_type(bus, kit):
     """One event on two queues is handled once on each."""
-    bus.publish([msg(event_type="document.accepted")])
+    bus.publish([msg(event_type="document.withdrawn")])
 
     assert (bus.depth(kit.work), bus.depth(kit.facts)) == (1, 1)
     for queue in (kit.work, kit.facts):
@@ -163,6 +163,28 @@ def test_messages_of_a_case_come_in_order(bus, kit):
         heard.wait(20)
 
     assert heard.ids == [f"evt-{number}" for number in range(1, 21)]
+
+
+def test_long_work_on_one_file_holds_up_no_other_of_its_case(bus, kit):
+    """While one worker is at a long scan, another takes all that came after it, a retry too."""
+    begun, over = threading.Event(), threading.Event()
+    heard = Heard(Outcome(Verdict.RETRY, "busy", 0))
+
+    def scan(_received: Received) -> Outcome:
+        begun.set()
+        assert over.wait(PATIENCE)
+        return DONE
+
+    bus.publish([msg(1, event_type="edition.approved")])
+    with consuming(bus, kit.work, scan):
+        assert begun.wait(PATIENCE)
+        bus.publish([msg(number, event_type="edition.approved") for number in range(2, 8)])
+        with consuming(kit.bus(), kit.work, heard):
+            heard.wait(7)
+        over.set()
+
+    assert set(heard.ids) == {f"evt-{number}" for number in range(2, 8)}
+    assert eventually(lambda: bus.depth(kit.work) == 0)
 
 
 @pytest.mark.parametrize("event_type", ["no.such-event", "nobody.listens"])

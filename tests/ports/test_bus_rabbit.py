@@ -331,7 +331,7 @@ def test_order_is_kept_when_the_one_before_is_no_longer_counted(bus, kit, operat
 
 def facts(*numbers, cases=1):
     """Messages that may be worked on together."""
-    return [msg(n, event_type="document.accepted", case=f"case-{n % cases + 1}") for n in numbers]
+    return [msg(n, event_type="document.withdrawn", case=f"case-{n % cases + 1}") for n in numbers]
 
 
 def test_messages_worked_on_together_keep_their_order(bus, kit):
@@ -561,7 +561,7 @@ def test_service_needs_no_right_to_make_queues(confined, kit):
 def test_service_sends_its_own_events_only(confined):
     """An event of somebody else is refused by the broker, and the service goes on after it."""
     with pytest.raises(Unavailable):
-        confined.publish([msg(1, event_type="document.accepted")])
+        confined.publish([msg(1, event_type="document.withdrawn")])
 
     assert published(confined, 2)
 

@@ -46,10 +46,11 @@ class BusKit:
 
     @property
     def routes(self) -> dict[str, tuple[str, ...]]:
-        """One event heard on one queue, one on both, and one that nobody hears."""
+        """One event heard on one queue, one on both, one in no order, one that nobody hears."""
         return {
             "upload.received": (self.work,),
-            "document.accepted": (self.work, self.facts),
+            "document.withdrawn": (self.work, self.facts),
+            "edition.approved": (self.work,),
             "nobody.listens": (),
         }
 

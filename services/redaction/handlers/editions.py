@@ -9,6 +9,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Protocol
 
 from services.redaction.domain.chronology_records import ChronologyFile
@@ -59,6 +60,7 @@ from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIE
 from shared.domain.errors import Invalid
 from shared.edition_titles import seal_title
 from shared.ports.clock import Clock
+from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
@@ -162,9 +164,22 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
         _block(edition, "decisions-changed", (), uow, workshop)
         return
     certificate = _certify(job, report, workshop)
+    store = partial(_store, job, sealed, certificate, typed, secrets_version, uow, workshop)
+    commit_with_retry(store, uow)
+
+
+def _store(
+    job: _Job,
+    sealed: SealedObject,
+    certificate: SealedObject,
+    typed: bytes | None,
+    secrets_version: int,
+    uow: UnitOfWork,
+    workshop: Workshop,
+) -> None:
     _announce(job, sealed, certificate, typed, uow, workshop)
-    if typed and get_version(edition.case, uow) != secrets_version:
-        announce_secrets(edition.case, uow)  # their check of titles may have passed this one by
+    if typed and get_version(job.edition.case, uow) != secrets_version:
+        announce_secrets(job.edition.case, uow)  # their check of titles may have passed this one by
 
 
 def _choose_title(job: _Job, workshop: Workshop) -> tuple[str, bytes | None]:

@@ -49,8 +49,7 @@ from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt
 from shared.ports.retry import (
     COMMIT_RACES,
-    is_serialization_failure,
-    is_write_conflict,
+    is_lost_race,
     retry_transaction,
 )
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -106,7 +105,7 @@ def apply_secrets(
             partial(_search_due_files, case, units, vault, document, strict=strict),
             races=COMMIT_RACES,
             pause=0.01,
-            is_race=lambda error: is_write_conflict(error) or is_serialization_failure(error),
+            is_race=is_lost_race,
         )
 
 
