@@ -119,13 +119,15 @@ def serve(service: str) -> None:
 @cli.command()
 @click.argument("service")
 @click.option("--queue", "queues", multiple=True, help="Only this queue; may be repeated.")
-@click.option("--consumers", default=1, show_default=True, help="Consumers for slow work.")
-def work(service: str, queues: tuple[str, ...], consumers: int) -> None:
+@click.option("--consumers", type=int, help="Consumers for slow work: 1, for redaction 2.")
+def work(service: str, queues: tuple[str, ...], consumers: int | None) -> None:
     """Send the events of one service that runs apart, handle those it hears, run its timers."""
     from services.hosting import standalone
     from shared.runtime.runner import Lanes
     from shared.settings import load_settings
 
+    if consumers is None:
+        consumers = 2 if service == "redaction" else 1  # a long scan leaves a letter its turn
     lanes = Lanes(queues=queues, consumers=consumers)
     standalone.work(service, load_settings(), lanes, lambda: click.echo(f"{service} works"))
 
@@ -349,6 +351,11 @@ def _text_of(data: bytes) -> str:
 @click.option("--out", type=click.Path(path_type=Path, file_okay=False), required=True)
 @click.option("--no-ocr", is_flag=True, help="Do not read pictures of text.")
 @_password_file_option
+@click.option(
+    "--jobs",
+    type=click.IntRange(min=1),
+    help="Files and scanned pages to work on side by side. [default: the cores]",
+)
 @click.argument("files", nargs=-1, required=True, type=_FILE)
 def redact(
     register: Path,
@@ -358,12 +365,15 @@ def redact(
     *,
     no_ocr: bool,
     password_file: Path | None = None,
+    jobs: int | None = None,
 ) -> None:
     """Rebuild files without what identifies somebody, and prove it. Takes all that is proposed."""
+    from services.redaction.commands.progress_bar import ProgressBar
     from services.redaction.commands.redact import redact as rebuild
 
-    run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr)
-    rows = rebuild(run_, files, lambda line: click.echo(line, err=True))
+    run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr, jobs=jobs)
+    with ProgressBar(len(files)) as bar:
+        rows = rebuild(run_, files, bar.print_line, bar.advance_file)
     sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)
 
 
@@ -397,7 +407,13 @@ def chronology(
 
 
 def _offline(
-    register: Path, audience: str, out: Path, password_file: Path | None, *, no_ocr: bool
+    register: Path,
+    audience: str,
+    out: Path,
+    password_file: Path | None,
+    *,
+    no_ocr: bool,
+    jobs: int | None = None,
 ) -> Run:
     import shutil
 
@@ -406,6 +422,7 @@ def _offline(
     from services.redaction.engine.register_import import register_in
     from shared.adapters import sandbox_landlock
     from shared.adapters.clock_system import SystemClock
+    from shared.cores import count_cores
     from shared.domain.audience import Audience
     from shared.domain.encodings import decode_text
     from shared.settings import load_settings
@@ -426,6 +443,7 @@ def _offline(
         find=detection(settings.detectors, settings.ner_model),
         dpi=settings.page_dpi,
         passwords=tuple(filter(None, passwords)),
+        jobs=jobs or count_cores(),
     )
 
 

@@ -40,6 +40,7 @@ from services.redaction.web import api, chronology_api, labels_api, pages, workb
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import chronology, file_titles
 from shared.contracts.envelope import Event
+from shared.cores import count_cores
 from shared.crypto.framing import Json
 from shared.crypto.receipts import sign_receipt
 from shared.domain.access_tokens import Verify
@@ -143,7 +144,7 @@ def _consumers(
     detect: Detect,
     title_checker: TitleChecker,
 ) -> dict[str, Consumer]:
-    read = partial(read_document, sandbox, ocr=ocr_available())
+    read = partial(read_document, sandbox, ocr=ocr_available(), jobs=count_cores())
 
     def check_texts(event: Event) -> None:
         try:

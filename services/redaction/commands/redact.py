@@ -3,16 +3,22 @@
 Everything proposed is taken, and what a person would be asked to look at is covered. A file inside
 another that cannot be read holds back only itself, and its row and the editions say so. The rest is
 released whole or not at all: when any of it cannot be built or proved, nothing is written.
+
+Files are worked on side by side. They take their labels and are written in the order given, so the
+output does not depend on the number of jobs.
 """
 
 from __future__ import annotations
 
 import json
 import os
+import threading
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
+from copy import deepcopy
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from typing import Any, cast
@@ -37,11 +43,12 @@ from services.redaction.proof.report import Finding
 from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.readers.host.client import (
+    Progress,
     ReadResult,
-    RenderedPage,
     read_document,
     render_pages,
 )
+from shared.cores import map_in_order
 from shared.crypto.framing import Json
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
@@ -56,6 +63,7 @@ from shared.unlocking.client import fingerprint_file, unlock_outermost
 MAX_DEPTH = 4
 MAX_PARTS = 200
 _MOST_PLACES = 5
+_READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
     "blacked-out",
     *(f"hidden-{what}" for what in ("text", "rows", "columns", "sheet", "slide")),
@@ -94,6 +102,18 @@ class Run:
     labeller: Labeller = field(default_factory=Labeller)
     key: Ed25519PrivateKey = field(default_factory=new_signing_key, repr=False)
     passwords: tuple[str, ...] = field(default=(), repr=False)
+    jobs: int = 1
+
+
+@dataclass(frozen=True, slots=True)
+class _Job:
+    """One file of a run. It takes its labels ``after`` the file before, and says so."""
+
+    number: int
+    path: Path
+    after: threading.Event
+    labelled: threading.Event
+    on_progress: Progress
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,15 +171,40 @@ class FileSource:
         self._file.close()
 
 
-def redact(run: Run, files: Sequence[Path], told: Callable[[str], None]) -> list[dict[str, Any]]:
-    """Redact each file and return the report's rows; outputs appear whole or not at all."""
+def redact(
+    run: Run,
+    files: Sequence[Path],
+    told: Callable[[str], None],
+    advance: Callable[[int, float], None] = lambda _number, _share: None,
+) -> list[dict[str, Any]]:
+    """Redact each file and return the report's rows; outputs appear whole or not at all.
+
+    ``advance`` hears, from any thread, what share of the file with a number is done.
+    """
     run.out.mkdir(parents=True, exist_ok=True)
+    ended, labelled = threading.Event(), [threading.Event() for _ in range(len(files) + 1)]
+    labelled[0].set()
+
+    def report_pages(number: int, done: int, total: int) -> None:
+        if ended.is_set():
+            raise InterruptedError  # after Ctrl-C nobody waits for the rest of a long scan
+        advance(number, _READING_SHARE * done / max(total, 1))
+
+    jobs = [
+        _Job(number, path, labelled[number - 1], labelled[number], partial(report_pages, number))
+        for number, path in enumerate(files, start=1)
+    ]
     rows = []
-    for number, path in enumerate(files, start=1):
-        row, said = _one(run, number, path)
-        why = f" ({row['reason']})" if row["reason"] else "." if said else ""
-        told(f"{number} of {len(files)}: {row['status']}{why} {said}".rstrip())
-        rows.append(row)
+    with ExitStack() as stack:
+        outcomes = map_in_order(partial(_do_job, run), jobs, min(run.jobs, len(jobs)))
+        stack.enter_context(closing(outcomes))
+        stack.callback(ended.set)
+        for number, (row, said, outputs) in enumerate(outcomes, start=1):
+            _release(run.out, outputs)
+            advance(number, 1.0)
+            why = f" ({row['reason']})" if row["reason"] else "." if said else ""
+            told(f"{number} of {len(files)}: {row['status']}{why} {said}".rstrip())
+            rows.append(row)
     if any(row["certificate"] for row in rows):
         write_whole(run.out / "certificates.pem", [public_key_to_pem(run.key.public_key())])
     # A line for each file: setting it out over more takes as long as reading a document.
@@ -168,8 +213,20 @@ def redact(run: Run, files: Sequence[Path], told: Callable[[str], None]) -> list
     return rows
 
 
-def _one(run: Run, number: int, path: Path) -> tuple[dict[str, Any], str]:
-    """The file's row, and the sentences that say what is held back or left out, and what to do."""
+_Outcome = tuple[dict[str, Any], str, Sequence[tuple[str, bytes]]]
+"""A file's row, the sentences that say what is held back or left out, and the files to write."""
+
+
+def _do_job(run: Run, job: _Job) -> _Outcome:
+    try:
+        return _one(run, job)
+    finally:
+        job.after.wait()
+        job.labelled.set()
+
+
+def _one(run: Run, job: _Job) -> _Outcome:
+    path = job.path
     row: dict[str, Any] = {
         "source": str(path),
         "output": [],
@@ -183,32 +240,31 @@ def _one(run: Run, number: int, path: Path) -> tuple[dict[str, Any], str]:
     try:
         source = FileSource(path)
     except OSError:
-        return {**row, "reason": "file-unreadable"}, "The file cannot be opened."
+        return {**row, "reason": "file-unreadable"}, "The file cannot be opened.", ()
     held: list[HeldPart] = []
     try:
-        parts = list(parts_of(run, source, path.name, held))
+        parts = list(parts_of(run, source, path.name, held, job.on_progress))
         row["held_back"] = [asdict(one) for one in held]
         if not parts:
-            return {**row, "reason": held[0].reason}, " ".join(map(str, held))
+            return {**row, "reason": held[0].reason}, " ".join(map(str, held)), ()
         row["warnings"] = [one for part in parts for one in _warnings(part)]
         row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
         with ExitStack() as stack:
             witnesses = [stack.enter_context(pipeline.Witness()) for _ in parts]
-            made = _made(run, number, parts, witnesses, held)
+            made = _made(run, job, parts, witnesses, held)
             certificates = _proved(run, parts, made, witnesses)
     except LockgateError as refusal:
-        return {**row, "reason": refusal.code}, refusal.message
+        return {**row, "reason": refusal.code}, refusal.message, ()
     finally:
         source.close()
-    _release(run.out, (*made, *certificates))
     said = [*map(str, held), *(remark for part in parts for remark in remarks(part.reading))]
     said += [one["message"] for one in row["warnings"] if one["code"] in _PRINTED]
-    return {
-        **row,
+    row |= {
         "status": "released",
         "output": [name for name, _ in made],
         "certificate": [name for name, _ in certificates],
-    }, " ".join(dict.fromkeys(said))
+    }
+    return row, " ".join(dict.fromkeys(said)), (*made, *certificates)
 
 
 def _warnings(part: Part) -> Iterator[dict[str, str]]:
@@ -240,7 +296,11 @@ def _release(out: Path, files: Sequence[tuple[str, bytes]]) -> None:
 
 
 def parts_of(
-    run: Run, source: Source, name: str = "", held: list[HeldPart] | None = None
+    run: Run,
+    source: Source,
+    name: str = "",
+    held: list[HeldPart] | None = None,
+    on_progress: Progress | None = None,
 ) -> Iterator[Part]:
     """The file and everything inside it, read; what cannot be is added to ``held``.
 
@@ -255,7 +315,7 @@ def parts_of(
             raise Invalid("too-many-files", REFUSALS["too-many-files"])
         try:
             hint = "csv" if ending in _TABLES else ""
-            unlocked, result = _read_unlocked(run, current, hint)
+            unlocked, result = _read_unlocked(run, current, hint, on_progress)
             for index, (called, content) in enumerate(result.attachments, start=1):
                 waiting.append((f"{path}-{index:02}", _ending(called), BytesSource(content)))
             if result.reading.text or result.reading.pages or not result.attachments:
@@ -266,10 +326,15 @@ def parts_of(
             held.append(HeldPart(path[1:], ending, refusal.code, refusal.message))
 
 
-def _read_unlocked(run: Run, source: Source, hint: str) -> tuple[Source, ReadResult]:
+def _read_unlocked(
+    run: Run, source: Source, hint: str, on_progress: Progress | None
+) -> tuple[Source, ReadResult]:
     """Read a file, or its unlocked copy if it is protected; also returns which was read."""
+    read = partial(
+        read_document, run.sandbox, ocr=run.ocr, hint=hint, on_progress=on_progress, jobs=run.jobs
+    )
     try:
-        return source, read_document(run.sandbox, source, ocr=run.ocr, hint=hint)
+        return source, read(source)
     except Invalid as refusal:
         if refusal.code != "file-encrypted":
             raise
@@ -278,7 +343,7 @@ def _read_unlocked(run: Run, source: Source, hint: str) -> tuple[Source, ReadRes
             raise
     if (copy := copies[own]) is None:
         raise Invalid("file-encrypted", _NONE_FITS if run.passwords else _NONE_GIVEN)
-    return copy, read_document(run.sandbox, copy, ocr=run.ocr, hint=hint)
+    return copy, read(copy)
 
 
 def _part(run: Run, path: str, source: Source, reading: Reading) -> Part:
@@ -297,26 +362,30 @@ def _ending(untrusted_name: str) -> str:
 
 def _made(
     run: Run,
-    number: int,
+    job: _Job,
     parts: Sequence[Part],
     witnesses: Sequence[pipeline.Witness],
     held: Sequence[HeldPart],
 ) -> list[tuple[str, bytes]]:
-    made = []
     gone = [".".join(step.lstrip("0") for step in one.part.split("-")) for one in held]
-    for part, witness in zip(parts, witnesses, strict=True):
-        title = f"Document {number}" + (f", part {part.path[1:]}" if part.path else "")
+    wishes = []
+    for part in parts:
+        title = f"Document {job.number}" + (f", part {part.path[1:]}" if part.path else "")
         unseen = not_seen(part.reading)
-        wanted = pipeline.Wanted(
-            run.audience, run.register, part.spans, title, unseen, held_back=gone
+        wishes.append(
+            pipeline.Wanted(run.audience, run.register, part.spans, title, unseen, held_back=gone)
         )
-
-        def render(source: Source = part.source) -> Iterator[RenderedPage]:
-            return render_pages(run.sandbox, source, run.dpi)
-
-        content = pipeline.build(part.reading, wanted, run.labeller, render, witness)
+    job.after.wait()
+    labeller = deepcopy(run.labeller)  # builds from where the file before left off
+    for part, wanted in zip(parts, wishes, strict=True):
+        pipeline.written(part.reading, wanted, run.labeller)
+    job.labelled.set()
+    made = []
+    for part, wanted, witness in zip(parts, wishes, witnesses, strict=True):
+        render = partial(render_pages, run.sandbox, part.source, run.dpi)
+        content = pipeline.build(part.reading, wanted, labeller, render, witness)
         file_type = pipeline.edition_type(part.reading, wanted)
-        made.append((f"document-{number:03}{part.path}.{file_type}", content))
+        made.append((f"document-{job.number:03}{part.path}.{file_type}", content))
     return made
 
 

@@ -1,8 +1,8 @@
 """The program that reads one untrusted file; runs inside the sandbox only.
 
-``{"task": "read", "ocr": bool, "hint": str}`` emits progress, text, blocks, pages and attachments,
-and last an ``end`` object. ``{"task": "render", "dpi": n, "pages": [..] or null}`` emits, for each
-page, its size as an object and then its pixels. Ends in a result or in a refusal code.
+``{"task": "read", "ocr": bool, "hint": str, "jobs": n}`` emits progress, text, blocks, pages and
+attachments, and last an ``end`` object. ``{"task": "render", "dpi": n, "pages": [..] or null}``
+emits, for each page, its size as an object and then its pixels. Ends in a result or a refusal code.
 A file that LibreOffice must convert is read only when the request names ``soffice``.
 """
 
@@ -85,7 +85,7 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     else:
         reader = load_reader(READERS[file_type])
         with _errors_as_damage():
-            assembly = Assembly(emit, file_type)
+            assembly = Assembly(emit, file_type, int(request.get("jobs", 1)))
             if converted:
                 assembly.warn("converted")
             reader.read(source, assembly, ocr=bool(request.get("ocr")))

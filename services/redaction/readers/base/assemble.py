@@ -74,8 +74,9 @@ def clean(untrusted_text: str) -> str:
 class Assembly:
     """Collects blocks and pages of one reading and emits them in bounded frames."""
 
-    def __init__(self, emit: Emit, file_type: str) -> None:
+    def __init__(self, emit: Emit, file_type: str, jobs: int = 1) -> None:
         self.emit = emit
+        self.jobs = jobs  # how many pages may be recognised side by side
         self.file_type = file_type
         self.edition = EditionKind.TEXT
         self._length = 0

@@ -106,14 +106,15 @@ def read_document(
     on_progress: Progress | None = None,
     on_attachment: OnAttachment | None = None,
     hint: str = "",
+    jobs: int = 1,
 ) -> ReadResult:
-    """Read a file of any readable type.
+    """Read a file of any readable type, up to ``jobs`` scanned pages side by side.
 
     ``on_attachment`` gets each attached file as a stream that must be used before it returns;
     without it the files are kept in memory, at most ``ATTACHMENT_BYTES``. Raises what the sandbox
     port names, and Invalid ``sandbox-crash`` when the answer breaks a promise.
     """
-    request = {"task": "read", "ocr": ocr, "hint": hint}
+    request = {"task": "read", "ocr": ocr, "hint": hint, "jobs": jobs}
     frames = _frames(sandbox, request, source, OCR_LIMITS if ocr else READ_LIMITS)
     reader = _Reader(frames, on_progress, on_attachment)
     try:

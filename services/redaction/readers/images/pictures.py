@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Sequence
+from functools import partial
 from typing import IO, Any, cast
 
 from PIL import Image, ImageOps, UnidentifiedImageError
@@ -23,8 +24,8 @@ from services.redaction.readers.pdfs.pdf_file import usable_dpi
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
 from services.redaction.readers.recognition.ocr import GreyImage
+from services.redaction.readers.recognition.prefetch import MOST_PIXELS, Drawing, ScanPrefetch
 from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
-from services.redaction.readers.recognition.scans import read_ringed_scan
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
 _FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP")
@@ -46,9 +47,12 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     assembly.warn("pages-are-images")
     if _has_further_frames(image):
         assembly.warn("further-frames")
+    scans = ScanPrefetch(assembly.jobs, total, partial(_draw_ahead, image))
     for index in range(total):
         frame = _frame(image, index, "RGB")
-        words, turn, marks = read_ringed_scan(*_to_read(frame)) if ocr else (None, Turn(), [])
+        words, turn, marks = (
+            scans.read_page(index, partial(_to_read, frame)) if ocr else (None, Turn(), [])
+        )
         width, height = turn.size(_points(frame))
         found: list[Found] = []
         if words is not None:
@@ -63,6 +67,12 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         assembly.page(index + 1, (width, height), span, origin, placed, has_images=True, turn=turn)
         assembly.spots(index + 1, (width, height), found)
         assembly.progress(index + 1, total)
+
+
+def _draw_ahead(image: Image.Image, index: int) -> Drawing | None:
+    image.seek(index)
+    fits = image.width * image.height <= MOST_PIXELS
+    return _to_read(_frame(image, index, "RGB")) if fits else None
 
 
 def _looked_over(

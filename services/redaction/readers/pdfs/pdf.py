@@ -50,19 +50,19 @@ from services.redaction.readers.pdfs.pdf_file import (
 )
 from services.redaction.readers.pdfs.pdf_shapes import box_of
 from services.redaction.readers.pdfs.pdf_words import PageText, ViewMatrix, read_words
+from services.redaction.readers.pdfs.scanned_pages import SCAN_SHARE, draw_ahead, draw_scan
 from services.redaction.readers.pdfs.struck_lines import with_strikes
 from services.redaction.readers.pdfs.tick_boxes import with_ticks
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
 from services.redaction.readers.recognition.ocr import GreyImage
+from services.redaction.readers.recognition.prefetch import ScanPrefetch
 from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
-from services.redaction.readers.recognition.scans import read_ringed_scan
 from services.redaction.readers.recognition.turned_words import with_turned
 from shared.ports.program import ProgramSource
 
 _LOGO_SHARE = 0.03
 _SPECK_SHARE = 0.001
-_SCAN_SHARE = 0.6
 _MOST_SAMPLES = 12
 _MOST_OPEN = 24
 _LEAST_WORDS = 20
@@ -88,6 +88,7 @@ class _Shared:
     assembly: Assembly
     opinion: SecondOpinion
     ocr: bool
+    scans: ScanPrefetch
     hidden: list[str] = field(default_factory=list)
     other: list[str] = field(default_factory=list)
     layered: bool = False
@@ -103,9 +104,10 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     """Read the whole document."""
     document = open_pdf(source)
     extras = Extras(source)
-    shared = _Shared(assembly, SecondOpinion(source), ocr, layered=extras.layered)
-    warnings: set[str] = set(extras.warnings)
     total = len(document)
+    scans = ScanPrefetch(assembly.jobs, total, partial(draw_ahead, document))
+    shared = _Shared(assembly, SecondOpinion(source), ocr, scans, layered=extras.layered)
+    warnings: set[str] = set(extras.warnings)
     if shared.opinion.pages != total:
         warnings.add("extractors-disagree")
     for index in range(total):
@@ -200,7 +202,7 @@ class _PageReader:
         text = read_words(self._page, self._view)
         self._drawn = drawn_on(self._page, self._view)
         share = share_of_page(self._drawn.images, self._view.width, self._view.height)
-        if not text.askew or share > _SCAN_SHARE:  # a stamp says nothing of how a scan lies
+        if not text.askew or share > SCAN_SHARE:  # a stamp says nothing of how a scan lies
             return text
         self._quarters = text.askew
         self._page.set_rotation((self._page.get_rotation() + 90 * text.askew) % 360)
@@ -336,7 +338,7 @@ class _PageReader:
     def _lines(self, text: PageText) -> list[Line]:
         """The page's lines from its text, from its pixels, or from both."""
         share = share_of_page(self._drawn.images, self._view.width, self._view.height)
-        scan = share > _SCAN_SHARE and _mostly_inside(text.words + text.hidden, self._drawn.images)
+        scan = share > SCAN_SHARE and _mostly_inside(text.words + text.hidden, self._drawn.images)
         if scan or not text.words:
             return self._scanned(text)
         if "letters-without-meaning" in text.warnings:
@@ -399,7 +401,8 @@ class _PageReader:
             self._warnings |= {"hidden-text-layer"} if layer else set()
         found = None
         if self._shared.ocr:
-            found, self._turn, self._marks = read_ringed_scan(*self._drawn_to_read())
+            draw_own = partial(draw_scan, self._page, self._view, self._drawn)
+            found, self._turn, self._marks = self._shared.scans.read_page(self._index, draw_own)
         self._take_notes()
         if found is None:
             self._unread()
