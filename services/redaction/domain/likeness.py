@@ -15,7 +15,9 @@ from __future__ import annotations
 import hashlib
 import re
 import struct
-from collections.abc import Iterator, Sequence
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -72,6 +74,27 @@ def _hashes(packed: bytes) -> tuple[int, ...]:
 def _bound(hashes: tuple[int, ...]) -> int:
     """Up to which value a sample is complete."""
     return hashes[-1] if len(hashes) == _MOST else _SAMPLED
+
+
+class PageSamples:
+    """The sample of each page of a file, to ask how much of a page another file holds."""
+
+    def __init__(self, salt: bytes, pages: Iterable[str]) -> None:
+        self._samples = [_hashes(sketch(salt, text)) for text in pages]
+        self._pages: dict[int, list[int]] = defaultdict(list)
+        for page, sample in enumerate(self._samples, start=1):
+            for value in sample:
+                self._pages[value].append(page)
+
+    def find_shares(self, other: bytes) -> Iterator[tuple[int, float]]:
+        """Pages with the share of their sample that is in a sketch, where enough of it is."""
+        hashes = _hashes(other)
+        shared = Counter(
+            page for value in self._pages.keys() & hashes for page in self._pages[value]
+        )
+        for page, count in shared.items():
+            if count >= _FEWEST // 2:
+                yield page, count / bisect_right(self._samples[page - 1], _bound(hashes))
 
 
 def page_marks(salt: bytes, reading: Reading) -> tuple[str, ...]:

@@ -202,7 +202,7 @@ class ItemPrint:
     """What an item is recognised by without its text: keyed hashes, meaningless without the salt.
 
     ``shingles`` are hashes of runs of words (see ``domain.likeness``), ``pages`` one mark a page
-    over its words and their places.
+    over its words and their places. ``digest`` is equal for identical files that were read alike.
     """
 
     id: str
@@ -210,6 +210,7 @@ class ItemPrint:
     case: str
     shingles: bytes
     pages: tuple[str, ...]
+    digest: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

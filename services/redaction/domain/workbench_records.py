@@ -1,4 +1,4 @@
-"""What the workbench keeps: pages shown, decisions for the whole case, and changes made."""
+"""What the workbench keeps: pages shown or repeated, decisions for the case, and changes made."""
 
 from __future__ import annotations
 
@@ -20,6 +20,38 @@ class PageViews:
     pages: int
     seen: tuple[int, ...]
     revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class PageCopy:
+    """A page that stands in another file of its case; see ``domain.copies``. Numbers only.
+
+    ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
+    after another. ``checked_by`` submitted the other file, if this page needs no look therefore.
+    """
+
+    id: str
+    case: str
+    document: str
+    item: str
+    page: int
+    source_document: str
+    source_version: int
+    source_item: str
+    source_pages: tuple[int, ...]
+    identical: bool
+    same: bool
+    runs: tuple[int, ...]
+    differences: tuple[int, ...]
+    checked_by: str = ""
+
+    def list_runs(self) -> list[tuple[int, int, int]]:
+        """Each run of equal words: its first word here and in the source, and its length."""
+        return list(zip(self.runs[::3], self.runs[1::3], self.runs[2::3], strict=True))
+
+    def list_differences(self) -> list[tuple[int, int]]:
+        """The ranges of the text that differ from the source."""
+        return list(zip(self.differences[::2], self.differences[1::2], strict=True))
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +89,7 @@ class AppliedChange:
 
 WORKBENCH_RECORDS = (
     Record(PageViews, "page_views", indexed=(("document",),)),
+    Record(PageCopy, "page_copy", indexed=(("document",), ("source_document",))),
     Record(CaseDecision, "case_decision", indexed=(("case",),)),
     Record(AppliedChange, "applied_change", indexed=(("document",),)),
 )

@@ -7,11 +7,13 @@ from dataclasses import replace
 
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Item, Review
-from services.redaction.domain.workbench_records import PageViews
+from services.redaction.domain.records import Item, Review, ReviewState
+from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.reviews import current_items
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
+
+_SUBMITTED = ReviewState.SUBMITTED
 
 
 def mark_seen(item: Item, reading: Reading, pages: Iterable[int], *, uow: UnitOfWork) -> int:
@@ -34,19 +36,32 @@ def mark_seen(item: Item, reading: Reading, pages: Iterable[int], *, uow: UnitOf
 
 
 def views_of(review: Review, uow: UnitOfWork) -> list[tuple[Item, PageViews]]:
-    """Each readable file with its pages.
+    """Each readable file with its pages. Those that were checked elsewhere count as seen.
 
     One that release 0.1.0 read and nobody has opened since counts its printed pages, or one.
     """
     known = {one.id: one for one in uow.find(PageViews, document=review.id)}
-    return [
-        (
-            item,
-            known.get(item.id) or PageViews(item.id, review.id, review.case, item.pages or 1, ()),
-        )
-        for item in current_items(review, uow)
-        if item.state == "read"
-    ]
+    checked = list_checked_elsewhere(review, uow)
+    found = []
+    for item in current_items(review, uow):
+        if item.state != "read":
+            continue
+        own = known.get(item.id) or PageViews(item.id, review.id, review.case, item.pages or 1, ())
+        seen = {*own.seen, *(page for key, page in checked if key == item.id)}
+        found.append((item, replace(own, seen=tuple(sorted(seen)))))
+    return found
+
+
+def list_checked_elsewhere(review: Review, uow: UnitOfWork) -> set[tuple[str, int]]:
+    """Files and pages that are the same in a document which an officer checked and submitted."""
+    copies = [one for one in uow.find(PageCopy, document=review.id, same=True) if one.checked_by]
+    if not copies:
+        return set()
+    sources = tuple({one.source_document for one in copies})
+    stand = {(one.id, one.version) for one in uow.find(Review, id=sources, state=_SUBMITTED)}
+    return {
+        (one.item, one.page) for one in copies if (one.source_document, one.source_version) in stand
+    }
 
 
 def unseen(review: Review, uow: UnitOfWork) -> list[tuple[Item, int]]:

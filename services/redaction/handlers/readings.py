@@ -7,10 +7,12 @@ it is the document itself, the whole document is.
 
 from __future__ import annotations
 
+import hashlib
 import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Protocol
 
 from services.redaction.chronology.lines import row_blocks
@@ -47,7 +49,13 @@ from services.redaction.domain.workbench_records import PageViews
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.handlers import case_decisions
 from services.redaction.handlers.ambiguous_names import add_candidates
+from services.redaction.handlers.carrying_over import carry_over
 from services.redaction.handlers.case_secrets import get_version
+from services.redaction.handlers.copies import (
+    Comparison,
+    find_recognised_reading,
+    list_printed_files,
+)
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reviews import open_reading, reading_context, unreadable
 from services.redaction.handlers.secret_origins import announce_secrets, list_secrets
@@ -61,9 +69,11 @@ from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.host.client import Attachment, OnAttachment, Progress, ReadResult
 from shared.contracts.envelope import Event
 from shared.domain.errors import Invalid, Unavailable
+from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, ObjectContext, Vault
+from shared.version import __version__
 
 MAX_DEPTH = 4
 MAX_ITEMS = 200
@@ -99,6 +109,7 @@ class ReadItem:
 
     item: Item
     reading: Reading | None
+    digest: str | None = None
 
 
 @dataclass(slots=True)
@@ -134,15 +145,17 @@ def on_document_accepted(
     """Read a new document or version and propose what to take out.
 
     A proposal starts as it was decided in the version before, else as its value was decided for
-    the whole case, else taken out if it matches the register with the confidence ``certain``.
+    the whole case, else as on the same page of another document, else taken out if it matches the
+    register with the confidence ``certain``. Other documents of the case are read meanwhile.
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
     """
-    review = _begin(event, units)
+    review = retry_transaction(partial(_begin, event, units), is_race=is_lost_race)
     if review.state is not ReviewState.WAITING:
         return
     report = _progress_reporter(review, units)
-    found = list(_read_tree(review, vault, read, report, read_table or read))
-    register = _register(event, units, vault)
+    recall = partial(find_recognised_reading, event.case, units=units, vault=vault)
+    found = list(_read_tree(review, vault, read, report, read_table or read, recall))
+    register = retry_transaction(partial(_register, event, units, vault), is_race=is_lost_race)
     secrets = open_register(register, vault, READER)
     added = _added_by_hand(review, units, vault)
     found, fresh = _proposals(found, secrets, detect, added)
@@ -151,6 +164,14 @@ def on_document_accepted(
     withheld = _withheld_before(review, found, units, vault)
     with units() as early:
         known, version = list_secrets(event.case, early), get_version(event.case, early)
+        others = list_printed_files(event.case, early)
+    readable = [
+        ((one.item, prints[one.item.id]), one.reading)
+        for one in found
+        if one.reading and one.item.state == "read"
+    ]
+    comparison = Comparison(review, readable, secrets.salt, vault)
+    comparison.add_files(others)
     due = {item: known for item, _ in texts}
     store_secrets = search_files(event.case, due, dict(texts).__getitem__, units, vault)
 
@@ -166,15 +187,25 @@ def on_document_accepted(
             for p in case_decisions.applied(event.case, carried, uow)
         ]
 
-    _settle(review, found, start, withheld, prints, secrets.version, uow)
-    store_secrets(uow)
-    if withheld or get_version(event.case, uow) != version:
-        announce_secrets(event.case, uow)
-    if review.agency != PARTNERSHIP and any(
+    has_rows = review.agency != PARTNERSHIP and any(
         row_blocks(one.reading) for one in found if one.reading
-    ):
-        body = {"document": review.id, "request": event.body["request"]}
-        uow.emit("chronology.requested", case=review.case, aggregate=f"{review.id}.rows", body=body)
+    )
+
+    def store() -> None:
+        settled = _settle(review, found, start, withheld, prints, secrets.version, uow)
+        store_secrets(uow)
+        if settled:
+            comparison.add_files(list_printed_files(event.case, uow))  # those read meanwhile
+            uow.add_all(comparison.copies)
+            carry_over(comparison.copies, comparison.words, uow)
+        if withheld or get_version(event.case, uow) != version:
+            announce_secrets(event.case, uow)
+        if has_rows:
+            body = {"document": review.id, "request": event.body["request"]}
+            rows = f"{review.id}.rows"
+            uow.emit("chronology.requested", case=review.case, aggregate=rows, body=body)
+
+    commit_with_retry(store, uow)
 
 
 def _begin(event: Event, units: UnitOfWorkFactory) -> Review:
@@ -250,10 +281,16 @@ def _progress_reporter(review: Review, units: UnitOfWorkFactory) -> Progress:
 
 
 def _read_tree(
-    review: Review, vault: Vault, read: ReadFile, report: Progress, read_table: ReadFile
+    review: Review,
+    vault: Vault,
+    read: ReadFile,
+    report: Progress,
+    read_table: ReadFile,
+    recall: Callable[[str], Reading | None],
 ) -> Iterator[ReadItem]:
     """Read the document and everything inside it, parts sealed as they come.
 
+    ``recall`` gives the reading of a file with the same digest, where one can stand for it.
     Files beyond the bounds are listed as quarantined, each of them, and not opened; so is one that
     holds more than there is room for beside the others.
     """
@@ -280,11 +317,13 @@ def _read_tree(
             parts.append((sealed.object, place, inner))  # noqa: B023 - used before the next round
 
         source = vault.open(object_id, context, READER)
+        digest = _make_digest(review.case, vault.describe(object_id).sha256, table=path in tables)
         try:
-            with measured("read") as read_pages_of:
-                reader = read_table if path in tables else read
-                result = reader(source, on_progress=report, on_attachment=keep)
-                read_pages_of(result.reading)
+            if (reading := recall(digest)) is None:
+                with measured("read") as read_pages_of:
+                    reader = read_table if path in tables else read
+                    reading = reader(source, on_progress=report, on_attachment=keep).reading
+                    read_pages_of(reading)
         except Invalid as refusal:
             if refusal.code == "file-encrypted" and (
                 copy := adopt_unlocked_copy(original, object_id, context, vault, READER)
@@ -294,11 +333,16 @@ def _read_tree(
             else:
                 yield ReadItem(_quarantined(review, object_id, context, path, refusal.code), None)
             continue
-        if room.takes(result.reading):
-            yield _kept(review, object_id, context, path, result.reading, vault)
+        if room.takes(reading):
+            yield replace(_kept(review, object_id, context, path, reading, vault), digest=digest)
         else:
             yield ReadItem(_quarantined(review, object_id, context, path, "file-too-large"), None)
         waiting += parts
+
+
+def _make_digest(case: str, sha256: str, *, table: bool) -> str:
+    """Equal where one release reads the same bytes of one case in the same way."""
+    return hashlib.sha256(f"{case} {sha256} {table} {__version__} {READERS}".encode()).hexdigest()
 
 
 def _item_id(review: Review, path: str) -> str:
@@ -484,14 +528,14 @@ def _settle(
     prints: Mapping[str, ItemPrint],
     register_version: int,
     uow: UnitOfWork,
-) -> None:
+) -> bool:
     """Keep items and proposals and say what the document waits for, in one transaction.
 
-    ``start`` gives the proposals from those of the version before.
+    ``start`` gives the proposals from those of the version before. True if it is open now.
     """
     current = uow.get(Review, review.id)
     if current.state is not ReviewState.WAITING or current.version != review.version:
-        return  # withdrawn or renewed while it was being read
+        return False  # withdrawn or renewed while it was being read
     earlier = _earlier_items(review, uow)
     _replace_earlier(review, uow)
     for entry in found:
@@ -514,13 +558,14 @@ def _settle(
     if state is ReviewState.QUARANTINED:
         body = {"document": review.id, "reason": reason}
         uow.emit("document.quarantined", case=review.case, aggregate=review.id, body=body)
-        return
+        return False
     uow.emit(
         "document.proposed",
         case=review.case,
         aggregate=review.id,
         body={"document": review.id, "version": review.version, "proposals": len(fresh)},
     )
+    return True
 
 
 def item_print(entry: ReadItem, salt: bytes) -> ItemPrint:
@@ -533,6 +578,7 @@ def item_print(entry: ReadItem, salt: bytes) -> ItemPrint:
         case=item.case,
         shingles=sketch(salt, reading.text),
         pages=page_marks(salt, reading),
+        digest=entry.digest,
     )
 
 

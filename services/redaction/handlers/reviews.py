@@ -21,6 +21,7 @@ from services.redaction.domain.records import (
     ReviewState,
     Spot,
 )
+from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.withdrawals import withdraw_editions
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
@@ -93,6 +94,8 @@ def document_authors(review: Review, uow: UnitOfWork) -> set[str]:
     )
     others = {one.withheld_by for one in withheld}
     others |= {one.typed_by for one in find_typed_titles(review, uow)}
+    copies = uow.find(PageCopy, document=review.id, same=True)
+    others |= {one.checked_by for one in copies if one.checked_by and one.item in items}
     return others | authors(
         review,
         current_proposals(review, uow),

@@ -25,9 +25,10 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Reason, Replacement
 from services.redaction.domain.strangers import Stranger
-from services.redaction.domain.workbench_records import AppliedChange
+from services.redaction.domain.workbench_records import AppliedChange, PageCopy
 from services.redaction.handlers import (
     approvals,
+    carrying_over,
     changes,
     clearance,
     editions,
@@ -360,10 +361,12 @@ class Desk:
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:
         """Hand a decided document to the approver; in a browser, once every page was shown."""
+        words = carrying_over.open_copied_files(document, self.units, self.vault)
         with self._change() as uow:
             approvals.submit(document, person=identity().actor, uow=uow, clock=self.clock)
             if identity().by_cookie:
                 page_views.require_seen(document, uow)
+            carrying_over.carry_over(uow.find(PageCopy, source_document=document), words, uow)
 
     def send_back(self, document: str) -> None:
         """Open a submitted document for decisions again."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import io
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 
@@ -31,6 +31,7 @@ from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.handlers import case_places, changes
+from services.redaction.handlers.copies import CopiedPage, describe_copies
 from services.redaction.handlers.marks import Marks
 from services.redaction.handlers.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.page_views import views_of
@@ -82,6 +83,7 @@ class _Rows:
     changes: int
     sources: Mapping[str, str]
     hits: Sequence[SecretHit]
+    copies: Mapping[tuple[str, int], CopiedPage]
 
     @classmethod
     def of(cls, document: str, uow: UnitOfWork) -> _Rows:
@@ -101,6 +103,7 @@ class _Rows:
             uow.count(AppliedChange, case=review.case),
             describe_repeats(review.case, passages, uow),
             uow.find(SecretHit, item=items),
+            describe_copies(review, uow),
         )
 
     @property
@@ -141,7 +144,7 @@ class Workbench:
             "state": rows.review.state,
             "may_decide": rows.may_decide and not loading,
             "loading": loading,
-            "items": [_item(files[item.id], views, rows.checks) for item, views in rows.views],
+            "items": [_item(files[item.id], views, rows) for item, views in rows.views],
             "groups": [],
             "marks": [],
             "labels": [],
@@ -289,9 +292,9 @@ def _choices(names: Mapping[str, str]) -> list[Json]:
     return [{"value": value, "name": name} for value, name in names.items()]
 
 
-def _item(file: OpenFile, views: PageViews, checks: Sequence[PageCheck]) -> Json:
+def _item(file: OpenFile, views: PageViews, rows: _Rows) -> Json:
     item, seen = file.item, set(views.seen)
-    checked = {one.page for one in checks if one.item == item.id}
+    checked = {one.page for one in rows.checks if one.item == item.id}
     return {
         "id": item.id,
         "name": "Main file" if item.path == "0" else f"Part {item.path[2:]}",
@@ -306,6 +309,7 @@ def _item(file: OpenFile, views: PageViews, checks: Sequence[PageCheck]) -> Json
                 "unread": page.number in item.unread_pages,
                 "checked": page.number in checked,
                 "seen": page.number in seen,
+                "repeats": (copy := rows.copies.get((item.id, page.number))) and asdict(copy),
             }
             for page in file.pagination.pages
         ],

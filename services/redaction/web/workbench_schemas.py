@@ -162,6 +162,19 @@ def _shape(name: str, texts: str, numbers: str = "", flags: str = "", **more: Fi
 _TEXTS = fields.List(fields.String())
 
 
+class RepeatsSchema(Schema):
+    """Where else in the case a page stands. ``differences`` are ranges of this file's text."""
+
+    document = fields.String()
+    item = fields.String()
+    page = fields.Integer()
+    same = fields.Boolean()
+    checked = fields.Boolean()
+    differences = fields.List(fields.List(fields.Integer()))
+    heading = fields.String()
+    advice = fields.String()
+
+
 class WorkbenchSchema(Schema):
     """A document as an officer works on it. A mark is a proposal."""
 
@@ -173,6 +186,7 @@ class WorkbenchSchema(Schema):
         pages=_shape(
             "FilePage", "", "number start end", "unread checked seen",
             width=fields.Float(), height=fields.Float(),
+            repeats=fields.Nested(RepeatsSchema, allow_none=True),
         ),
     )  # fmt: skip
     groups = _shape(

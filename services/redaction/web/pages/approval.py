@@ -13,7 +13,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
 from services.redaction.handlers import approvals, second_reading
-from services.redaction.handlers.page_views import unseen
+from services.redaction.handlers.page_views import list_checked_elsewhere, unseen
 from services.redaction.handlers.second_reading import Change, Copies
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
@@ -148,6 +148,7 @@ def _page(
     approving = waits and not own_work and may(Action.REDACTION_APPROVE, Target(case=review.case))
     with desk.units() as uow:
         copies, never_shown = second_reading.copies_of(review, uow), len(unseen(review, uow))
+        checked_elsewhere = len(list_checked_elsewhere(review, uow))
         note = approvals.sent_back_note(review, uow, desk.vault, answered=waits)
     offered = dict(recipients_of(desk, review))
     wanted = _ticked(desk, review, copies)
@@ -165,6 +166,7 @@ def _page(
         approving=approving,
         following=next_document(desk, review, approving=True) if approving else None,
         never_shown=never_shown,
+        checked_elsewhere=checked_elsewhere,
         held_back=sum(1 for one in sight.items if one.state == "quarantined"),
         note=note,
         changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),

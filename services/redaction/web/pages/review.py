@@ -32,6 +32,7 @@ from services.redaction.handlers import page_views
 from services.redaction.handlers.approvals import sent_back_note
 from services.redaction.handlers.case_places import describe_reach
 from services.redaction.handlers.changes import find_new_secrets
+from services.redaction.handlers.copies import describe_copies
 from services.redaction.handlers.proposals import new_region_id
 from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.second_reading import take
@@ -392,6 +393,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         if deciding and item and reading:
             first_shown = bool(page_views.mark_seen(item, reading, [page], uow=uow))
         unseen = page_views.unseen(sight.review, uow) if deciding else []
+        repeats = describe_copies(sight.review, uow).get((item.id, page)) if item else None
         uow.commit()
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
@@ -406,6 +408,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "blocks": views.shown_blocks(reading, proposals, page) if reading else (),
         "first_shown": first_shown,
         "unseen": unseen,
+        "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
         "open_count": sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
         "next_open": _next_open(sight, item, reading, page),

@@ -14,7 +14,7 @@ const KEPT = 8;
 const AT_ONCE = 2;
 const RETRY = 4000;
 const SHARP = 1.5; // screen pixels for each pixel of a picture at 100 dpi, from which 200 dpi is fetched
-const LAYERS = ["question", "passage", "spot", "mark", "box", "hit", "words", "frame"];
+const LAYERS = ["question", "passage", "difference", "spot", "mark", "box", "hit", "words", "frame"];
 
 const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
@@ -31,6 +31,18 @@ function nestThings(things) {
       return inside ? { ...thing, inside } : thing;
     })
     .sort((a, b) => LAYERS.indexOf(a.type) - LAYERS.indexOf(b.type));
+}
+
+// Says above a page where else in the case it stands. The line stays while it is true, and keeps the focus.
+function showRepeats({ page: { repeats }, element }) {
+  const before = element.querySelector("[data-repeats]");
+  const says = repeats ? `${repeats.heading}. ${repeats.advice}` : undefined;
+  if (before?.textContent === says) return;
+  before?.remove();
+  if (!repeats) return;
+  const href = `${window.location.pathname.replace(/(\/documents\/).*/, `$1${repeats.document}`)}?${new URLSearchParams({ item: repeats.item, page: repeats.page })}`;
+  const kind = repeats.checked ? "checked" : "open";
+  element.firstElementChild.after(el("p", { "data-repeats": kind }, el("a", { class: "workbench-link", href }, repeats.heading), `. ${repeats.advice}`));
 }
 
 /** Events: "seen" (detail: a page), "moved", "signed-out". */
@@ -83,9 +95,11 @@ export class Viewer extends EventTarget {
     const lies = (thing) =>
       thing.x0 === undefined ? thing.item === page.item && thing.start < page.end && thing.end > page.start : thing.sheet === page.sheet;
     const unsaved = this.#current && !this.#current.id ? [this.#current] : [];
-    const things = [...near, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && lies(thing));
+    const differences = (page.repeats?.differences ?? []).map(([start, end]) => ({ type: "difference", item: page.item, start, end }));
+    const things = [...near, ...differences, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && lies(thing));
     shown.paint(nestThings(things), this.#current);
     if (shown.picture) shown.showCopy(page.copy);
+    showRepeats(sheet);
     const check = this.#view.things.get(`${page.item}/${page.number}`);
     sheet.element.querySelector("[data-check]")?.remove();
     if (!check) return;

@@ -1,0 +1,179 @@
+"""Pages that stand in another file of the case as well, compared word by word. No I/O here.
+
+A page is *the same* when every word of it stands there in the same order, spelling and case, and
+nothing is left out at its edges: there the other file has the edge of a page too, or goes on as
+this one does. So a letter is the same after it was quoted, or printed with other page breaks. A
+page that goes out as pixels is the same only in an identical file: it may show more than its words.
+Any other page of which much stands elsewhere is a *near copy*, with its differences.
+"""
+
+from __future__ import annotations
+
+import re
+from array import array
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from difflib import SequenceMatcher
+from functools import cached_property
+from itertools import accumulate, chain, islice, pairwise
+
+from services.redaction.domain.pagination import Pagination, ShownPage
+from services.redaction.domain.reading import EditionKind, PageSource, Reading
+
+Run = tuple[int, int, int]
+"""Equal words: the number of the first in this file and in the other, and how many."""
+
+NEAR_SHARE = 0.35
+"""How much of a page stands in the other file if it is a near copy, or holds a quoted mail."""
+_WORD = re.compile(r"\S+")
+_PHRASE = 4  # words by which a place is looked up; fewer in a row are equal by chance
+_STEP = 3
+_MOST_PLACES = 20
+_MOST_WORDS = 3_000  # on a page whose differences are worked out
+
+
+class PagedWords:
+    """The words of a file in the order of its pages, numbered from 0."""
+
+    def __init__(self, reading: Reading) -> None:
+        self.reading = reading
+        self.pages = Pagination(reading).pages
+        text = reading.text
+        by_page = [
+            [word for start, end in _list_ranges(page) for word in text[start:end].split()]
+            for page in self.pages
+        ]
+        self.words = list(chain.from_iterable(by_page))
+        self.edges = [0, *accumulate(map(len, by_page))]
+
+    @cached_property
+    def starts(self) -> array[int]:
+        """Where each word begins in the text."""
+        ranges = (one for page in self.pages for one in _list_ranges(page))
+        text = self.reading.text
+        return array("q", (word.start() for one in ranges for word in _WORD.finditer(text, *one)))
+
+    def get_bounds(self, page: int) -> tuple[int, int]:
+        """The number of a page's first word, and of the word after its last."""
+        return self.edges[page - 1], self.edges[page]
+
+    def find_page(self, word: int) -> int:
+        """The page on which a word stands."""
+        return min(bisect_right(self.edges, word), len(self.pages))
+
+    def find_range(self, first: int, after: int) -> tuple[int, int]:
+        """Where some words stand in the text."""
+        return self.starts[first], self.starts[after - 1] + len(self.words[after - 1])
+
+    def is_typed(self, page: int) -> bool:
+        """Whether a copy of the page shows its words and nothing else."""
+        printed = self.pages[page - 1].printed
+        plain = printed is None or (printed.source is PageSource.TEXT and not printed.has_images)
+        spotted = any(spot.page == page for spot in self.reading.spots)
+        return plain and not spotted and self.reading.edition is EditionKind.TEXT
+
+
+def _list_ranges(page: ShownPage) -> list[tuple[int, int]]:
+    return [(one.start, one.end) for one in page.blocks] or [(page.start, page.end)]
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """A page and the ``other_pages`` on which its words stand in another file.
+
+    ``differences`` are ranges of this text: other words, or the word beside something left out.
+    """
+
+    page: int
+    other_pages: tuple[int, ...]
+    same: bool
+    runs: tuple[Run, ...]
+    differences: tuple[tuple[int, int], ...] = ()
+
+
+def match_identical(file: PagedWords) -> Iterator[Match]:
+    """Every page of a file, as it stands in another of the same bytes."""
+    for page, (first, after) in enumerate(pairwise(file.edges), start=1):
+        runs = ((first, first, after - first),) if after > first else ()
+        yield Match(page, (page,), same=True, runs=runs)
+
+
+def match_pages(file: PagedWords, pages: Collection[int], other: PagedWords) -> Iterator[Match]:
+    """Those of some pages that are the same in the other file, or near copies."""
+    for page, shift in _find_shifts(file, pages, other):
+        first, after = file.get_bounds(page)
+        runs = _align(file.words, first, after, other.words, shift)
+        if sum(count for *_, count in runs) < NEAR_SHARE * (after - first):
+            continue
+        differing = _list_differences(file, page, other, runs)
+        last = runs[-1][1] + runs[-1][2] - 1
+        yield Match(
+            page,
+            tuple(range(other.find_page(runs[0][1]), other.find_page(last) + 1)),
+            not differing and file.is_typed(page),
+            tuple(runs),
+            tuple(file.find_range(*words) for words in differing),
+        )
+
+
+def _find_shifts(
+    file: PagedWords, pages: Collection[int], other: PagedWords
+) -> Iterator[tuple[int, int]]:
+    """For each page, by how many words most of its phrases stand later in the other file."""
+    asked: dict[tuple[str, ...], list[tuple[int, int]]] = defaultdict(list)
+    for page in pages:
+        first, after = file.get_bounds(page)
+        for at in range(first, after - _PHRASE + 1, _STEP):
+            asked[tuple(file.words[at : at + _PHRASE])].append((page, at))
+    votes: dict[int, Counter[int]] = defaultdict(Counter)
+    met: Counter[tuple[str, ...]] = Counter()
+    phrases = zip(*(islice(other.words, skip, None) for skip in range(_PHRASE)), strict=False)
+    for there, phrase in enumerate(phrases):
+        if phrase in asked and met[phrase] < _MOST_PLACES:
+            met[phrase] += 1
+            for page, at in asked[phrase] if len(asked[phrase]) <= _MOST_PLACES else ():
+                votes[page][there - at] += 1
+    return ((page, votes[page].most_common(1)[0][0]) for page in sorted(votes))
+
+
+def _align(words: list[str], first: int, after: int, others: list[str], shift: int) -> list[Run]:
+    own, size = words[first:after], after - first
+    if first + shift >= 0 and others[first + shift : after + shift] == own:
+        return [(first, first + shift, size)]
+    if size > _MOST_WORDS:
+        return []
+    low = max(0, first + shift - size // 2)
+    near = others[low : max(low, after + shift + size // 2)]
+    blocks = SequenceMatcher(None, own, near, autojunk=False).get_matching_blocks()
+    return [(first + at, low + there, count) for at, there, count in blocks if count >= _PHRASE]
+
+
+def _list_differences(
+    file: PagedWords, page: int, other: PagedWords, runs: list[Run]
+) -> list[tuple[int, int]]:
+    """Ranges of words that the other file lacks; for what this one lacks, the word beside it."""
+    first, after = file.get_bounds(page)
+    (begin, there, _), (last, last_there, count) = runs[0], runs[-1]
+    gaps = [(one[0] + one[2], max(two[0], one[0] + one[2] + 1)) for one, two in pairwise(runs)]
+    if begin > first:
+        gaps.insert(0, (first, begin))
+    elif not _is_whole_edge(file, first, other, there, -1):
+        gaps.insert(0, (first, first + 1))
+    if last + count < after:
+        gaps.append((last + count, after))
+    elif not _is_whole_edge(file, after, other, last_there + count, 0):
+        gaps.append((after - 1, after))
+    return gaps
+
+
+def _is_whole_edge(file: PagedWords, at: int, other: PagedWords, there: int, side: int) -> bool:
+    """Whether a page of the other file ends here too, or both go on with the same phrase."""
+    if there in other.edges:
+        return True
+    own, theirs = (
+        words[max(0, edge + side * _PHRASE) : edge + (side + 1) * _PHRASE]
+        for words, edge in ((file.words, at), (other.words, there))
+    )
+    return own == theirs

@@ -1,0 +1,169 @@
+"""Read once: a repeated page is named, takes the decisions, and is spared a look only if safe."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from services.redaction.domain.reading import Spot, SpotKind
+from services.redaction.domain.records import EditionState
+from shared.domain.errors import Refused
+from shared.ports.vault import Actor, ObjectContext
+from tests.unit.redaction.service.room import worded_pages
+from tests.unit.redaction.service.site import APPROVER, OFFICER, reading_site
+from tests.unit.redaction.service.test_workbench_api import _Bench
+
+FILLER = " ".join(
+    Random(1).choices("was seen at home and the visit went on as planned".split(), k=90)
+)
+LETTER = (
+    f"Amelia lives with Becky.\n{FILLER}\nAunt Carol came to Larch Grove and Aunt Sally is a game."
+)
+
+
+@pytest.fixture
+def first(make_database, clock) -> _Bench:
+    """An officer at a letter, which is H-03."""
+    site = reading_site(make_database, clock)
+    site.accept("doc-1", LETTER.encode())
+    site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
+    return _Bench(site)
+
+
+def submit(bench: _Bench, *, look: bool = True) -> None:
+    """Look at every page, take out what is open, and submit."""
+    for item in bench.view["items"] if look else ():
+        bench.do("seen", item=item["id"], pages=[page["number"] for page in item["pages"]])
+    bench.ask("POST", "/decisions/rest")
+    bench.ask("POST", "/submission", 204)
+
+
+def get_page(bench: _Bench) -> dict:
+    """The first page as the workbench has it."""
+    return bench.view["items"][0]["pages"][0]
+
+
+@pytest.mark.parametrize("arrives", ["before", "after"])
+def test_the_same_page_takes_the_decisions_and_needs_no_look(first, arrives):
+    """Whether it came before the first was submitted or after, and however its lines are broken."""
+    text = LETTER.replace(" with ", "\nwith  ")
+    copy = first.another("doc-2", text) if arrives == "before" else None
+    assert copy is None or not get_page(copy)["seen"]
+    first.decide(first.marks("Sally"), "rejected")
+    start = LETTER.index("Larch Grove")
+    first.do("select", item=first.item, start=start, end=start + 11)
+    submit(first)
+    copy = copy or first.another("doc-2", text)
+
+    page = get_page(copy)
+    assert (page["seen"], page["repeats"]["heading"]) == (True, "The same as H-03, page 1")
+    decided = {words: copy.states(words) for words in ("Carol", "Sally", "Larch Grove", "Becky")}
+    assert decided == {one: ["rejected" if one == "Sally" else "accepted"] for one in decided}
+    officer, place = first.site.browser(OFFICER), "/documents/doc-2"
+    assert "The same as H-03, page 1" in officer.get(f"{place}?view=forms")
+
+
+def test_a_copy_has_its_own_second_reader_and_proof(first):
+    """Whoever checked the first cannot approve the copy, and its edition is proved by itself."""
+    copy, site = first.another("doc-2", LETTER), first.site
+    submit(first)
+    copy.ask("POST", "/submission", 204)
+    assert "1 page is the same in another" in site.browser(APPROVER).get(
+        "/documents/doc-2/approval"
+    )
+    with pytest.raises(Refused, match="Someone else"):
+        site.approve("doc-2", person=OFFICER)
+    site.approve("doc-2")
+    site.work()
+
+    assert len(site.prove.seen) == len(site.editions("doc-2", EditionState.PROVED)) == 1
+    assert site.editions("doc-1") == []
+
+
+def test_a_near_copy_takes_the_decisions_but_must_be_seen(first):
+    """The word that differs is marked, and a word that was kept is not kept in other company."""
+    text = LETTER.replace("is a game", "is a danger")
+    copy = first.another("doc-2", text)
+    first.decide(first.marks("Sally"), "rejected")
+    submit(first)
+
+    page = get_page(copy)
+    assert (page["seen"], page["repeats"]["same"]) == (False, False)
+    assert [text[start:end] for start, end in page["repeats"]["differences"]] == ["danger."]
+    assert (copy.states("Carol"), copy.states("Sally")) == (["accepted"], ["open"])
+
+
+def test_a_decision_in_the_copy_stays(first):
+    """And a page on which less is hidden than in the first must be seen."""
+    copy = first.another("doc-2", LETTER)
+    copy.decide(copy.marks("Carol"), "rejected")
+    submit(first)
+    assert (copy.states("Carol"), get_page(copy)["seen"]) == (["rejected"], False)
+
+
+def test_the_copy_may_be_decided_first(first):
+    """The earlier document then takes the decisions."""
+    submit(first.another("doc-2", LETTER))
+    assert (first.states("Carol"), get_page(first)["seen"]) == (["accepted"], True)
+
+
+@pytest.mark.parametrize("why", ["never shown", "withheld", "sent back", "withdrawn"])
+def test_no_page_is_spared_on_a_check_that_does_not_hold(first, why):
+    """The first was not looked at, holds a withheld passage, or does not stand any more."""
+    copy = first.another("doc-2", LETTER)
+    if why == "withheld":
+        first.do("withhold", item=first.item, start=30, end=45, audiences=["PANEL"], reason="harm")
+    submit(first, look=why != "never shown")
+    if why == "sent back":
+        replace(first, person=APPROVER).ask("DELETE", "/submission", 204)
+    if why == "withdrawn":
+        first.site.withdraw("doc-1")
+
+    assert not get_page(copy)["seen"]
+    assert (get_page(copy)["repeats"] is None) == (why == "withdrawn")
+
+
+def test_an_identical_scan_is_recognised_once_and_takes_the_boxes(first):
+    """Another scan with the same words is read by itself, gets no box, and must be seen."""
+    site, spot = first.site, Spot(1, 10.0, 100.0, 60.0, 140.0, SpotKind.HANDWRITING)
+    for data in (b"scan", b"scanned again"):
+        site.read.readings[data] = worded_pages(f"Becky {FILLER}"[::-1], spots=(spot,))
+    before = site.read.reads
+    scan, twin, again = (
+        first.another(f"doc-{number}", data)
+        for number, data in enumerate(("scan", "scan", "scanned again"), start=2)
+    )
+    assert site.read.reads - before == 2
+    scan.do("spots", spots=[one["id"] for one in scan.view["spots"]], state="covered")
+    scan.do("box", item=scan.item, page=1, x0=1, y0=1, x1=9, y1=9)
+    submit(scan)
+
+    assert (len(twin.view["boxes"]), twin.view["spots"][0]["state"]) == (2, "covered")
+    assert (get_page(twin)["seen"], get_page(again)["seen"]) == (True, False)
+    assert (again.view["boxes"], get_page(again)["repeats"]["same"]) == ([], False)
+
+
+def test_documents_that_are_read_side_by_side_find_each_other(first):
+    """The second is read and stored while the first is still being read."""
+    site, text = first.site, FILLER[::-1]
+    event = site.accepted("doc-3", text.encode())
+    site.read.meanwhile = lambda: site.again(event)
+    assert get_page(first.another("doc-2", text))["repeats"]["document"] == "doc-3"
+
+
+def test_nothing_is_recognised_across_cases(first):
+    """The same scan in another case is read again and names nothing."""
+    site = first.site
+    site.read.readings[b"scan"] = worded_pages(FILLER[::-1])
+    site.vault.create_case("case-2")
+    place = ObjectContext("case-2", "doc-9", 1, "original")
+    sealed = site.vault.seal("elsewhere", place, [b"scan"], Actor("intake", "upload"))
+    event = site.accepted("doc-8", b"scan")
+    body = {**event.body, "document": "doc-9", "object": sealed.object}
+    site.again(replace(event, case="case-2", body=body))
+    before = site.read.reads
+
+    assert get_page(first.another("doc-2", "scan"))["repeats"] is None
+    assert site.read.reads == before + 1
