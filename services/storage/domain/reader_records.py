@@ -19,7 +19,10 @@ class IndexState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class SearchIndex:
-    """Of the edition ``id``, ``done`` of ``pages`` pages can be searched; 0 pages: not counted."""
+    """Of the edition ``id``, ``done`` of ``pages`` pages can be searched; 0 pages: not counted.
+
+    ``sealed_digest`` is of all its words, once they are read and if there are enough of them.
+    """
 
     id: str
     case: str
@@ -27,6 +30,7 @@ class SearchIndex:
     pages: int = 0
     done: int = 0
     revision: int = 0
+    sealed_digest: bytes | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,10 @@ interruption. Segments are bound to their edition, and go when it is withdrawn.
 
 from __future__ import annotations
 
+import hashlib
+import re
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 
@@ -26,6 +28,9 @@ SLICE_SECONDS = 5.0
 _INDEXER = Actor("storage", "index")
 _PAGES_AT_ONCE = 50
 _CHARACTERS = 250_000  # four bytes each still fit into a sealed value
+_DIGEST = "search-index-digest"
+_FEWEST_WORDS = 100  # more than an edition says of its own accord
+_NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)")
 
 
 def queue(edition: str, case: str, uow: UnitOfWork) -> None:
@@ -74,6 +79,27 @@ class Indexer:
         sealed = [one.sealed_text for one in segments]
         return b"".join(self.vault.open_values(index.case, _purpose(index), sealed)).decode()
 
+    def find_repeats(self, indexes: Sequence[SearchIndex]) -> dict[str, str]:
+        """For each of one case's editions that has the same words as one before it, that one."""
+        sealed = {one.id: one.sealed_digest for one in indexes if one.sealed_digest}
+        if len(sealed) <= 1:
+            return {}
+        digests = self.vault.open_values(indexes[0].case, _DIGEST, [*sealed.values()])
+        first: dict[bytes, str] = {}
+        return {
+            edition: first[digest]
+            for edition, digest in zip(sealed, digests, strict=True)
+            if first.setdefault(digest, edition) != edition
+        }
+
+    def _seal_digest(self, index: SearchIndex, last_pages: str) -> bytes | None:
+        text = (self.text(index) if index.done else "") + last_pages
+        words = _NEUTRAL_TITLE.sub("", text).split()
+        if len(words) < _FEWEST_WORDS:
+            return None
+        digest = hashlib.sha256(" ".join(words).encode(errors="replace")).digest()
+        return self.vault.seal_value(index.case, _DIGEST, digest)
+
     def _extend(self, index: SearchIndex, end: float) -> None:
         with self.units() as uow:
             edition = uow.get(EditionFact, index.id)
@@ -113,6 +139,8 @@ class Indexer:
             for at in range(0, len(text), _CHARACTERS)
         ]
         state = IndexState.DONE if last.number == last.count else IndexState.WAITING
+        if state is IndexState.DONE:
+            index = replace(index, sealed_digest=self._seal_digest(index, text))
         self._commit(replace(index, state=state, pages=last.count, done=last.number), *segments)
         return replace(index, pages=last.count, done=last.number, revision=index.revision + 1)
 

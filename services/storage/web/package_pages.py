@@ -100,14 +100,14 @@ def _manager_pages(pages: Blueprint, desk: Desk) -> None:
             desk.confirm_key(release, form.values["fingerprint"], identity().actor)
         except Invalid as error:
             return _release_key_page(desk, release, {"fingerprint": error.message}), 422
-        flash("From now on everything in this release is sealed to that key.", "success")
+        flash("From now on everything in this release is encrypted to that key.", "success")
         return redirect(url_for("library.release_page", release=release), 303)
 
     @pages.post("/releases/<release>/key/remove")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
     def remove_key(release: str) -> Redirect:
         desk.remove_key(release, identity().actor)
-        flash("This release is no longer sealed to a key.", "success")
+        flash("This release is no longer encrypted to a key.", "success")
         return redirect(url_for("library.release_page", release=release), 303)
 
 

@@ -82,6 +82,13 @@ class Reader:
         """By item, for those that are counted by now."""
         return {item.id: index.pages for item, index in self._indexes(view) if index.pages}
 
+    def find_repeats(self, view: ReleaseView) -> dict[str, ReleaseItem]:
+        """By item, the first file of this release whose copy has the same words as its own."""
+        indexes = self._indexes(view)
+        items = {index.id: item for item, index in indexes}
+        found = self._indexer.find_repeats([index for _, index in indexes])
+        return {items[edition].id: items[first] for edition, first in found.items()}
+
     def page(self, view: ReleaseView, item: ReleaseItem, number: int, *, words: bool) -> Page:
         """One page, with its ``words`` in their places if asked.
 

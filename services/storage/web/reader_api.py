@@ -31,13 +31,17 @@ class PlaceSchema(Schema):
 
 
 class EntrySchema(Schema):
-    """One file of the contents. ``agency`` is its kind; ``pages`` is null until counted."""
+    """One file of the contents. ``agency`` is its kind; ``pages`` is null until counted.
+
+    ``same_as`` is the id of an earlier file with the same typed words, or null.
+    """
 
     id = fields.String()
     title = fields.String()
     reference = fields.String()
     agency = fields.String()
     pages = fields.Integer(allow_none=True)
+    same_as = fields.String(allow_none=True)
 
 
 class ContentsSchema(Schema):
@@ -122,6 +126,7 @@ def add(api: Any, reader: Reader) -> None:
         """The contents of a release to you."""
         view = desk.readable(release, subject())
         pages, place = reader.page_counts(view), next(iter(reader.places(view).values()), None)
+        repeats = {key: first.id for key, first in reader.find_repeats(view).items()}
         items = [
             {
                 "id": one.id,
@@ -129,6 +134,7 @@ def add(api: Any, reader: Reader) -> None:
                 "reference": view.reference_of(one),
                 "agency": view.agency_of(one),
                 "pages": pages.get(one.id),
+                "same_as": repeats.get(one.id),
             }
             for one in view.in_order
         ]

@@ -85,6 +85,7 @@ def _add_bundle(pages: Blueprint, reader: Reader, own: Guard) -> None:
             view,
             shows=desk.shows,
             counts=reader.page_counts(view),
+            repeats=reader.find_repeats(view),
             places=reader.places(view),
             back=url_for("library.bundles"),
         )

@@ -16,7 +16,7 @@ from shared.restore_holds import ENDED_AFTER_RESTORE
 REASONS = {
     **MANAGER_REASONS,
     MEMBERSHIP_REVOKED: "The person left the case",
-    RELATIVE_CLOSED: "The relative's release is closed, or sealed to a key",
+    RELATIVE_CLOSED: "The relative's release is closed, or encrypted to a key",
     CASE_DESTROYED: "The case was destroyed",
     ENDED_AFTER_RESTORE: "It was not reopened after a restore",
 }
@@ -53,8 +53,8 @@ KINDS = {
     "release.downloads-changed": "Downloading allowed or stopped",
     "release.notes-exported": "Recipient downloaded their notes",
     "release.packaged": "Package made for recipient",
-    "release.key-confirmed": "Release sealed to recipient's key",
-    "release.key-removed": "Release no longer sealed to a key",
+    "release.key-confirmed": "Release encrypted to recipient's key",
+    "release.key-removed": "Release no longer encrypted to a key",
     "recipient-key.registered": "Recipient gave a key",
     "case-key.created": "Case key made",
     "case-key.destroying": "Destruction of case decided",

@@ -1,4 +1,4 @@
-"""Releases sealed to a key of their recipient: given, confirmed by voice, and then nothing else."""
+"""Releases encrypted to a key of their recipient: given, confirmed by voice, and then nothing else."""
 
 from __future__ import annotations
 
@@ -101,7 +101,7 @@ def test_nothing_of_a_sealed_release_leaves_in_the_clear(site: Site):
             assert "document-002.pdf" not in archive.namelist()
     whole = client.get(f"/api/v1/releases/{release.id}/bundle", headers=bearer).data
     assert reader(site, whole).header.recipient == PUBLIC.key_id
-    assert "sealed to your key" in client.get(f"/bundles/{release.id}").text
+    assert "encrypted to your key" in client.get(f"/bundles/{release.id}").text
 
 
 def test_a_title_is_for_its_recipient_and_stays_inside_a_sealed_package(site: Site):
@@ -223,7 +223,7 @@ def test_a_manager_can_end_the_sealing(site: Site):
 
 
 def test_a_key_stays_through_a_recall(site: Site):
-    """Opened again, a release is sealed to the key that was confirmed."""
+    """Opened again, a release is encrypted to the key that was confirmed."""
     release = release_of(site.room, "per-1")
     give(site)
     confirm(site, PUBLIC.fingerprint)

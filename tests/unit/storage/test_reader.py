@@ -160,6 +160,26 @@ def test_a_page_has_its_citation_and_only_that_page_is_on_record(site: Site):
     ] * 5
 
 
+def test_the_contents_say_which_copies_have_the_same_words(site: Site):
+    """Of the recipient's own copies alone: the father's two differ, and he is told nothing."""
+    room = site.room
+    again = room.edition("ed-3", document="doc-2", data=edition_of(*ROUTINE, DISCLOSURE))
+    other = room.edition("ed-4", document="doc-3", data=edition_of(*ROUTINE, f"{DISCLOSURE} Not."))
+    his = room.edition("ed-5", "FAMILY:Father", document="doc-2", data=edition_of(*ROUTINE[1:]))
+    for edition in (again, other, his):
+        room.hear("edition.proved", **edition)
+    reviewer, father = Recipient(site, "per-reviewer"), Recipient(site, "per-father")
+    for who in (reviewer, father):
+        who.api("/search", words="routine")
+
+    items = reviewer.api("/contents").json["items"]
+    [(copy, first)] = [(one["id"], one["same_as"]) for one in items if one["same_as"]]
+    editions = {one.id: one.edition for one in items_of(room, reviewer.release)}
+    assert {editions[copy], editions[first]} == {"ed-1", "ed-3"}
+    assert reviewer.browser.get(reviewer.bundle).text.count("The same typed words as") == 1
+    assert [one["same_as"] for one in father.api("/contents").json["items"]] == [None, None]
+
+
 def test_the_picture_of_a_page_carries_the_readers_name(site: Site):
     """In its pixels."""
     reviewer = Recipient(site, "per-reviewer")
