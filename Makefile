@@ -83,7 +83,8 @@ test-fast: dev assets ## Run the unit tests that are quick and need no server
 test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, faults, installing
 	@$(PYTEST) --dist loadfile -m long
 
-bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (QUICK=1: shorter)
+bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
+	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)

@@ -1,4 +1,4 @@
-"""``make bench``: every measurement in one run, one table, and docs/benchmarks.md.
+"""Redaction's measurements in one run and one table, for docs/benchmarks.md.
 
     python -m benchmarks.bench [--quick] [--out FILE] [--only NAME]
 
@@ -22,15 +22,14 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from benchmarks.page import PAGE, PROJECT, write_section
 from benchmarks.speed import release
 from benchmarks.speed.cost import spent
 from benchmarks.speed.jobs import Job, jobs
 from benchmarks.speed.report import not_measured, page, rows, table
 
-PROJECT = Path(__file__).resolve().parents[1]
-PAGE = PROJECT / "docs" / "benchmarks.md"
 _SECONDS = 900
-_ENDS = {"scan": "pdf", "letters": "zip"}
+_ENDS = {"scan": "pdf", "letters": "zip", "scans": "zip"}
 
 
 def run(job: Job, folder: Path) -> dict[str, Any]:
@@ -95,7 +94,7 @@ def main() -> int:
     parser.add_argument("--quick", action="store_true", help="one run each, smaller material")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     parser.add_argument("--only", default="", help="jobs whose name begins so; writes no page")
-    parser.add_argument("--alone", action="store_true", help="without release 0.1.0 beside it")
+    parser.add_argument("--alone", action="store_true", help="without the last release beside it")
     options = parser.parse_args()
     tab = os.environ.get("LOCKGATE_BENCH_TAB", "")
     chosen = [
@@ -110,7 +109,7 @@ def main() -> int:
     if failed:
         print(f"no page is written: {', '.join(failed)} failed", file=sys.stderr)
     elif not options.only:
-        options.out.write_text(page(results, quick=options.quick), encoding="utf-8")
+        write_section(options.out, page(results, quick=options.quick))
         took = f"{time.monotonic() - began:.0f} s, {spent():.0f} s of CPU"
         print(f"written to {options.out.name} after {took}")
     return 1 if failed else 0

@@ -1,4 +1,4 @@
-"""Merging chronologies, and opening the result: docs/benchmarks-chronology.md.
+"""Merging chronologies, and opening the result, for docs/benchmarks.md.
 
 python -m benchmarks.chronology [--quick] [--out FILE]
 """
@@ -22,7 +22,8 @@ from itertools import cycle
 from multiprocessing import get_context
 from pathlib import Path
 
-from benchmarks.speed.report import Row, machine, table
+from benchmarks.page import PAGE, describe_run, write_section
+from benchmarks.speed.report import Row, table
 from services.commands.demo import cast, client
 from services.commands.demo.client import Player, wait_for
 from services.commands.demo.story import Story
@@ -44,7 +45,6 @@ from shared.domain.audience import Audience
 from shared.ports.source import BytesSource
 from tests.installations import Lockgate, fresh_settings
 
-PAGE = Path(__file__).resolve().parents[1] / "docs" / "benchmarks-chronology.md"
 FILES, _RUNS = 20, 5
 _WRITTEN = ("%d/%m/%Y", "%d.%m.%y", "%d %B %Y", "? %d-%b-%y")
 _WHO = ("Tilly Doyle", "Kofi", "Rebecca Ashworth", "The family", "The father")
@@ -52,12 +52,12 @@ _DID = ("was seen", "did not attend", "was spoken to", "asked for help", "was di
 _WHERE = ("at home", "at the clinic", "at school", "by telephone", "at a meeting")
 _THEN = ("no concerns noted", "a referral was made", "the house was cold", "advice was given")
 _TEXT = """\
-# Chronology benchmarks
+## Chronology
 
-Written by `{command}`; do not edit. The files are CSV, each with {rows:,} rows from a seed: five
+{run} Load average {load:.1f} at the end.
+
+The files are CSV, each with {rows:,} rows from a seed: five
 columns, dates in four forms, and a register name in three rows of five.
-
-Machine: {machine}; load average {load:.1f} at the end.
 
 {table}
 
@@ -178,10 +178,10 @@ def main() -> int:
         lines = table([*_merge_rows(rows), *_view_rows(Path(folder), rows)])
     print(lines)
     text = _TEXT.format(
-        command="make bench" + (" QUICK=1" if options.quick else ""), machine=machine(),
+        run=describe_run(quick=options.quick),
         load=os.getloadavg()[0], table=lines, runs=_RUNS, rows=rows,
     )  # fmt: skip
-    options.out.write_text(text, encoding="utf-8")
+    write_section(options.out, text)
     return 0
 
 

@@ -1,4 +1,4 @@
-"""The reader on a large bundle: docs/benchmarks-reader.md.
+"""The reader on a large bundle, for docs/benchmarks.md.
 
 python -m benchmarks.reader [--quick] [--out FILE]
 """
@@ -23,8 +23,9 @@ from typing import Any
 
 import requests
 
+from benchmarks.page import PAGE, describe_run, write_section
 from benchmarks.speed import material
-from benchmarks.speed.report import Row, machine, table
+from benchmarks.speed.report import Row, table
 from benchmarks.vault.stores import room_with
 from services.storage.domain.reader_records import IndexState, SearchIndex
 from shared.adapters.blobs_folder import FolderBlobs
@@ -33,7 +34,6 @@ from shared.web.server import make_server
 from tests.unit.storage.builders import Room
 from tests.unit.storage.test_web import Site, release_of
 
-PAGE = Path(__file__).resolve().parents[1] / "docs" / "benchmarks-reader.md"
 _LINES, _LINES_TO_A_PARAGRAPH = 2400, 5
 _RUNS = 5
 _READER = "per-reviewer"
@@ -44,13 +44,13 @@ _SEARCHES = {
     "a word on no page": "zeppelin",
 }
 _TEXT = """\
-# Reader benchmarks
+## Reader
 
-Written by `{command}`; do not edit. Storage alone, on SQLite and folders, is asked over HTTP from
+{run} Load average {load:.1f} at the end.
+
+Storage alone, on SQLite and folders, is asked over HTTP from
 its own process. The bundle is one text edition of `benchmarks/speed/material.py`, released as many
 documents, each with an index of its own. Times are by the wall clock.
-
-Machine: {machine}; load average {load:.1f} at the end.
 
 {table}
 
@@ -165,10 +165,10 @@ def main() -> int:
         lines = table(measure(Path(folder), 200 if options.quick else 2000))
     print(lines)
     text = _TEXT.format(
-        command="make bench" + (" QUICK=1" if options.quick else ""), machine=machine(),
+        run=describe_run(quick=options.quick),
         load=os.getloadavg()[0], table=lines, runs=_RUNS,
     )  # fmt: skip
-    options.out.write_text(text, encoding="utf-8")
+    write_section(options.out, text)
     return 0
 
 

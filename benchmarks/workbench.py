@@ -1,4 +1,4 @@
-"""The workbench in a browser, on a long PDF beside a short one: docs/benchmarks-workbench.md.
+"""The workbench in a browser, on a long PDF beside a short one, for docs/benchmarks.md.
 
 python -m benchmarks.workbench [--quick] [--out FILE]
 """
@@ -22,8 +22,9 @@ from pathlib import Path
 
 from playwright.sync_api import Page, sync_playwright
 
+from benchmarks.page import PAGE, describe_run, write_section
 from benchmarks.speed import files, material
-from benchmarks.speed.report import Row, machine, table
+from benchmarks.speed.report import Row, table
 from services.commands.demo import cast
 from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import wait_until_up
@@ -31,7 +32,6 @@ from services.commands.demo.story import Story
 from services.redaction.domain.register import dump_register
 from tests.installations import Lockgate, fresh_settings
 
-PAGE = Path(__file__).resolve().parents[1] / "docs" / "benchmarks-workbench.md"
 SHORT = 9
 _DECISIONS = 20
 _PAGES_DRAWN = 30
@@ -52,12 +52,12 @@ _TIME_KEYS = """() => {
         () => setTimeout(() => painted.push(performance.now() - event.timeStamp))), true);
 }"""
 _TEXT = """\
-# Workbench benchmarks
+## Workbench
 
-Written by `{command}`; do not edit. One `lockgate run` on SQLite and folders, and Chromium on the
+{run} Load average {load:.1f} at the end.
+
+One `lockgate run` on SQLite and folders, and Chromium on the
 same machine, work on two PDFs from `benchmarks/speed/material.py`. Times are by the wall clock.
-
-Machine: {machine}; load average {load:.1f} at the end.
 
 {table}
 
@@ -258,10 +258,10 @@ def main() -> int:
     lines = table(rows)
     print(lines)
     text = _TEXT.format(
-        command="make bench" + (" QUICK=1" if options.quick else ""), machine=machine(),
+        run=describe_run(quick=options.quick),
         load=os.getloadavg()[0], table=lines, decisions=_DECISIONS, drawn=_PAGES_DRAWN,
     )  # fmt: skip
-    options.out.write_text(text, encoding="utf-8")
+    write_section(options.out, text)
     return 0
 
 

@@ -15,7 +15,8 @@ from typing import Any
 from benchmarks.load import backlog, board, cost, dashboard, growth, soak, uploads
 from benchmarks.load.estate import Estate, estate
 from benchmarks.load.people import browsers, give_cases
-from benchmarks.load.report import OBJECTS, page
+from benchmarks.load.report import COMMIT, OBJECTS, page
+from benchmarks.page import name_commit
 
 PROJECT = Path(__file__).resolve().parents[2]
 PAGE = PROJECT / "docs" / "load.md"
@@ -110,6 +111,7 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
             )
         running.settle()
         found[name] = plays[name]() | {OBJECTS: "SeaweedFS" if running.store else "a folder"}
+        found[name][COMMIT] = name_commit()
         print(name, found[name], file=sys.stderr, flush=True)
     return found
 

@@ -10,6 +10,8 @@ from benchmarks.load.figures import Slope
 
 OBJECTS = "objects in"
 """Stands among the figures of each scenario: where the objects lay when it was measured."""
+COMMIT = "commit"
+"""So does this: the source that it was measured on."""
 _HEAD = """# Load and growth
 
 Written by `make load`; do not edit. The services run apart, two processes each, on PostgreSQL and
@@ -66,7 +68,9 @@ def page(found: dict[str, dict[str, Any]]) -> str:
 
 
 def _section(name: str, found: dict[str, Any]) -> str:
-    head = f"## {_CALLED[name]}\n\n`{name}`, {OBJECTS} {found[OBJECTS]}.\n\n"
+    head = (
+        f"## {_CALLED[name]}\n\n`{name}` on commit {found[COMMIT]}, {OBJECTS} {found[OBJECTS]}.\n\n"
+    )
     if name == "soak":
         lines = (
             _line(process, found["lows"][process], Slope(**one))
@@ -76,7 +80,7 @@ def _section(name: str, found: dict[str, Any]) -> str:
     rows = (
         f"| {what} | {_number(value)} | {_AIMS.get((name, what), '')} |\n"
         for what, value in found.items()
-        if what != OBJECTS
+        if what not in {OBJECTS, COMMIT}
     )
     return head + "| what | figure | aim |\n|---|---|---|\n" + "".join(rows)
 

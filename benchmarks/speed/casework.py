@@ -1,6 +1,6 @@
-"""What most of a case costs: short letters for several recipients, scans, a long workbook.
+"""What most of a case costs: short letters for several recipients, a long workbook.
 
-Uses only names that release 0.1.0 has, so that the same code measures it. Whatever is not released
+Uses only names of the last release, so that the same code measures it. Whatever is not released
 with a clean proof is an error, but for the workbook, whose fate is part of the result.
 """
 
@@ -59,12 +59,6 @@ def recipients(file: str, register: str) -> dict[str, float]:
         audiences = [Audience(AudienceKind[kind]) for kind in _RECIPIENTS]
         first, *further = (cost_of(partial(edition, one))[1] for one in audiences)
     return {"first": first, "each": sum(further) / len(further)}
-
-
-def scans(file: str, warm: str, register: str, pages: int) -> dict[str, float]:
-    """``lockgate redact`` on a scan, after a first file: CPU seconds a page, all of it counted."""
-    with _run(register) as run:
-        return {"first": _released(run, [Path(warm)]), "each": _released(run, [Path(file)]) / pages}
 
 
 def workbook(file: str, register: str, rows: int, audience: str) -> dict[str, float | str]:

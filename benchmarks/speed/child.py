@@ -16,8 +16,8 @@ MEASURES = {
     "quality": "detection", "judgments": "detection",
     "born_digital": "documents", "scanned": "documents", "command": "documents",
     "extraction": "limits", "rendering": "limits", "bare": "limits",
-    "letters": "casework", "recipients": "casework", "scans": "casework", "workbook": "casework",
-    "profile": "profiles", "made": "files",
+    "letters": "casework", "recipients": "casework", "workbook": "casework",
+    "run_once": "commands", "compare_jobs": "commands", "made": "files",
 }  # fmt: skip
 
 

@@ -25,11 +25,12 @@ class Cost:
 def spent() -> float:
     """CPU seconds of this process, its children and theirs so far, also of those that still run."""
     usages = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
-    return sum(usage.ru_utime + usage.ru_stime for usage in usages) + sum(_running())
+    running = sum(seconds for _, seconds in list_descendants())
+    return sum(usage.ru_utime + usage.ru_stime for usage in usages) + running
 
 
-def _running() -> Iterator[float]:
-    """What each living descendant has spent, with what it waited for itself."""
+def list_descendants() -> Iterator[tuple[str, float]]:
+    """Each living descendant's id and what it has spent, with what it waited for itself."""
     children: dict[str, list[tuple[str, int]]] = {}
     for file in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError):  # it has just ended
@@ -40,7 +41,7 @@ def _running() -> Iterator[float]:
     while parents:
         for child, ticks in children.pop(parents.pop(), ()):
             parents.append(child)
-            yield ticks / os.sysconf("SC_CLK_TCK")
+            yield child, ticks / os.sysconf("SC_CLK_TCK")
 
 
 @contextmanager
@@ -60,7 +61,7 @@ def cost_of(work: Callable[[], _T]) -> tuple[_T, float]:
 
 def peak_bytes() -> int:
     """The most memory that this process, or any one it waited for, has held."""
-    # The verifier's fork server, which 0.1.0 lacks, counts with its forks only once it has ended.
+    # The verifier's fork server counts with its forks only once it has ended.
     if verifier := sys.modules.get("services.redaction.engine.verifier_process"):
         verifier.close()
     usages = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]

@@ -77,6 +77,15 @@ def scan(pages: int, seed: int = SEED) -> bytes:
     return out.getvalue()
 
 
+def scans(count: int, seed: int = SEED) -> bytes:
+    """A ZIP of different scans of two pages."""
+    out = io.BytesIO()
+    with zipfile.ZipFile(out, "w") as archive:
+        for number in range(count):
+            archive.writestr(f"{number}.pdf", scan(2, seed + number))
+    return out.getvalue()
+
+
 def word_document(pages: int, seed: int = SEED) -> bytes:
     """A DOCX of about so many pages: headings, paragraphs, and a table on every fifth page."""
     document, source = docx.Document(), lines(seed)
@@ -115,7 +124,8 @@ def mail(attachments: int, seed: int = SEED) -> bytes:
 
 MAKERS: dict[str, Callable[[int], bytes]] = {
     "pdf": pdf, "scan": scan, "docx": word_document, "eml": mail, "letters": letters,
-    "xlsx": workbook, "json": lambda entries: dump_register(register(entries)).encode(),
+    "scans": scans, "xlsx": workbook,
+    "json": lambda entries: dump_register(register(entries)).encode(),
 }  # fmt: skip
 
 

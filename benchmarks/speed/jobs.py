@@ -6,7 +6,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-RELEASE = "0.1.0"
+from benchmarks.speed import release
+
+RELEASE = release.NAME
 AUDIENCES = {"REVIEWER": "a workbook", "PANEL": "a PDF"}
 KINDS = ("prose", "notes")
 STAGES = ("read", "detect", "build", "verify")
@@ -17,7 +19,7 @@ class Job:
     """One measurement: its name in the results, what is called with what, and how often.
 
     ``files`` are the options that are paths, each with the kind and size of the file it wants.
-    ``released`` measures release 0.1.0 in place of this source; ``engine`` needs tesseract.
+    ``released`` measures the last release in place of this source; ``engine`` needs tesseract.
     """
 
     name: str
@@ -42,21 +44,21 @@ def jobs(*, quick: bool, tab: str = "") -> Iterator[Job]:
     yield from _documents(runs, quick=quick)
     for job in _casework(runs, quick=quick):
         yield job
-        if job.measure != "bare":
+        if job.measure not in {"bare", "compare_jobs"}:
             yield replace(job, name=f"{job.name} {RELEASE}", runs=1, released=True)
     yield from _limits(runs, quick=quick)
 
 
 def _casework(runs: int, *, quick: bool) -> Iterator[Job]:
     register = {"register": ("json", 16)}
+    yield Job("case first", "run_once", {}, 3, {**register, "file": ("pdf", 4)}, engine=True)
     files = {**register, "file": ("letters", 4 if quick else 6)}
     yield Job("case letter", "letters", {}, runs, files, engine=True)
     yield Job("case recipient", "recipients", {}, runs, files, engine=True)
-    pages = 2 if quick else 4
-    file = {"file": ("scan", pages)}
-    yield Job("case scan bare", "bare", {"pages": pages}, 1, file, engine=True)
-    files = {**register, **file, "warm": ("pdf", 2)}
-    yield Job("case scan", "scans", {"pages": pages}, 1, files, engine=True)
+    file = {"file": ("scan", 4)}
+    yield Job("case scan bare", "bare", {"pages": 4}, runs, file, engine=True)
+    yield Job("case scan", "run_once", {}, runs, {**register, **file}, engine=True)
+    yield Job("case jobs", "compare_jobs", {}, 1, {**register, "file": ("scans", 8)}, engine=True)
     rows = 6_000 if quick else 60_000
     for audience in AUDIENCES:
         options = {"rows": rows, "audience": audience}
@@ -70,8 +72,6 @@ def _limits(runs: int, *, quick: bool) -> Iterator[Job]:
     pages //= 2
     file = {"file": ("pdf", pages)}
     yield Job("limit rendering", "rendering", {"pages": pages}, runs, file)
-    for stage in STAGES:
-        yield Job(f"profile {stage}", "profile", {"stage": stage}, 1, {**file, "warm": ("pdf", 2)})
 
 
 def _detection(runs: int, size: int) -> Iterator[Job]:

@@ -12,6 +12,8 @@ import pypdfium2
 from benchmarks.speed.cost import cost_of
 from benchmarks.speed.detection import Result
 
+_SCAN_DPI = 200
+
 
 def extraction(file: str, pages: int) -> Result:
     """The least reading can cost: pypdfium2 alone, all text of every page."""
@@ -38,22 +40,23 @@ def rendering(file: str, pages: int) -> Result:
 
 
 def bare(file: str, pages: int) -> Result:
-    """The OCR engine alone on the pixels that the reader hands it."""
-    pictures = list(_grey_pages(Path(file).read_bytes()))
-    _, seconds = cost_of(lambda: [_bare(picture) for picture in pictures])
+    """The OCR engine alone on a scan's own pixels."""
+    pictures = list(draw_grey_pages(Path(file).read_bytes(), _SCAN_DPI))
+    _, seconds = cost_of(lambda: [run_tesseract(picture, _SCAN_DPI) for picture in pictures])
     return {"pages": float(pages), "bare": seconds}
 
 
-def _grey_pages(content: bytes) -> Iterator[bytes]:
-    """Each page as the reader hands it to the engine: grey, 300 dots an inch."""
+def draw_grey_pages(content: bytes, dpi: int) -> Iterator[bytes]:
+    """Each page of a PDF as a grey picture that the engine reads without decoding."""
     document = pypdfium2.PdfDocument(content)
     for page in document:
-        image = page.render(scale=300 / 72, grayscale=True).to_pil().convert("L")
+        image = page.render(scale=dpi / 72, grayscale=True).to_pil().convert("L")
         yield f"P5 {image.width} {image.height} 255\n".encode() + image.tobytes()
 
 
-def _bare(picture: bytes) -> bytes:
-    command = ["tesseract", "stdin", "stdout", "-l", "eng", "--psm", "3", "--dpi", "300", "tsv"]
+def run_tesseract(picture: bytes, dpi: int) -> bytes:
+    """The words of a picture with their boxes, read on one core."""
+    command = ["tesseract", "stdin", "stdout", "-l", "eng", "--psm", "3", "--dpi", str(dpi), "tsv"]
     environment = {**os.environ, "OMP_THREAD_LIMIT": "1"}
     done = subprocess.run(command, input=picture, capture_output=True, check=True, env=environment)
     return done.stdout

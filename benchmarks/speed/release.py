@@ -1,13 +1,15 @@
-"""The source of release 0.1.0, from git's history, to be measured in the same run."""
+"""The source of an earlier release, from git's history, to be measured in the same run."""
 
 from __future__ import annotations
 
 import compileall
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
-COMMIT = "2006008"
+COMMIT = "76543d53"
+NAME = "0.2.0"
 _PROJECT = Path(__file__).resolve().parents[2]
 
 
@@ -22,12 +24,14 @@ def lacks() -> str:
 
 
 def unpacked(folder: Path) -> str:
-    """Where its packages are, unpacked and compiled when first asked for."""
+    """Where its packages are, unpacked, built and compiled when first asked for."""
     tree = folder / COMMIT
     if not tree.exists():
         tree.mkdir()
-        asked = ["git", "archive", COMMIT, "services", "shared"]
+        asked = ["git", "archive", COMMIT, "services", "shared", "deploy"]
         archive = subprocess.run(asked, cwd=_PROJECT, capture_output=True, check=True).stdout
         subprocess.run(["tar", "-x"], cwd=tree, input=archive, check=True)
-        compileall.compile_dir(tree, quiet=1)
+        subprocess.run([sys.executable, "deploy/assets/build.py"], cwd=tree, check=True)
+        for package in ("services", "shared"):
+            compileall.compile_dir(tree / package, quiet=1)
     return str(tree)

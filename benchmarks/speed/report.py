@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import os
-import platform
 import shutil
 import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass
 from importlib.metadata import version
-from pathlib import Path
 from typing import Any
 
+from benchmarks.page import describe_run
 from benchmarks.speed.jobs import AUDIENCES, KINDS, RELEASE, STAGES
+from benchmarks.speed.release import COMMIT
 
 Results = dict[str, dict[str, Any]]
 _HEADS = ("what", "Lockgate", "compared with", "ratio", "aim")
@@ -20,15 +19,15 @@ _MIB = 1 << 20
 _LIBRARIES = ("presidio-analyzer", "spacy", "pypdfium2", "typst", "pyahocorasick")
 
 _PAGE = """\
-# Benchmarks
+## Redaction
 
-Written by `{command}`; do not edit. Every measurement runs in a process of its own, held to one
-core, and counts CPU seconds of that process and of those it starts (the sandbox, the verifier, the
-OCR engine). Shown is the median of its runs. What is measured on is made from a seed by
-`benchmarks/speed/material.py`, the case files by `benchmarks/uk_cases`.
-
-Machine: {machine}.
+{run}
 Libraries: {libraries}.
+
+Every measurement runs in a process of its own, held to one core, and counts CPU seconds of that
+process and of those it starts (the sandbox, the verifier, the OCR engine). Shown is the median of
+its runs. Only the row of `--jobs` has all cores and is by the clock. What is measured on is made
+from a seed by `benchmarks/speed/material.py`, the case files by `benchmarks/uk_cases`.
 
 {table}
 
@@ -38,17 +37,15 @@ everything it has, with a register. A PDF goes through reading in the sandbox, d
 and the verifier's own process; a page edition draws every page. Rows without an OCR engine hide it
 from Lockgate and the verifier alike.
 
-Rows beside 0.1.0 run the same code on that release (commit 2006008, from `git archive`), with
-tesseract and a register of 16 entries: `python -m benchmarks.bench --only case`. A further letter
-is the mean of different PDFs after the first, each from its bytes to its certificate. A further
-recipient is one more audience's edition of a letter that has been read, built and proved as the
-service does it. The scan is a whole file after a first one, divided by its pages; bare tesseract
-reads the same pages once, at 300 dpi. The workbook has six columns; its memory is the peak of the
-largest process.
+Rows beside {release} run the same code on that release (commit {commit}), with tesseract and a
+register of 16 entries. A whole command includes its start. A further letter is the mean of
+different PDFs after the first, each from its bytes to its certificate. A further recipient is one
+more audience's edition of a letter that has been read, built and proved as the service does it.
+Bare tesseract reads a scan's own pixels, at 200 dpi. The workbook has six columns; its memory is
+the peak of the largest process.
 
 {rest}
 """
-_RELEASE = Path("/etc/os-release")
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,10 +140,10 @@ def _quality(results: Results) -> Iterator[Row]:
         "register": "register values found", "direct": "other direct identifiers found",
         "quasi": "quasi-identifiers found", "keep": "must-keep phrases kept",
     }  # fmt: skip
-    for half in ("open", "sealed"):
+    for half, called in (("open", "open"), ("sealed", "held-out")):
         for group, share in results.get(f"quality {half}", {}).items():
             yield Row(
-                f"UK case files, {half} half: {names[group]}", f"{share:.4f}", aim=aims[group]
+                f"UK case files, {called} half: {names[group]}", f"{share:.4f}", aim=aims[group]
             )
     for what, figure in results.get("quality tab", {}).items():
         yield Row(f"court judgments: {what}", f"{figure:.4f}")
@@ -186,9 +183,10 @@ def _pages(results: Results) -> Iterator[Row]:
 
 def _casework(results: Results) -> Iterator[Row]:
     for name, what, aim in (
-        ("case letter", "a further two-page letter", "0.33 or less"),
-        ("case recipient", "a further recipient of that letter", "0.20 or less"),
-        ("case scan", "a scanned page, proved", ""),
+        ("case first", "a typed PDF of four pages, the whole command", "0.5 or less"),
+        ("case letter", "a further two-page letter", ""),
+        ("case recipient", "a further recipient of that letter", ""),
+        ("case scan", "a scan of four pages, the whole command", ""),
     ):
         if one := results.get(name):
             old = results.get(f"{name} {RELEASE}")
@@ -198,9 +196,16 @@ def _casework(results: Results) -> Iterator[Row]:
             yield Row(what, f"{one['each']:.2f} s", *beside, aim)
     one, bare = results.get("case scan"), results.get("case scan bare")
     if one and bare:
-        each = bare["bare"] / bare["pages"]
-        other = f"bare tesseract: {each:.2f} s"
-        yield Row("the same page", "", other, _times(one["each"], each), "2 or less")
+        other = f"bare tesseract: {bare['bare']:.2f} s"
+        yield Row("the same scan", "", other, _times(one["each"], bare["bare"]), "2 or less")
+    if one := results.get("case jobs"):
+        yield Row(
+            f"eight scans of two pages on {one['cores']:.0f} cores",
+            f"{one['all']:.1f} s",
+            f"`--jobs 1`: {one['one']:.1f} s",
+            f"{one['one'] / one['all']:.2f} times as fast",
+            "1.7 or more",
+        )
     for audience, made in AUDIENCES.items():
         if one := results.get(f"case workbook {audience}"):
             old = results.get(f"case workbook {audience} {RELEASE}")
@@ -240,23 +245,19 @@ def _memory(results: Results) -> Iterator[Row]:
 
 
 def page(results: Results, *, quick: bool) -> str:
-    """The page docs/benchmarks.md."""
+    """Its section of docs/benchmarks.md."""
     return _PAGE.format(
-        command="make bench" + (" QUICK=1" if quick else ""),
-        machine=machine(),
+        run=describe_run(quick=quick),
+        release=RELEASE,
+        commit=COMMIT,
         libraries=libraries(),
         table="\n\n".join([table(rows(results)), *not_measured(results)]),
-        rest="\n".join([*_shares(_given(results)), *_profiles(results)]).rstrip(),
+        rest="\n".join(_shares(_given(results))).rstrip(),
     )
 
 
 def _shares(results: Results) -> Iterator[str]:
-    yield from (
-        "## Where the time goes",
-        "",
-        "Share of each stage in the CPU seconds of a PDF.",
-        "",
-    )
+    yield from ("The share of each stage in the CPU seconds of a PDF:", "")
     yield "| edition | pages | " + " | ".join(STAGES) + " |"
     yield "|---|---|" + "---|" * len(STAGES)
     for name, what in (
@@ -271,30 +272,6 @@ def _shares(results: Results) -> Iterator[str]:
             cells = [f"{one[stage] / total:.0%}" if stage in one else "" for stage in STAGES]
             yield f"| {what} | {one['pages']:.0f} | " + " | ".join(cells) + " |"
     yield ""
-
-
-def _profiles(results: Results) -> Iterator[str]:
-    yield "Own time by module and by function, under the profiler (which slows small functions)."
-    yield ""
-    for stage in STAGES:
-        held = results.get(f"profile {stage}")
-        if not held:
-            continue
-        yield from (f"### {stage.capitalize()}", "", "| module | share |", "|---|---|")
-        yield from (f"| `{name}` | {share:.0%} |" for name, share in held["modules"])
-        yield from ("", "| function | share | calls |")
-        yield "|---|---|---|"
-        for name, share, calls in held["rows"]:
-            yield f"| `{name.strip('<>')}` | {share:.0%} | {calls:,} |"
-        yield ""
-
-
-def machine() -> str:
-    """The machine in words that tell nothing about whose it is."""
-    held = _RELEASE.read_text(encoding="utf-8").splitlines() if _RELEASE.is_file() else []
-    named = [line.partition("=")[2].strip('"') for line in held if line.startswith("PRETTY_NAME=")]
-    system = named[0] if named else platform.system()
-    return f"{os.cpu_count()} virtual cores, {system}, Python {platform.python_version()}"
 
 
 def libraries() -> str:

@@ -1,4 +1,4 @@
-"""Measures the vault, prints the table and writes docs/benchmarks-vault.md.
+"""Measures the vault, prints the table and writes its section of docs/benchmarks.md.
 
 python -m benchmarks.vault [--quick] [--out FILE] [--only NAME]
 """
@@ -12,11 +12,10 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from benchmarks.page import PAGE, PROJECT, write_section
 from benchmarks.speed.report import table
 from benchmarks.vault.table import MEASURES, Measure, page, rows
 
-PROJECT = Path(__file__).resolve().parents[2]
-PAGE = PROJECT / "docs" / "benchmarks-vault.md"
 _SECONDS = 1800
 
 
@@ -59,7 +58,7 @@ def main() -> int:
     if failed:
         print(f"no page is written: {', '.join(failed)} failed", file=sys.stderr)
     elif not options.only:
-        options.out.write_text(page(results, quick=options.quick), encoding="utf-8")
+        write_section(options.out, page(results, quick=options.quick))
     return 1 if failed else 0
 
 

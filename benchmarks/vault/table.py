@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from benchmarks.speed.report import Row, machine, table
+from benchmarks.page import describe_run
+from benchmarks.speed.report import Row, table
 
 Figures = dict[str, Any]
 _MIB = 1 << 20
@@ -190,15 +191,15 @@ MEASURES = (
 """Every measure. One more is a function that answers figures, and a line here with its rows."""
 
 _PAGE = """\
-# Benchmarks of the vault
+## Vault
 
-Written by `{command}`; do not edit. Every measurement runs in a process of its own, held to one
+{run}
+
+Every measurement runs in a process of its own, held to one
 core, and counts CPU seconds of that process and of those it starts (`cp`, `age`). Shown is the best
 of the turns that the ways of one measurement take one after another. What is measured by the clock
 has every core, and counts for something only on a machine that has nothing else to do. Peers come
 from `requirements/bench.txt` and the system's `age`; one that is not there is said to be missing.
-
-Machine: {machine}.
 
 {table}
 
@@ -216,6 +217,5 @@ def rows(results: dict[str, Figures]) -> list[Row]:
 
 
 def page(results: dict[str, Figures], *, quick: bool) -> str:
-    """The page of a run."""
-    command = "make bench QUICK=1" if quick else "make bench"
-    return _PAGE.format(command=command, machine=machine(), table=table(rows(results)))
+    """The vault's section of docs/benchmarks.md."""
+    return _PAGE.format(run=describe_run(quick=quick), table=table(rows(results)))

@@ -16,7 +16,6 @@ from services.redaction.domain.register import _ENTRY_KEYS, EntryKind
 from services.storage.fsck.books import Class
 from shared.contracts import events
 from shared.domain.policy import Action, Role
-from shared.moved import present_name
 from shared.settings import Settings, variable
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -30,8 +29,6 @@ PAGES = tuple(
         ]
     )
 )
-BENCHMARKS = PROJECT / "docs" / "benchmarks.md"
-"""Generated: it names modules as they were called when they were measured."""
 _FENCE = re.compile(r"^```.*?^```", re.MULTILINE | re.DOTALL)
 _LINK = re.compile(r"!?\[[^\]]*\]\(([^)\s]+)\)")
 _HEADING = re.compile(r"^#{1,6} +(.+?) *$", re.MULTILINE)
@@ -243,13 +240,9 @@ def options_of(command: str) -> set[str]:
 def find_missing_files(page: Path) -> Iterator[str]:
     """A file or folder of the project that a page names is there."""
     for name in _CODE.findall(prose(page)):
-        if re.fullmatch(r"(?:services|shared|tests|deploy|docs|requirements)/[\w./-]+", name):
-            path = name
-            if page == BENCHMARKS and name.endswith(".py"):
-                module = present_name(name.removesuffix(".py").replace("/", "."))
-                path = module.replace(".", "/") + ".py"
-            if not (PROJECT / path).exists():
-                yield f"{name} is not there"
+        ours = re.fullmatch(r"(?:services|shared|tests|deploy|docs|requirements)/[\w./-]+", name)
+        if ours and not (PROJECT / name).exists():
+            yield f"{name} is not there"
 
 
 @pytest.mark.parametrize(

@@ -19,6 +19,7 @@ from dataclasses import asdict
 from importlib.metadata import version
 from pathlib import Path
 
+from benchmarks.page import describe_machine, name_commit
 from tests.faults.frame import SEED, Row, read_rows, write_rows
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -97,7 +98,7 @@ def main() -> int:
                  "PYTHONDONTWRITEBYTECODE": ""},
         ).returncode  # fmt: skip
     rows = read_rows(ROWS)
-    page = "\n".join([HEAD, f"Machine: {_machine()}.\n", _table(rows), CONTROLS + _controls(rows)])
+    page = "\n".join([HEAD, f"Last run: {_machine()}.\n", _table(rows), CONTROLS + _controls(rows)])
     PAGE.write_text(page + "\n", encoding="utf-8")
     FIGURES.write_text(_figures(rows), encoding="utf-8")
     sys.stdout.write(f"{_table(rows)}\n{CONTROLS}{_controls(rows)}\n")
@@ -153,10 +154,7 @@ def _figures(rows: list[Row]) -> str:
 
 
 def _machine() -> str:
-    return (
-        f"{os.cpu_count()} virtual cores, {platform.freedesktop_os_release()['PRETTY_NAME']}, "
-        f"Python {platform.python_version()}, seed {SEED}"
-    )
+    return f"commit {name_commit()}, {describe_machine()}, seed {SEED}"
 
 
 def _versions() -> dict[str, str]:

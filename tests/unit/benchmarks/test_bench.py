@@ -15,6 +15,8 @@ import pytest
 from docx import Document
 
 from benchmarks import bench
+from benchmarks.case import papers
+from benchmarks.page import name_commit, write_section
 from benchmarks.speed import child, cost, files, jobs, material, release, report
 
 RESULTS = {
@@ -32,11 +34,11 @@ RESULTS = {
     "bare": {"pages": 4.0, "bare": 8.0},
     "scan": {"pages": 2.0, "read": 5.0, "build": 1.0, "verify": 2.0, "peak": 1048576.0},
     "case letter": {"each": 1.0},
-    "case letter 0.1.0": {"each": 4.0},
-    "case scan": {"each": 3.0},
+    "case letter 0.2.0": {"each": 4.0},
+    "case scan": {"each": 12.0},
+    "case jobs": {"cores": 2.0, "one": 9.0, "all": 5.0},
     "case scan bare": {"pages": 4.0, "bare": 8.0},
     "case workbook PANEL": {"rows": 60000.0, "state": "released", "peak": 5e8, "seconds": 9.0},
-    "profile read": {"modules": [["pdf.py", 0.75]], "rows": [["pdf.py read", 0.5, 1200]]},
 }  # fmt: skip
 
 
@@ -66,21 +68,39 @@ def test_the_table_compares_what_was_measured() -> None:
     assert lines["one text of 0.0 million characters"].ratio.startswith("2.00")
     assert lines["scan, read with OCR"].ratio == "0.80"
     assert lines["a further two-page letter"].ratio == "0.25 times the cost"
-    assert lines["the same page"].ratio == "1.50 times the cost"
+    assert lines["the same scan"].ratio == "1.50 times the cost"
+    assert lines["eight scans of two pages on 2 cores"].ratio == "1.80 times as fast"
     assert lines["a workbook of 60,000 rows to a PDF"].own == "released, 500 MB, 9 s"
     assert lines["peak memory, text edition, 10 pages"].own == "100 MiB"
-    assert lines["UK case files, sealed half: must-keep phrases kept"].own == "0.9700"
+    assert lines["UK case files, held-out half: must-keep phrases kept"].own == "0.9700"
     assert not [what for what in lines if "prose" in what or "open half" in what]
 
 
-def test_the_page_holds_table_shares_and_profile() -> None:
+def test_the_page_holds_table_and_shares() -> None:
     """Everything in one page, without a word of where it was measured."""
     page = report.page(RESULTS, quick=True)
     assert "`make bench QUICK=1`" in page
     assert "| text | 10 | 50% | 25% | 12% | 12% |" in page
-    assert "| `pdf.py` | 75% |" in page
-    assert "| `pdf.py read` | 50% | 1,200 |" in page
+    assert f"on commit {name_commit()}: " in page
     assert str(Path.cwd()) not in page
+
+
+def test_a_benchmark_replaces_only_its_own_section(tmp_path: Path) -> None:
+    """Whatever the order in which they are written."""
+    page = tmp_path / "page.md"
+    for section in ("## Vault\n\nold\n", "## Reader\n\nkept\n", "## Vault\n\nnew\n"):
+        write_section(page, section)
+    assert page.read_text().endswith("\n\n## Reader\n\nkept\n\n## Vault\n\nnew\n")
+
+
+def test_a_lot_of_the_case_is_a_tenth_scanned_and_a_quarter_repeated() -> None:
+    """And its text depends on the seed alone."""
+    lot = list(papers.make_lot(papers.Family(), 0))
+    assert sum(one.pages for one in lot) == papers.LOT_PAGES
+    assert sum(one.pages for one in lot if one.scanned) == papers.LOT_PAGES / 10
+    assert sum(one.repeated for one in lot) == papers.LOT_PAGES / 4
+    assert [len(pypdfium2.PdfDocument(one.pdf)) for one in lot] == [one.pages for one in lot]
+    assert next(papers.make_lot(papers.Family(), 0)) == lot[0]
 
 
 def test_material_is_the_same_each_time() -> None:
@@ -151,7 +171,7 @@ def test_what_the_machine_lacks_is_said(monkeypatch: pytest.MonkeyPatch, tmp_pat
     results, failed = bench.measured(chosen, tmp_path)
     assert not failed
     assert not report.rows(results)
-    said = "Not measured, because tesseract is not installed: case letter, case letter 0.1.0."
+    said = "Not measured, because tesseract is not installed: case letter, case letter 0.2.0."
     assert said in report.page(results, quick=True)
 
 

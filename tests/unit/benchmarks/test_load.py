@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from benchmarks.load.arrivals import failures, open_loop, poisson
 from benchmarks.load.estate import waiting
 from benchmarks.load.figures import percentile, slope
-from benchmarks.load.report import OBJECTS, page
+from benchmarks.load.report import COMMIT, OBJECTS, page
 from shared.observe.metrics import Metrics
 
 
@@ -104,7 +104,7 @@ def test_the_page_shows_every_scenario_with_its_aim():
             OBJECTS: "a folder",
         },
     }
-    written = page(found)
-    assert "`uploads`, objects in SeaweedFS." in written
+    written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
+    assert "`uploads` on commit 0123abcd, objects in SeaweedFS." in written
     assert "| receipt p99 | 0.812 | below 1 |" in written
     assert "| intake web | 80.0 | 81.0 | 0 | 0 | no |" in written

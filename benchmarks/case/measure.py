@@ -1,0 +1,109 @@
+"""The case on one tree of source, with what it cost; and the floor, the libraries alone."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from dataclasses import asdict, replace
+from pathlib import Path
+
+import pypdfium2
+
+from benchmarks.case import server
+from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot
+from benchmarks.case.review import Review
+from benchmarks.speed.cost import list_descendants, spent
+from benchmarks.speed.limits import draw_grey_pages, run_tesseract
+from services.commands.demo.command import wait_until_up
+from services.commands.demo.free_port import free_port
+from services.redaction.domain.register import Register
+from shared.settings import Settings, load_settings
+
+_SAMPLE_SECONDS = 1.0
+
+
+def make_case(lots: int) -> tuple[Register, list[Paper]]:
+    """The register and the files of a case of so many lots."""
+    family = Family()
+    return family.register, [paper for lot in range(lots) for paper in make_lot(family, lot)]
+
+
+def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dict[str, float]:
+    """Play the case on the source in ``tree``. CPU and memory are of all its processes."""
+    with _serve(tree) as settings:
+        review = Review.open(settings, register)
+        with _watch_memory() as held:
+            before = spent() - time.process_time()
+            counts = review.play(papers)
+            cpu = spent() - time.process_time() - before
+    return {**asdict(counts), "cpu": cpu, "peak": max(held)}
+
+
+def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
+    """Tesseract on the scans' own pixels, on all cores, and pdfium's text of all other pages."""
+    pictures = [
+        picture for one in papers if one.scanned for picture in draw_grey_pages(one.pdf, SCAN_DPI)
+    ]
+    began, before = time.monotonic(), spent()
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        list(pool.map(lambda picture: run_tesseract(picture, SCAN_DPI), pictures))
+    for paper in papers:
+        for page in () if paper.scanned else pypdfium2.PdfDocument(paper.pdf):
+            page.get_textpage().get_text_bounded()
+    return {"whole": time.monotonic() - began, "cpu": spent() - before}
+
+
+@contextmanager
+def _serve(tree: Path) -> Iterator[Settings]:
+    with tempfile.TemporaryDirectory(prefix="lockgate-case-") as folder:
+        port = free_port()
+        settings = replace(
+            load_settings(), data_dir=Path(folder), base_url=f"http://127.0.0.1:{port}"
+        )
+        environment = {
+            **{name: value for name, value in os.environ.items() if "LOCKGATE_" not in name},
+            "LOCKGATE_DATA_DIR": folder,
+            "LOCKGATE_PORT": str(port),
+            "PYTHONPATH": str(tree),
+        }
+        command = [sys.executable, "-P", server.__file__]
+        process = subprocess.Popen(command, cwd=tree, env=environment, stdin=subprocess.DEVNULL)
+        try:
+            wait_until_up(settings, process)
+            yield settings
+        finally:
+            process.terminate()
+            process.wait()
+
+
+@contextmanager
+def _watch_memory() -> Iterator[list[float]]:
+    """Bytes that all descendants hold together, each second; a shared page counts once."""
+    held, stop = [0.0], threading.Event()
+
+    def sample() -> None:
+        while not stop.wait(_SAMPLE_SECONDS):
+            held.append(sum(_read_proportional_size(pid) for pid, _ in list_descendants()))
+
+    watcher = threading.Thread(target=sample)
+    watcher.start()
+    try:
+        yield held
+    finally:
+        stop.set()
+        watcher.join()
+
+
+def _read_proportional_size(pid: str) -> float:
+    with suppress(ProcessLookupError, FileNotFoundError):  # it has just ended
+        for line in Path(f"/proc/{pid}/smaps_rollup").read_text(encoding="ascii").splitlines():
+            if line.startswith("Pss:"):
+                return float(line.split()[1]) * 1024
+    return 0.0

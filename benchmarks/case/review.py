@@ -1,0 +1,232 @@
+"""What the people of the case do, through the API and without a pause.
+
+Agencies upload. The officer opens each document when it has been read, looks at the pages that the
+workbench asks for, takes out all that is proposed and submits. The second reader approves each for
+five recipients, who download their bundles.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import json
+import time
+import zipfile
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import cycle
+from typing import Any
+
+from benchmarks.case.papers import AGENCIES, Paper
+from benchmarks.case.server import FURTHER, LIKE
+from services.commands.demo.client import Player, StoryError, wait_for
+from services.commands.demo.command import players
+from services.commands.demo.story import PIECE, Story
+from services.redaction.domain.register import Register, dump_register
+from shared.settings import Settings
+
+RECIPIENTS = {
+    "reviewer": "REVIEWER", "la-partner": "PARTNER", "panel": "PANEL",
+    "family-one": "FAMILY:Mother", "family-two": "FAMILY:Father A",
+}  # fmt: skip
+_PATIENCE = 4 * 3600.0
+_PAUSE = 1.0  # seconds between two looks at a long list
+
+
+@dataclass(slots=True)
+class Counts:
+    """Pages as the workbench shows them, and seconds since the first upload began."""
+
+    shown: int = 0
+    to_look_at: int = 0
+    repeated: int = 0
+    recognised: int = 0
+    sent_back: int = 0
+    first: float = 0.0
+    submitted: float = 0.0
+    whole: float = 0.0
+
+
+@dataclass(slots=True)
+class Review:
+    """The case on a running Lockgate."""
+
+    story: Story
+    counts: Counts = field(default_factory=Counts)
+
+    @classmethod
+    def open(cls, settings: Settings, register: Register) -> Review:
+        """Open the case with its register and its people, and ask all agencies."""
+        people = players(settings)
+        for key in FURTHER:
+            like = people[LIKE]
+            address = f"{key}-officer@example.org"
+            people[f"{key}-officer"] = Player(like.base, address, like.password, like.totp)
+        story, manager = Story(people, lambda _line: None), people["manager"]
+        story.open_case()
+        listed = people["administrator"].api("GET", "/api/v1/people")
+        story.people = {one["email"].partition("@")[0]: one["id"] for one in listed}
+        story.agencies = {one["name"]: one["id"] for one in manager.api("GET", "/api/v1/agencies")}
+        story.grant("redaction-officer", "redaction-officer")
+        story.grant("approver", "redaction-approver")
+        story.grant("panel", "panel-secretariat")
+        story.grant("reviewer", "reviewer", RECIPIENTS["reviewer"])
+        story.appoint("la-partner", "la")
+        officer = people["redaction-officer"]
+        path = f"/redaction/api/v1/cases/{story.case}/register"
+        wait_for("redaction to hear of the case", lambda: officer.attempt("GET", path).ok)
+        entries = json.loads(dump_register(replace(register, case=story.case)))
+        officer.api("PUT", path, json={"base_version": 0, "register": entries})
+        for key in ("family-one", "family-two"):
+            story.grant(key, "family", RECIPIENTS[key])
+        story.ask_agencies()
+        agency_of = {one["email"].partition("-officer@")[0]: one["agency"] for one in listed}
+        names = {value: name for name, value in story.agencies.items()}
+        story.requests = {key: story.requests[names[agency_of[key]]] for key in AGENCIES}
+        for player in people.values():
+            player.token()
+        return cls(story)
+
+    def play(self, papers: Sequence[Paper]) -> Counts:
+        """From the first upload to the last bundle."""
+        began, sent = time.monotonic(), []
+        for number, (paper, agency) in enumerate(zip(papers, cycle(AGENCIES))):
+            sent.append((paper, agency, self._upload(paper, agency, number)))
+            self._note_first(began)
+        documents = []
+        for paper, agency, upload in sent:
+            documents.append(self._await_reading(agency, upload, began))
+            self._decide(documents[-1], paper)
+        self.counts.submitted = time.monotonic() - began
+        for document in documents:
+            self._approve(document)
+        self._await_editions(documents)
+        for key in RECIPIENTS:
+            self._download(key, documents)
+        self.counts.whole = time.monotonic() - began
+        return self.counts
+
+    def _upload(self, paper: Paper, agency: str, number: int) -> str:
+        officer, content = self.story.players[f"{agency}-officer"], paper.content
+        start = {"size": len(content), "name": f"{number} {paper.name}"}
+        key = {"Idempotency-Key": f"{number}-{hashlib.sha256(content).hexdigest()[:24]}"}
+        path = f"/api/v1/requests/{self.story.requests[agency]}/uploads"
+        place = f"/api/v1/uploads/{_call(officer, 'POST', path, json=start, headers=key)['id']}"
+        for at in range(0, len(content), PIECE):
+            headers = {"Upload-Offset": str(at)}
+            _call(officer, "PATCH", place, data=content[at : at + PIECE], headers=headers)
+        _call(officer, "POST", f"{place}/complete")
+        return place
+
+    def _list_states(self) -> dict[str, str]:
+        path = f"/redaction/api/v1/cases/{self.story.case}/documents"
+        listed = self.story.players["redaction-officer"].api("GET", path)
+        return {one["id"]: one["state"] for one in listed}
+
+    def _note_first(self, began: float) -> None:
+        if not self.counts.first and "proposed" in self._list_states().values():
+            self.counts.first = time.monotonic() - began
+
+    def _await_reading(self, agency: str, upload: str, began: float) -> str:
+        sender = self.story.players[f"{agency}-officer"]
+
+        def accepted() -> str:
+            found = sender.api("GET", upload)
+            if found["state"] == "refused":
+                raise StoryError(f"an upload was refused: {found['reason']}")
+            return str(found["document"]) if found["state"] == "accepted" else ""
+
+        document = wait_for("an upload to be accepted", accepted, _PATIENCE)
+        for _ in _keep_looking("a document to be read"):
+            self._note_first(began)
+            if self._list_states().get(document, "waiting") != "waiting":
+                break
+        return document
+
+    def _decide(self, document: str, paper: Paper) -> None:
+        officer, place = self.story.players["redaction-officer"], _place(document)
+        shown = officer.api("GET", f"{place}/workbench")
+        pages = [page for item in shown["items"] for page in item["pages"]]
+        self.counts.shown += len(pages)
+        self.counts.repeated += paper.repeated
+        self.counts.recognised += min(paper.repeated, sum(bool(p.get("repeats")) for p in pages))
+        changes: list[dict[str, Any]] = []
+        for item in shown["items"]:
+            unseen = [page["number"] for page in item["pages"] if not page["seen"]]
+            self.counts.to_look_at += len(unseen)
+            changes += [{"op": "seen", "item": item["id"], "pages": unseen}] if unseen else []
+        if spots := [one["id"] for one in shown["spots"] if one["state"] == "open"]:
+            changes.append({"op": "spots", "spots": spots, "state": "covered"})
+        self._change(document, changes)
+        _call(officer, "POST", f"{place}/decisions/rest")
+        _call(officer, "POST", f"{place}/submission")
+
+    def _change(self, document: str, changes: Sequence[dict[str, Any]]) -> None:
+        keyed = [
+            {**one, "key": hashlib.sha256(f"{document}{one}".encode()).hexdigest()[:32]}
+            for one in changes
+        ]
+        if keyed:
+            officer = self.story.players["redaction-officer"]
+            body = {"changes": keyed, "workbench": False}
+            for one in _call(officer, "POST", f"{_place(document)}/changes", json=body)["results"]:
+                if one["error"]:
+                    raise StoryError(f"a change was refused: {one['error']}")
+
+    def _approve(self, document: str) -> None:
+        approver, place = self.story.players["approver"], _place(document)
+        audiences = list(RECIPIENTS.values())
+        asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
+        if asked["clashes"]:
+            raise StoryError(f"clashes {asked['clashes']}")
+        answers = [
+            {"risk": one["id"], "reason": "needed-for-learning"}
+            for one in asked["risks"]
+            if one["open_for"]
+        ]
+        if answers:
+            body = {"audiences": audiences, "answers": answers}
+            _call(approver, "POST", f"{place}/risks", json=body)
+        _call(approver, "POST", f"{place}/approvals", json={"audiences": audiences})
+
+    def _await_editions(self, documents: Sequence[str]) -> None:
+        for _ in _keep_looking("the editions", 2 * _PAUSE):
+            if stopped := [key for key, now in self._list_states().items() if now == "proposed"]:
+                seen = self.story.players["approver"].api("GET", _place(stopped[0]))
+                raise StoryError(f"an edition was stopped: {seen['editions']}")
+            if self._list_released("family-two") >= set(documents):
+                return
+
+    def _list_releases(self, key: str) -> list[Any]:
+        found = self.story.players[key].api("GET", "/library/api/v1/releases")
+        return [one for one in found if one["audience"] == RECIPIENTS[key]]
+
+    def _list_released(self, key: str) -> set[str]:
+        return {item["document"] for one in self._list_releases(key) for item in one["items"]}
+
+    def _download(self, key: str, documents: Sequence[str]) -> None:
+        wait_for(f"the release to {key}", lambda: self._list_released(key) >= set(documents))
+        place = f"/library/api/v1/releases/{self._list_releases(key)[0]['id']}"
+        _call(self.story.players["manager"], "PUT", f"{place}/downloads", json={"allowed": True})
+        path = f"{place}/bundle"
+        with zipfile.ZipFile(io.BytesIO(self.story.players[key].call("GET", path).content)) as got:
+            if len(got.namelist()) < len(documents):
+                raise StoryError(f"the bundle of {key} lacks documents")
+
+
+def _place(document: str) -> str:
+    return f"/redaction/api/v1/documents/{document}"
+
+
+def _call(player: Player, method: str, path: str, **given: Any) -> Any:
+    """Call the API until Lockgate does not ask to come again."""
+    return wait_for(path, lambda: [player.api(method, path, **given)])[0]
+
+
+def _keep_looking(what: str, pause: float = _PAUSE) -> Iterator[None]:
+    """Yield once after each pause; raises StoryError when patience is over."""
+    end = time.monotonic() + _PATIENCE
+    while time.monotonic() < end:
+        yield
+        time.sleep(pause)
+    raise StoryError(f"waited in vain for: {what}")

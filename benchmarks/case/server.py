@@ -1,0 +1,33 @@
+"""``lockgate run`` with eight agencies. Uses only names of release 0.2.0, which it also starts."""
+
+from __future__ import annotations
+
+from services.commands.demo.people import demo_people, sign_ins
+from services.hosting.composition import Site
+from services.hosting.embedded import serve
+from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
+from shared.domain.policy import Role
+from shared.settings import load_settings
+
+FURTHER = ("gp", "social-care", "probation", "nursery")
+"""The agencies beside the demo's four. Their officers sign in with the secrets of ``LIKE``."""
+LIKE = "police-officer"
+
+
+def add_people(site: Site) -> None:
+    """Add the demo's people, and an officer for each further agency."""
+    demo_people(site.settings, site.people)
+    known = sign_ins(site.settings)[LIKE]
+    roles = (str(Role.AGENCY_OFFICER),)
+    officers = [
+        SeedPerson(
+            f"{key}-officer", f"Records officer, {key}", f"{key}-officer@example.org",
+            known["password"], known["totp"], roles, key,
+        )
+        for key in FURTHER
+    ]  # fmt: skip
+    seed_people([SeedAgency(key, key, "other") for key in FURTHER], officers, site.people)
+
+
+if __name__ == "__main__":
+    serve(load_settings(), add_people, lambda _site: None)

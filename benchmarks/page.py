@@ -1,0 +1,54 @@
+"""docs/benchmarks.md: each benchmark writes its own section, stamped with what it measured."""
+
+from __future__ import annotations
+
+import os
+import platform
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+PROJECT = Path(__file__).resolve().parents[1]
+PAGE = PROJECT / "docs" / "benchmarks.md"
+SECTIONS = ("A whole case", "Redaction", "Workbench", "Reader", "Chronology", "Vault")
+_HEAD = """\
+# Benchmarks
+
+Written by `make bench`; do not edit. Each section says on which commit it was measured. `QUICK=1`
+measures on less. Compare figures by their ratios within one section. [Load](load.md) has the
+services under many people.
+"""
+_MEASURED = ("services", "shared", "benchmarks", "tests", "requirements")
+
+
+def write_section(page: Path, section: str) -> None:
+    """Put a section, which begins with its heading, in its place on the page."""
+    before = page.read_text(encoding="utf-8") if page.exists() else ""
+    parts = [*re.split(r"^(?=## )", before, flags=re.MULTILINE), section]
+    found = {part.partition("\n")[0]: part.rstrip() + "\n" for part in parts}
+    kept = [found[f"## {name}"] for name in SECTIONS if f"## {name}" in found]
+    page.write_text("\n".join([_HEAD, *kept]), encoding="utf-8")
+
+
+def describe_run(*, quick: bool) -> str:
+    """The command, the commit and the machine, as a sentence."""
+    command = "make bench QUICK=1" if quick else "make bench"
+    return f"Measured by `{command}` on commit {name_commit()}: {describe_machine()}."
+
+
+def name_commit() -> str:
+    """The commit that is checked out, and whether its code was changed since."""
+    if shutil.which("git") is None:
+        return "unknown"
+    commit, changed = (
+        subprocess.run(["git", *asked], cwd=PROJECT, capture_output=True, text=True, check=False)
+        for asked in (("rev-parse", "--short=8", "HEAD"), ("status", "--porcelain", *_MEASURED))
+    )
+    return (commit.stdout.strip() or "unknown") + (" with changes" if changed.stdout else "")
+
+
+def describe_machine() -> str:
+    """The machine in words that tell nothing about whose it is."""
+    system = platform.freedesktop_os_release()["PRETTY_NAME"]
+    return f"{os.cpu_count()} virtual cores, {system}, Python {platform.python_version()}"
