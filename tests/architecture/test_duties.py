@@ -49,7 +49,7 @@ _BLAME = re.compile(r"blam|fault|fail|negligen|misconduct|disciplin|responsible 
 
 def test_the_tests_that_duties_and_invariants_name_are_there():
     """The manager's table and the list above outlive no test."""
-    duties = re.findall(r"`(test_\w+)`", (PROJECT / "docs/guides/manager.md").read_text())
+    duties = re.findall(r"`(test_\w+)`", (PROJECT / "docs/duties.md").read_text())
     written = "".join(path.read_text() for path in (PROJECT / "tests").rglob("test_*.py"))
     named = {*duties, *(test for tests in INVARIANTS.values() for test in tests)}
     assert len(duties) == 14
