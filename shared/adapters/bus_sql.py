@@ -90,6 +90,45 @@ _LONGEST = timedelta(hours=1)
 """The longest delay that is believed; one that ends later was set by a clock that was wrong."""
 
 
+def _select_next() -> Any:
+    """The oldest message that is due, free, and whose case is not in hand.
+
+    A lease that ends after ``sane`` was taken while a clock was wrong; so was a delay past ``far``.
+    """
+    now, sane, far = (
+        bindparam(name, type_=DateTime(timezone=True)) for name in ("now", "sane", "far")
+    )
+    other = MESSAGES.alias()
+    in_hand = exists().where(
+        other.c.queue == MESSAGES.c.queue,
+        other.c.case_id == MESSAGES.c.case_id,
+        other.c.position != MESSAGES.c.position,
+        other.c.type.not_in(sorted(UNORDERED)),
+        other.c.leased_until > now,
+        other.c.leased_until <= sane,
+    )
+    return (
+        select(MESSAGES)
+        .where(
+            MESSAGES.c.queue == bindparam("which"),
+            MESSAGES.c.died_at.is_(None),
+            or_(MESSAGES.c.available_at <= now, MESSAGES.c.available_at > far),
+            or_(
+                MESSAGES.c.leased_until.is_(None),
+                MESSAGES.c.leased_until <= now,
+                MESSAGES.c.leased_until > sane,
+            ),
+            or_(MESSAGES.c.case_id == "", MESSAGES.c.type.in_(sorted(UNORDERED)), ~in_hand),
+        )
+        .order_by(MESSAGES.c.position)
+        .limit(1)
+        .with_for_update(skip_locked=True)
+    )
+
+
+_NEXT = _select_next()  # built once: that costs several times what running it does
+
+
 @dataclass(frozen=True, slots=True)
 class _Claim:
     position: int
@@ -219,8 +258,10 @@ class SqlBus:
 
         while True:
             with self._news:
-                if self._news.wait_for(over, timeout=self._poll):
-                    return
+                self._news.wait_for(over, timeout=self._poll)
+                seen = self._changes
+            if stop.is_set():
+                return
             with glancing(self._engine) as connection:
                 if connection.scalar(_ANYTHING, {"which": queue}):
                     return
@@ -234,42 +275,14 @@ class SqlBus:
         with writing(self._quick) as connection:
             wait_turn(connection, queue)  # a lease that is not committed yet cannot be seen
             while True:
-                row = connection.execute(self._next(queue)).mappings().first()
+                now = self._now()
+                instants = {"now": now, "sane": now + 2 * self._lease, "far": now + _LONGEST}
+                row = connection.execute(_NEXT, {"which": queue, **instants}).mappings().first()
                 if row is None:
                     return None
                 if row["failures"] < self._limit:
                     return self._take(connection, row)
                 self._bury(connection, row["position"], "delivery-limit")
-
-    def _next(self, queue: str) -> Any:
-        """The oldest message that is due, free, and whose case is not in hand."""
-        now, other = self._now(), MESSAGES.alias()
-        sane = now + 2 * self._lease  # a lease that ends later was taken while a clock was wrong
-        in_hand = exists().where(
-            other.c.queue == MESSAGES.c.queue,
-            other.c.case_id == MESSAGES.c.case_id,
-            other.c.position != MESSAGES.c.position,
-            other.c.type.not_in(UNORDERED),
-            other.c.leased_until > now,
-            other.c.leased_until <= sane,
-        )
-        return (
-            select(MESSAGES)
-            .where(
-                MESSAGES.c.queue == queue,
-                MESSAGES.c.died_at.is_(None),
-                or_(MESSAGES.c.available_at <= now, MESSAGES.c.available_at > now + _LONGEST),
-                or_(
-                    MESSAGES.c.leased_until.is_(None),
-                    MESSAGES.c.leased_until <= now,
-                    MESSAGES.c.leased_until > sane,
-                ),
-                or_(MESSAGES.c.case_id == "", MESSAGES.c.type.in_(UNORDERED), ~in_hand),
-            )
-            .order_by(MESSAGES.c.position)
-            .limit(1)
-            .with_for_update(skip_locked=True)
-        )
 
     def _take(self, connection: Connection, row: Mapping[Any, Any]) -> _Claim:
         token = lease_token()

@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import numbers
 import re
+import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -40,6 +41,7 @@ _GLINER_THRESHOLD = 0.3
 _NATIONAL = re.compile(r"[A-Z]{2}_[A-Z_]+")
 _TOKEN_TASKS = frozenset({"token-classification", "ner"})
 _SHORT_OF_SIGHT = frozenset({"gliner", "transformers"})
+_ONE_AT_A_TIME = threading.RLock()  # files are searched side by side; a model need not bear that
 
 
 class Kind(NamedTuple):
@@ -284,7 +286,8 @@ def _gliner(brought: Brought, text: str) -> Iterator[Found]:
 def _guarded(position: int, ask: Callable[[], Iterable[_T]]) -> list[_T]:
     """What a model answers. Its own error may quote the text, so it is not passed on."""
     try:
-        return list(ask())
+        with _ONE_AT_A_TIME:
+            return list(ask())
     except Exception as error:  # noqa: BLE001 - whatever it is, the text was not looked at
         raise _invalid("plug-in-failed", "failed on a text", position, error) from None
 
