@@ -18,7 +18,7 @@ from itertools import cycle
 from typing import Any
 
 from benchmarks.case.papers import AGENCIES, Paper
-from benchmarks.case.server import FURTHER, LIKE
+from benchmarks.case.server import FURTHER, LIKE, RELATIVE
 from services.commands.demo.client import Player, StoryError, wait_for
 from services.commands.demo.command import players
 from services.commands.demo.story import PIECE, Story
@@ -26,9 +26,10 @@ from services.redaction.domain.register import Register, dump_register
 from shared.settings import Settings
 
 RECIPIENTS = {
-    "reviewer": "REVIEWER", "la-partner": "PARTNER", "panel": "PANEL",
-    "family-one": "FAMILY:Mother", "family-two": "FAMILY:Father A",
+    "reviewer": "REVIEWER", "la-partner": "PARTNER", "family-one": "FAMILY:Mother",
+    "family-two": "FAMILY:Father A", RELATIVE: "FAMILY:Grandmother 1",
 }  # fmt: skip
+"""Not the Panel, which has a bundle only once a decision is signed."""
 _PATIENCE = 4 * 3600.0
 _PAUSE = 1.0  # seconds between two looks at a long list
 
@@ -41,7 +42,6 @@ class Counts:
     to_look_at: int = 0
     repeated: int = 0
     recognised: int = 0
-    sent_back: int = 0
     first: float = 0.0
     submitted: float = 0.0
     whole: float = 0.0
@@ -58,10 +58,9 @@ class Review:
     def open(cls, settings: Settings, register: Register) -> Review:
         """Open the case with its register and its people, and ask all agencies."""
         people = players(settings)
-        for key in FURTHER:
-            like = people[LIKE]
-            address = f"{key}-officer@example.org"
-            people[f"{key}-officer"] = Player(like.base, address, like.password, like.totp)
+        like = people[LIKE]
+        for key in (RELATIVE, *(f"{agency}-officer" for agency in FURTHER)):
+            people[key] = Player(like.base, f"{key}@example.org", like.password, like.totp)
         story, manager = Story(people, lambda _line: None), people["manager"]
         story.open_case()
         listed = people["administrator"].api("GET", "/api/v1/people")
@@ -69,7 +68,6 @@ class Review:
         story.agencies = {one["name"]: one["id"] for one in manager.api("GET", "/api/v1/agencies")}
         story.grant("redaction-officer", "redaction-officer")
         story.grant("approver", "redaction-approver")
-        story.grant("panel", "panel-secretariat")
         story.grant("reviewer", "reviewer", RECIPIENTS["reviewer"])
         story.appoint("la-partner", "la")
         officer = people["redaction-officer"]
@@ -77,7 +75,7 @@ class Review:
         wait_for("redaction to hear of the case", lambda: officer.attempt("GET", path).ok)
         entries = json.loads(dump_register(replace(register, case=story.case)))
         officer.api("PUT", path, json={"base_version": 0, "register": entries})
-        for key in ("family-one", "family-two"):
+        for key in ("family-one", "family-two", RELATIVE):
             story.grant(key, "family", RECIPIENTS[key])
         story.ask_agencies()
         agency_of = {one["email"].partition("-officer@")[0]: one["agency"] for one in listed}
@@ -178,7 +176,7 @@ class Review:
         audiences = list(RECIPIENTS.values())
         asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
         if asked["clashes"]:
-            raise StoryError(f"clashes {asked['clashes']}")
+            raise StoryError(f"copies differ: {asked['clashes']}")
         answers = [
             {"risk": one["id"], "reason": "needed-for-learning"}
             for one in asked["risks"]
@@ -194,7 +192,7 @@ class Review:
             if stopped := [key for key, now in self._list_states().items() if now == "proposed"]:
                 seen = self.story.players["approver"].api("GET", _place(stopped[0]))
                 raise StoryError(f"an edition was stopped: {seen['editions']}")
-            if self._list_released("family-two") >= set(documents):
+            if self._list_released(RELATIVE) >= set(documents):
                 return
 
     def _list_releases(self, key: str) -> list[Any]:
@@ -205,7 +203,8 @@ class Review:
         return {item["document"] for one in self._list_releases(key) for item in one["items"]}
 
     def _download(self, key: str, documents: Sequence[str]) -> None:
-        wait_for(f"the release to {key}", lambda: self._list_released(key) >= set(documents))
+        wanted = set(documents)
+        wait_for(f"the release to {key}", lambda: self._list_released(key) >= wanted, _PATIENCE)
         place = f"/library/api/v1/releases/{self._list_releases(key)[0]['id']}"
         _call(self.story.players["manager"], "PUT", f"{place}/downloads", json={"allowed": True})
         path = f"{place}/bundle"

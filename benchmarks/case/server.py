@@ -10,12 +10,14 @@ from shared.domain.policy import Role
 from shared.settings import load_settings
 
 FURTHER = ("gp", "social-care", "probation", "nursery")
-"""The agencies beside the demo's four. Their officers sign in with the secrets of ``LIKE``."""
+"""The agencies beside the demo's four."""
+RELATIVE = "family-three"
 LIKE = "police-officer"
+"""Whose secrets the further people sign in with."""
 
 
 def add_people(site: Site) -> None:
-    """Add the demo's people, and an officer for each further agency."""
+    """Add the demo's people, an officer for each further agency, and a third relative."""
     demo_people(site.settings, site.people)
     known = sign_ins(site.settings)[LIKE]
     roles = (str(Role.AGENCY_OFFICER),)
@@ -26,7 +28,11 @@ def add_people(site: Site) -> None:
         )
         for key in FURTHER
     ]  # fmt: skip
-    seed_people([SeedAgency(key, key, "other") for key in FURTHER], officers, site.people)
+    relative = SeedPerson(
+        RELATIVE, "Family member", f"{RELATIVE}@example.org", known["password"], known["totp"]
+    )
+    agencies = [SeedAgency(key, key, "other") for key in FURTHER]
+    seed_people(agencies, [*officers, relative], site.people)
 
 
 if __name__ == "__main__":

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cache, lru_cache
 from typing import NamedTuple
+from weakref import WeakValueDictionary
 
 from PIL import Image, ImageChops, ImageDraw, ImageFont
 
@@ -61,11 +63,15 @@ def measure_advance(text: str, face: Face) -> float:
     return sum(_draw_letter(letter, face)[2] for letter in text) / _EM
 
 
+_DRAWN: WeakValueDictionary[str, Callable[[str, Face], Shape]] = WeakValueDictionary()
+"""Editions that are built side by side draw the same words. They go with the last of them."""
+
+
 class FaceMatcher:
     """Compares the words of one document with faces. It holds words: drop it with the document."""
 
     def __init__(self) -> None:
-        self.draw = lru_cache(maxsize=3000)(_draw_word)
+        self.draw = _DRAWN.setdefault("words", lru_cache(maxsize=8000)(_draw_word))
         self.measure = lru_cache(maxsize=3000)(measure_advance)
         self.families: dict[float, str] = {}  # of typed pages so far, by the height of their words
 

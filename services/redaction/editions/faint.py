@@ -15,10 +15,9 @@ from PIL import Image, ImageChops
 
 from services.redaction.domain.reading import Page, Spot
 from services.redaction.imaging.pixels import (
-    DARK_GROUND,
     above,
     dark_on_light,
-    ground_of,
+    find_dark_grounds,
     grown,
     opened,
 )
@@ -51,8 +50,8 @@ def _without_faint(
     deepest = [cast("int", depth.crop(box).getextrema()[1]) for box in boxes]
     faint = min(_FAINT * median(deepest or [255]), _MOST)
     stays = above(depth, faint)
-    for box, most in zip(boxes, deepest, strict=True):
-        if ground_of(image, box, scale) < DARK_GROUND:  # light letters are not told from it
+    for box, most, dark in zip(boxes, deepest, find_dark_grounds(image, boxes, scale), strict=True):
+        if dark:  # light letters are not told from it
             stays.paste(255, box)
         elif faint < most < faint / _FAINT:  # in a shadow, or printed in grey
             stays.paste(above(depth.crop(box), _FAINT * most), box)

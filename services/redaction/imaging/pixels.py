@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Iterable, Iterator
 from itertools import accumulate
 from operator import sub
 from typing import cast
@@ -35,6 +36,16 @@ def ground_of(image: Image.Image, box: tuple[int, int, int, int], scale: float) 
     return bisect_right(darker, darker[-1] // 2) if darker[-1] else 255  # the median
 
 
+def find_dark_grounds(
+    image: Image.Image, boxes: Iterable[tuple[int, int, int, int]], scale: float
+) -> Iterator[bool]:
+    """For each word whether ``ground_of`` it is dark; quicker for all the words of a page."""
+    dark = below(image.convert("L"), DARK_GROUND)
+    for box in boxes:
+        outer, inner = (_cut_around(dark, box, off).tobytes() for off in (_GROUND * scale, 0.0))
+        yield outer.count(255) - inner.count(255) > (len(outer) - len(inner)) // 2
+
+
 def dark_on_light(page: Image.Image) -> Image.Image:
     """The page itself, or the negative of one in light letters, as a screen in its dark mode.
 
@@ -52,16 +63,17 @@ def shades_around(
     image: Image.Image, box: tuple[float, float, float, float], reach: float
 ) -> list[int]:
     """How many pixels of each shade of grey lie in a ring round a box; all in pixels."""
+    outer, inner = (_cut_around(image, box, off).convert("L").histogram() for off in (reach, 0.0))
+    return list(map(sub, outer, inner))
 
-    def within(off: float) -> list[int]:
-        left, top = (max(int(edge - off), 0) for edge in box[:2])
-        right, bottom = (
-            min(int(edge + off) + 1, end) for edge, end in zip(box[2:], image.size, strict=True)
-        )
-        cut = image.crop((left, top, max(right, left), max(bottom, top)))
-        return cut.convert("L").histogram()
 
-    return list(map(sub, within(reach), within(0.0)))
+def _cut_around(
+    image: Image.Image, box: tuple[float, float, float, float], off: float
+) -> Image.Image:
+    left, top = max(int(box[0] - off), 0), max(int(box[1] - off), 0)
+    right = min(int(box[2] + off) + 1, image.width)
+    bottom = min(int(box[3] + off) + 1, image.height)
+    return image.crop((left, top, max(right, left), max(bottom, top)))
 
 
 def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:
