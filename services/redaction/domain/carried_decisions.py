@@ -5,13 +5,15 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import accumulate
 
 from services.redaction.domain.copies import PagedWords, Run
 from services.redaction.domain.decisions import carry_forward, proposal_id, span_of
 from services.redaction.domain.records import Item, Proposal, ProposalState
-from services.redaction.domain.spans import BY_SENDER
+from services.redaction.domain.spans import BY_HAND, BY_SENDER
 
 _CONTEXT = 3  # equal words on each side of what was kept
+_GIVEN = "label entry candidates reason detector confidence state decided_by decided_at".split()
 
 
 class DecidedFile:
@@ -20,75 +22,84 @@ class DecidedFile:
     def __init__(self, item: Item, words: PagedWords, proposals: Sequence[Proposal]) -> None:
         self.item, self.words = item, words
         self._in_order = sorted(proposals, key=lambda one: one.start)
-        self._by_place: dict[tuple[int, int, str], Proposal] = {}
-        self._hidden = bytearray(len(words.reading.text))
-        for one in proposals:
-            self._note(one)
+        self._reach = list(accumulate((one.end for one in self._in_order), max))
+        self._by_place = {(one.start, one.end, one.category): one for one in proposals}
+
+    def list_decided(self, start: int, end: int) -> list[Proposal]:
+        """The decided proposals that touch a range of the text."""
+        after = bisect_left(self._in_order, end, key=lambda one: one.start)
+        near = self._in_order[bisect_right(self._reach, start) : after]
+        return [one for one in near if one.end > start and one.state is not ProposalState.OPEN]
 
     def take_decisions(self, source: DecidedFile, run: Run) -> Iterator[tuple[Proposal, bool]]:
         """Decide a run of words as in ``source``; yields each change, and whether it is new.
 
         What a person decided here stays. What was kept there is kept only in the same surroundings.
         """
-        for theirs, start, end in self._place_decisions(source, run):
-            own = self._by_place.get((start, end, theirs.category))
-            if (
-                own is None
-                and theirs.state is ProposalState.ACCEPTED
-                and 0 in self._hidden[start:end]
-            ):
-                moved = replace(theirs, start=start, end=end, revision=0)
+        for theirs, place in self._find_decided(source, run):
+            if place is None or theirs.detector == BY_SENDER:
+                continue
+            own = self._by_place.get((*place, theirs.category))
+            if own is None and theirs.state is ProposalState.ACCEPTED:
+                moved = replace(theirs, start=place[0], end=place[1], revision=0)
                 key = proposal_id(self.item.id, span_of(moved))
                 made = replace(moved, id=key, item=self.item.id, document=self.item.document)
             elif own is not None and not own.decided_by:
-                [made] = carry_forward([own], [replace(theirs, id=own.id, anchor=own.anchor)])
+                made = _decide_alike(own, theirs)
             else:
                 continue
             if own is None or made != replace(own, decided_at=made.decided_at):
-                self._note(made)
+                self._by_place[*place, theirs.category] = made
                 yield made, own is None
 
     def hides_as_much(self, source: DecidedFile, run: Run) -> bool:
-        """Whether every letter of a run that is taken out of ``source`` is taken out here."""
-        first, there, count = run
-        return all(
-            mine >= theirs
-            for at in range(count)
-            for mine, theirs in zip(self._mask(first + at), source._mask(there + at), strict=True)
-        )
+        """Whether all that is taken out of a run of ``source`` is taken out here, and alike.
 
-    def _mask(self, word: int) -> bytearray:
-        return self._hidden[slice(*self.words.find_range(word, word + 1))]
+        The same letters are not enough: some recipients read a date, and none a removed one.
+        """
+        for theirs, place in self._find_decided(source, run):
+            own = self._by_place.get((*place, theirs.category)) if place else None
+            hidden = theirs.state is ProposalState.ACCEPTED
+            if hidden and (own is None or _describe_mark(own) != _describe_mark(theirs)):
+                return False
+        return True
 
-    def _note(self, one: Proposal) -> None:
-        before = self._by_place.get((one.start, one.end, one.category))
-        self._by_place[one.start, one.end, one.category] = one
-        if one.state is ProposalState.ACCEPTED:
-            self._hidden[one.start : one.end] = b"\1" * (one.end - one.start)
-        elif before is not None and before.state is ProposalState.ACCEPTED:
-            self._hidden[one.start : one.end] = bytes(one.end - one.start)
-
-    def _place_decisions(
+    def _find_decided(
         self, source: DecidedFile, run: Run
-    ) -> Iterator[tuple[Proposal, int, int]]:
-        """What was decided in a run of ``source``, each with its range in this text."""
+    ) -> Iterator[tuple[Proposal, tuple[int, int] | None]]:
+        """What was decided in a run of ``source``, each with its range in this text, if any."""
         first, there, count = run
-        theirs, shift = source.words, first - there
-        starts = theirs.starts[there : there + count]
-        bounds = theirs.find_range(there, there + count)
-        low, high = (bisect_left(source._in_order, at, key=lambda p: p.start) for at in bounds)
-        for one in source._in_order[low:high]:
-            if one.state is ProposalState.OPEN or one.detector == BY_SENDER:
-                continue
-            begin = there + max(bisect_right(starts, one.start) - 1, 0)
-            after = begin + len(theirs.reading.text[theirs.starts[begin] : one.end].split())
-            around = _CONTEXT if one.state is ProposalState.REJECTED else 0
-            left, right = min(around, begin), min(around, len(theirs.words) - after)
-            own = self.words.words[max(0, begin + shift - left) : after + shift + right]
-            if after == begin or own != theirs.words[begin - left : after + right] or right < 0:
-                continue
-            start = self.words.starts[begin + shift] + one.start - theirs.starts[begin]
-            end = self.words.starts[after - 1 + shift] + one.end - theirs.starts[after - 1]
-            same = theirs.reading.text[one.start : one.end].split()
-            if self.words.reading.text[start:end].split() == same:
-                yield one, start, end
+        edges = (source.words.find_range(word, word + 1) for word in range(there, there + count))
+        starts, ends = zip(*edges, strict=True)
+        for one in source.list_decided(min(starts), max(ends)):
+            yield one, self._find_place(one, source.words, first - there)
+
+    def _find_place(self, mark: Proposal, theirs: PagedWords, shift: int) -> tuple[int, int] | None:
+        """Where a mark of another file stands here, so many words later, if its words do."""
+        begin = bisect_right(theirs.starts, mark.start) - 1
+        if begin < 0:
+            return None
+        after = begin + len(theirs.reading.text[theirs.starts[begin] : mark.end].split())
+        around = _CONTEXT if mark.state is ProposalState.REJECTED else 0
+        low, high = max(begin - around, 0), min(after + around, len(theirs.words))
+        if not begin < after <= high or low + shift < 0:
+            return None
+        if self.words.words[low + shift : high + shift] != theirs.words[low:high]:
+            return None
+        start = self.words.starts[begin + shift] + mark.start - theirs.starts[begin]
+        end = self.words.starts[after - 1 + shift] + mark.end - theirs.starts[after - 1]
+        said = theirs.reading.text[mark.start : mark.end].split()
+        fits = end <= len(self.words.reading.text)
+        return (start, end) if fits and self.words.reading.text[start:end].split() == said else None
+
+
+def _decide_alike(own: Proposal, theirs: Proposal) -> Proposal:
+    """A label that a person gave goes along whole; the rest as to a document's next version."""
+    if theirs.detector == BY_HAND and theirs.state is ProposalState.ACCEPTED:
+        return replace(own, **{name: getattr(theirs, name) for name in _GIVEN})
+    return carry_forward([own], [replace(theirs, id=own.id, anchor=own.anchor)])[0]
+
+
+def _describe_mark(mark: Proposal) -> tuple[object, ...]:
+    """All that decides what a recipient reads in a mark's place."""
+    return mark.state, mark.label, mark.entry, mark.detector in {BY_HAND, BY_SENDER}

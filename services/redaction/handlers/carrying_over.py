@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.carried_decisions import DecidedFile
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.records import (
@@ -61,6 +62,8 @@ def carry_over(copies: Sequence[PageCopy], words: OpenWords, uow: UnitOfWork) ->
             or theirs.state is not ReviewState.SUBMITTED
         ):
             continue
+        if PARTNERSHIP in {own.agency, theirs.agency}:
+            continue  # what is kept in a letter is kept for the one person whom it is to
         is_open = own.state is ReviewState.PROPOSED
         file, other = _load_decided(item, words, uow), _load_decided(source, words, uow)
         checked: set[int] = set()

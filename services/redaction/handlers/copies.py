@@ -21,7 +21,7 @@ from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review, ReviewState
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.reviews import open_reading
-from shared.domain.errors import Corrupt, Invalid
+from shared.domain.errors import Corrupt, Invalid, Refused
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -58,7 +58,7 @@ class OpenWords:
 def _open_if_whole(item: Item, vault: Vault) -> Reading | None:
     try:
         return open_reading(item, vault, _COMPARER)
-    except (Corrupt, Invalid) as error:
+    except (Corrupt, Invalid, Refused) as error:
         logger().warning("copy-not-compared", document=item.document, reason=error.code)
         return None
 
@@ -129,7 +129,9 @@ class Comparison:
     ) -> None:
         item, own = file[0], self.words.open(file[0])
         assert own is not None
-        twins = [other for other, known in others if file[1].digest == known.digest != ""]
+        twins = [
+            other for other, known in others if known.digest and known.digest == file[1].digest
+        ]
         for twin in twins[:_MOST_SOURCES]:
             for match in match_identical(own):
                 self.copies.append(_record(item, twin, match, identical=True))

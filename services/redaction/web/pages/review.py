@@ -406,7 +406,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "pages": pages,
         "paged": bool(reading and page <= len(reading.pages)),
         "blocks": views.shown_blocks(reading, proposals, page) if reading else (),
-        "first_shown": first_shown,
+        "first_shown": first_shown and not (repeats and repeats.checked),
         "unseen": unseen,
         "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],

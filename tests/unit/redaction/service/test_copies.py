@@ -103,6 +103,30 @@ def test_a_decision_in_the_copy_stays(first):
     assert (copy.states("Carol"), get_page(copy)["seen"]) == (["rejected"], False)
 
 
+@pytest.mark.parametrize("decided", [False, True])
+def test_words_that_are_hidden_from_everybody_are_so_in_the_copy(first, decided):
+    """Or the page must be seen: the same letters under a person's label would not do."""
+    copy = first.another("doc-2", LETTER)
+    if decided:
+        copy.decide(copy.marks("Becky"), "accepted")
+    first.do("label", marks=[one["id"] for one in first.marks("Becky")], label="Removed")
+    submit(first)
+    [mark] = copy.marks("Becky")
+    assert (mark["label"], get_page(copy)["seen"]) == (
+        ("Mother", False) if decided else ("Removed", True)
+    )
+
+
+def test_the_partnerships_own_papers_take_no_decisions(first):
+    """A letter may keep a name only because of whom it is to."""
+    event = first.site.accepted("doc-2", LETTER.encode())
+    first.site.again(replace(event, body={**event.body, "agency": "partnership"}))
+    letter = replace(first, document="doc-2")
+    letter.decide(letter.marks("Becky"), "rejected")
+    submit(letter)
+    assert (first.states("Becky"), get_page(first)["seen"]) == (["open"], False)
+
+
 def test_the_copy_may_be_decided_first(first):
     """The earlier document then takes the decisions."""
     submit(first.another("doc-2", LETTER))

@@ -1,0 +1,50 @@
+"""Repeated pages in a browser: named, their differences underlined, and skipped where checked."""
+
+from __future__ import annotations
+
+from random import Random
+
+import pytest
+
+from tests.browser.test_workbench import opened, site  # noqa: F401 - fixtures
+from tests.browser.workbench_steps import decide_all, send_on, settle
+from tests.builders.files import pdf_text
+
+pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+
+WORDS = "the visit went as planned and nobody was at home on that day".split()
+PAGES = [
+    [
+        "Priya Raman saw Kofi.",
+        *(" ".join(rng.choices(WORDS, k=14)) for _ in range(8)),
+        "All is well.",
+    ]
+    for rng in (Random(1), Random(2))
+]
+
+
+def test_only_the_page_that_differs_is_left_to_see(site, opened):  # noqa: F811
+    """The decisions have carried over, the added word is underlined, and a link leads back."""
+    officer = opened(pdf_text(PAGES))
+    site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
+    site.accept("doc-2", pdf_text([PAGES[0], [*PAGES[1][:5], "never", *PAGES[1][5:]]]))
+    page = officer.page
+    decide_all(page)
+    send_on(page)
+
+    page.goto("/documents/doc-2")
+    settle(page)
+    officer.reads("The same as H-03, page 1. It was checked there.")
+    assert page.locator("[data-state=open][data-mark]").count() == 0
+    assert page.locator(".workbench-page:not([data-seen])").count() == 1
+    officer.look("the same page")
+    page.keyboard.press("n")
+    officer.reads("Partly the same as H-03, page 2. What differs is underlined.")
+    assert page.locator("[data-difference]").count() == 1
+    officer.look("a near copy")
+    page.get_by_role("link", name="Partly the same as H-03, page 2").click()
+    page.wait_for_url("**/documents/doc-1?*page=2")
+
+    page.goto("/documents/doc-2?view=forms&page=2")
+    assert page.locator(".govuk-inset-text li").all_inner_texts() == ["never"]
+    officer.look("a near copy in the forms")
