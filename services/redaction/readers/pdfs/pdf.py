@@ -50,7 +50,12 @@ from services.redaction.readers.pdfs.pdf_file import (
 )
 from services.redaction.readers.pdfs.pdf_shapes import box_of
 from services.redaction.readers.pdfs.pdf_words import PageText, ViewMatrix, read_words
-from services.redaction.readers.pdfs.scanned_pages import SCAN_SHARE, draw_ahead, draw_scan
+from services.redaction.readers.pdfs.scanned_pages import (
+    SCAN_SHARE,
+    draw_ahead,
+    draw_scan,
+    needs_enlarging,
+)
 from services.redaction.readers.pdfs.struck_lines import with_strikes
 from services.redaction.readers.pdfs.tick_boxes import with_ticks
 from services.redaction.readers.recognition import ocr as recognition
@@ -58,6 +63,7 @@ from services.redaction.readers.recognition import unread_regions
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import ScanPrefetch
 from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
+from services.redaction.readers.recognition.scans import read_ringed_scan
 from services.redaction.readers.recognition.turned_words import with_turned
 from shared.ports.program import ProgramSource
 
@@ -403,6 +409,8 @@ class _PageReader:
         if self._shared.ocr:
             draw_own = partial(draw_scan, self._page, self._view, self._drawn)
             found, self._turn, self._marks = self._shared.scans.read_page(self._index, draw_own)
+            if found and needs_enlarging(self._page, self._drawn, found):
+                found, self._turn, self._marks = read_ringed_scan(*self._drawn_to_read())
         self._take_notes()
         if found is None:
             self._unread()

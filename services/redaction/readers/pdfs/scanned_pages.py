@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Sequence
 from typing import Any
 
 import pypdfium2.raw as pdfium
 
+from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.pdfs.pdf_file import (
     Drawn,
     draw_grey,
@@ -21,6 +24,7 @@ from services.redaction.readers.recognition.prefetch import MOST_PIXELS, Drawing
 SCAN_SHARE = 0.6
 """How much of a page its pictures cover if it is a scan."""
 _FINE_ENOUGH = 199.0  # dots an inch: 200, as a scanner rounds it
+_SMALL_PRINT = 5.5  # points: a line's tallest word. From six-point type on, enlarging gains nothing
 
 
 def draw_scan(page: Any, view: ViewMatrix, drawn: Drawn) -> Drawing:
@@ -28,6 +32,15 @@ def draw_scan(page: Any, view: ViewMatrix, drawn: Drawn) -> Drawing:
     own = _find_own_dpi(page, drawn)
     dpi = usable_dpi(view.width, view.height, own if 0 < own < ocr.DPI else ocr.DPI)
     return draw_grey(page, dpi), dpi
+
+
+def needs_enlarging(page: Any, drawn: Drawn, words: Sequence[RawWord]) -> bool:
+    """Whether a page that ``draw_scan`` did not enlarge has a line of very small print."""
+    lines: dict[int, list[float]] = defaultdict(list)
+    for word in words:
+        lines[word.group] += [word.y1 - word.y0] if sum(map(str.isalnum, word.text)) > 1 else []
+    small = any(len(line) > 1 and max(line) < _SMALL_PRINT for line in lines.values())
+    return small and 0 < _find_own_dpi(page, drawn) < ocr.DPI
 
 
 def draw_ahead(document: Any, index: int) -> Drawing | None:

@@ -19,10 +19,14 @@ from services.redaction.commands.progress_bar import ProgressBar
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.register import load_register
 from services.redaction.readers.host.client import read_document
+from services.redaction.readers.pdfs import scanned_pages
+from services.redaction.readers.pdfs.pdf_file import drawn_on
+from services.redaction.readers.pdfs.pdf_words import ViewMatrix
+from services.redaction.readers.recognition.ocr import recognise
 from shared.domain.audience import Audience
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
-from tests.builders.files import pdf_scanned, picture
+from tests.builders.files import pdf_scanned, pdf_text, picture
 from tests.platform_kit import START
 
 pytestmark = pytest.mark.slow
@@ -86,6 +90,28 @@ def test_pages_of_a_scan_read_the_same_side_by_side(kind):
     pages = [several.reading.text[one.start : one.end] for one in several.reading.pages]
     assert [name in page for name, page in zip(NAMES, pages, strict=True)] == [True] * 3
     assert done == [(1, 3), (2, 3), (3, 3)]
+
+
+@pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
+@pytest.mark.parametrize(
+    ("dpi", "size", "read_at", "again"),
+    [(150, 11, 300, False), (200, 11, 200, False), (200, 5, 200, True), (400, 11, 300, False)],
+)
+def test_a_scan_is_enlarged_only_where_that_helps(dpi, size, read_at, again):
+    """A coarse one always, one of 200 dpi for very small print."""
+    typed = pypdfium2.PdfDocument(
+        pdf_text([[f"{name} called today." for name in NAMES]], size=size)
+    )
+    out = io.BytesIO()
+    typed[0].render(scale=dpi / 72).to_pil().convert("L").save(out, "PDF", resolution=dpi)
+    document = pypdfium2.PdfDocument(out.getvalue())
+    image, used = scanned_pages.draw_ahead(document, 0)
+    page = document[0]
+    drawn = drawn_on(page, ViewMatrix(page))
+    assert (used, scanned_pages.needs_enlarging(page, drawn, recognise(image, used))) == (
+        read_at,
+        again,
+    )
 
 
 @pytest.mark.parametrize("terminal", [True, False])
