@@ -270,7 +270,8 @@ def test_a_long_text_is_shown_whole_page_by_page_and_searched(bench):
 def test_a_person_cannot_send_on_a_page_never_shown_but_a_program_may(bench):
     """The refusal counts the pages; what a program sent on still says which nobody saw."""
     site, text = bench.site, "\n".join(["A visit."] * 40)
-    long, unseen = bench.another("doc-2", text), bench.another("doc-3", text)
+    long = bench.another("doc-2", text)
+    unseen = bench.another("doc-3", text.replace("visit", "call"))
     browser, page = site.browser(OFFICER), "/documents/doc-1"
     long.do("seen", item=long.item, pages=[1])
     assert "1 page has not been shown" in browser.post(page, "/documents/doc-2/submit", 409)
