@@ -176,14 +176,18 @@ def test_bytes_that_do_not_add_up_are_refused(house: House):
 
 
 def test_afterwards_nothing_half_stored_is_left(house: House):
-    """The parts of refused files are swept away, and the account of everything is whole."""
+    """Only files that wait for a password keep their parts, and the account is whole."""
     settings = house.lockgate.settings
     file = settings.under_data("databases", "storage.sqlite3")
+    intake = settings.under_data("databases", "intake.sqlite3")
 
     def swept() -> bool:
         with closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as database:
+            database.execute("ATTACH ? AS intake", (f"file:{intake}?mode=ro",))
             [(left,)] = database.execute(
                 "SELECT count(*) FROM object WHERE kind = 'upload-part' AND state = 'stored'"
+                " AND id NOT IN (SELECT part.id FROM intake.upload_part part"
+                " JOIN intake.upload ON upload.id = part.upload WHERE upload.state = 'locked')"
             )
         return left == 0
 
