@@ -86,7 +86,7 @@ class Reader:
         """By item, the first file of this release whose copy has the same words as its own."""
         indexes = self._indexes(view)
         items = {index.id: item for item, index in indexes}
-        found = self._indexer.find_repeats([index for _, index in indexes])
+        found = self._indexer.find_repeats([index for _, index in indexes]) if indexes else {}
         return {items[edition].id: items[first] for edition, first in found.items()}
 
     def page(self, view: ReleaseView, item: ReleaseItem, number: int, *, words: bool) -> Page:
