@@ -243,7 +243,7 @@ def test_every_queue_is_durable(kit, rabbitmq):
     listed = rabbitmq.control("list_queues", "name", "durable", "type").splitlines()
     ours = [line.split("\t") for line in listed if line.startswith(kit.service)]
 
-    assert len(ours) == 2 * (kit.parts + 2 + len(topology.DELAYS))
+    assert len(ours) == 2 * (kit.parts + 2 + len(topology.DELAYS)) + 1  # one keeps no order
     assert all(line[1:] == ["true", "quorum"] for line in ours)
 
 
