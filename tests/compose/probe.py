@@ -54,10 +54,10 @@ def broker(parameters: pika.ConnectionParameters) -> set[str]:
 def broker_cells() -> Iterator[tuple[str, Callable[[Any], None]]]:
     """Each cell, and how it is tried on a channel."""
     for spec in events.specs():
-        yield f"send {spec.type}", _sending(topology.EXCHANGE, f"{spec.type}.0")
+        yield f"send {spec.type}", _sending(topology.EXCHANGE, f"{spec.type}.99")
     for exchange in ("", *PLAN.exchanges):
         if exchange != topology.EXCHANGE:
-            yield f"write {exchange or 'default'}", _sending(exchange, "nowhere.0")
+            yield f"write {exchange or 'default'}", _sending(exchange, "nowhere.99")
     for queue in PLAN.queues:
         yield f"read {queue}", partial(_looked, queue=queue)
     for name in ("intruder", *(f"{one}.intruder" for one in events.SERVICES)):
