@@ -112,8 +112,11 @@ def work(page: Page, officer: Player, document: str) -> Times:
     marked = page.wait_for_function(_MARKED, polling=20).json_value() / 1000
     page.evaluate(_TIME_KEYS)
     for _ in range(_DECISIONS):
-        page.keyboard.press("n")
-        page.wait_for_timeout(500)
+        for _ in range(_DECISIONS):  # Next also leads through screens on which nothing is open
+            page.keyboard.press("n")
+            page.wait_for_timeout(500)
+            if page.locator("#workbench-card [data-state=open]").count():
+                break
         page.keyboard.press("t")
         page.wait_for_selector('#workbench[data-unsaved="0"]', state="attached")
     page.wait_for_function(f"() => painted.length === {_DECISIONS}")
