@@ -118,7 +118,7 @@ def accounts(*, documents: int) -> dict[str, Any]:
         "seconds": seconds,
         "log seconds": log_seconds,
         "elapsed": elapsed,
-        "deep": size / max(deep_seconds - seconds, 1e-9),
+        "deep": size / deep_seconds,
         "read": size / read_seconds,
     }
 

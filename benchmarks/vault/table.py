@@ -126,7 +126,7 @@ def _accounts(found: Figures) -> Iterator[Row]:
         aim="below 60 s",
     )
     yield Row(
-        "fsck, every stored byte hashed",
+        "fsck, every stored byte hashed, the whole run",
         _rate(found["deep"]),
         f"the same files only read, in the cache: {_rate(found['read'])}",
         f"{found['deep'] / found['read']:.2f}",
