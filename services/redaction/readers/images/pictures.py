@@ -47,7 +47,9 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     assembly.warn("pages-are-images")
     if _has_further_frames(image):
         assembly.warn("further-frames")
-    scans = ScanPrefetch(assembly.jobs, total, partial(_draw_ahead, image))
+    # A frame can be loaded only once from one opening: loading uses up its orientation.
+    ahead = _open(source) if total > 1 else image
+    scans = ScanPrefetch(assembly.jobs, total, partial(_draw_ahead, ahead))
     for index in range(total):
         frame = _frame(image, index, "RGB")
         words, turn, marks = (

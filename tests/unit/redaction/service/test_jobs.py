@@ -93,6 +93,20 @@ def test_pages_of_a_scan_read_the_same_side_by_side(kind):
 
 
 @pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
+def test_a_fax_that_lies_on_its_side_reads_the_same_side_by_side():
+    """Loading a frame uses up its orientation, which says which way its dots are oblong."""
+    pages = [picture([f"{name} called at the house and was told to wait."]) for name in NAMES[:2]]
+    first, last = (
+        one.resize((one.width, one.height // 2)).rotate(90, expand=True) for one in pages
+    )
+    out = io.BytesIO()
+    first.save(out, "TIFF", save_all=True, append_images=[last], dpi=(100, 200), tiffinfo={274: 6})
+    source = BytesSource(out.getvalue())
+    alone, several = (read_document(SANDBOX, source, ocr=True, jobs=jobs) for jobs in (1, 2))
+    assert several.reading == alone.reading
+
+
+@pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 @pytest.mark.parametrize(
     ("dpi", "size", "read_at", "again"),
     [(150, 11, 300, False), (200, 11, 200, False), (200, 5, 200, True), (400, 11, 300, False)],
