@@ -24,6 +24,7 @@ from benchmarks.speed.limits import draw_grey_pages, run_tesseract
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.free_port import free_port
 from services.redaction.domain.register import Register
+from shared.cores import count_cores
 from shared.settings import Settings, load_settings
 
 _SAMPLE_SECONDS = 1.0
@@ -52,7 +53,7 @@ def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
         picture for one in papers if one.scanned for picture in draw_grey_pages(one.pdf, SCAN_DPI)
     ]
     began, before = time.monotonic(), spent()
-    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+    with ThreadPoolExecutor(count_cores()) as pool:
         list(pool.map(lambda picture: run_tesseract(picture, SCAN_DPI), pictures))
     for paper in papers:
         for page in () if paper.scanned else pypdfium2.PdfDocument(paper.pdf):

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import os
 from queue import SimpleQueue
 from threading import Thread
 from types import TracebackType
 from typing import Self
 
+from shared.cores import count_cores
 from shared.durable import write_all
 
 _BUFFERS = 4
@@ -26,7 +26,7 @@ class FileWriter:
         self._free: SimpleQueue[memoryview] = SimpleQueue()
         self._full: SimpleQueue[tuple[memoryview, int] | None] = SimpleQueue()
         self._error: OSError | None = None
-        several = len(os.sched_getaffinity(0)) > 1
+        several = count_cores() > 1
         self._thread = Thread(target=self._work, name="file-writer") if several else None
         for _ in range(_BUFFERS if several else 1):
             self._free.put(memoryview(bytearray(size)))

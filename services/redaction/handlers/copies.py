@@ -21,6 +21,7 @@ from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review, ReviewState
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.reviews import open_reading
+from services.redaction.handlers.secret_search import list_files
 from shared.domain.errors import Corrupt, Invalid, Refused
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -70,14 +71,8 @@ def list_printed_files(case: str, uow: UnitOfWork, digest: str = "") -> list[Pri
     """
     having: dict[str, Any] = {"digest": digest} if digest else {}
     prints = {one.id: one for one in uow.find(ItemPrint, case=case, **having)}
-    if not prints:
-        return []
-    reviews = uow.find(Review, case=case, state=UNDER_REVIEW)
-    numbers = {(one.id, one.version): one.number for one in reviews}
-    found = uow.find(Item, case=case, state="read")
-    items = [one for one in found if one.id in prints and (one.document, one.version) in numbers]
-    items.sort(key=lambda one: (numbers[one.document, one.version], one.path))
-    return [(one, prints[one.id]) for one in items]
+    items = list_files(case, uow) if prints else []
+    return [(one, prints[one.id]) for one in items if one.id in prints]
 
 
 def find_recognised_reading(

@@ -13,8 +13,6 @@ from services.redaction.handlers.reviews import current_items
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
-_SUBMITTED = ReviewState.SUBMITTED
-
 
 def mark_seen(item: Item, reading: Reading, pages: Iterable[int], *, uow: UnitOfWork) -> int:
     """Record that an officer was shown these pages; return how many for the first time.
@@ -58,7 +56,8 @@ def list_checked_elsewhere(review: Review, uow: UnitOfWork) -> set[tuple[str, in
     if not copies:
         return set()
     sources = tuple({one.source_document for one in copies})
-    stand = {(one.id, one.version) for one in uow.find(Review, id=sources, state=_SUBMITTED)}
+    submitted = uow.find(Review, id=sources, state=ReviewState.SUBMITTED)
+    stand = {(one.id, one.version) for one in submitted}
     return {
         (one.item, one.page) for one in copies if (one.source_document, one.source_version) in stand
     }

@@ -7,11 +7,12 @@ whoever stores the pieces does only the rest.
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterable, Iterator
 from contextvars import copy_context
 from queue import Queue
 from threading import Event, Thread
+
+from shared.cores import count_cores
 
 LARGE = 4 << 20
 _PIECES = 4
@@ -27,7 +28,7 @@ def ahead(pieces: Iterable[bytes]) -> Iterator[bytes]:
     for piece in source:
         size += len(piece)
         yield piece
-        if size >= LARGE and len(os.sched_getaffinity(0)) > 1:
+        if size >= LARGE and count_cores() > 1:
             break
     else:
         return

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from shared.domain.errors import LockgateError, Unavailable
-from shared.ports.retry import is_serialization_failure, is_write_conflict, retry_transaction
+from shared.ports.retry import is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 T = TypeVar("T")
@@ -53,14 +53,10 @@ class Turns:
                 races=math.inf,
                 pause=0.002,
                 longest_pause=0.128,
-                is_race=_is_race,
+                is_race=is_lost_race,
                 may=lambda: time.monotonic() <= give_up,
             )
         except LockgateError as error:
-            if _is_race(error):
+            if is_lost_race(error):
                 raise Unavailable("vault-busy", "Too many write at once. Try again.") from error
             raise
-
-
-def _is_race(error: LockgateError) -> bool:
-    return is_serialization_failure(error) or is_write_conflict(error)
