@@ -21,7 +21,7 @@ OPEN = HERE / "open.toml"
 FORMER = HERE / "former.toml"
 NOISY = HERE / "noisy.toml"
 MORE = HERE / "more"
-SEALED = HERE / "sealed.b85"
+SEALED = HERE / "held_out.b85"
 SEALED_SHA256 = "b6834daa5d78396cdfa76923de9ed966320e07744afffbbb199aa75a618e4b28"
 
 

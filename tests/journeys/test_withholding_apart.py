@@ -6,7 +6,7 @@ import pytest
 
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import READERS, Story
-from tests.journeys.test_golden_4_two_fathers import DISCLOSURE, B, read_by
+from tests.journeys.test_two_fathers import DISCLOSURE, B, read_by
 from tests.unit.redaction.service.test_withholding import words_of
 
 

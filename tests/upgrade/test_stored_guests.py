@@ -13,7 +13,7 @@ import pytest
 from services.commands.demo.client import wait_for
 from services.commands.demo.command import players, wait_until_up
 from tests.installations import PROJECT, Lockgate, fresh_settings
-from tests.journeys.test_golden_14_reviewer_removed import commissioned
+from tests.journeys.test_reviewer_removed import commissioned
 from tests.unit.intake.test_guests import MOTHER
 from tests.unit.intake.test_taking_part import ANN
 from tests.upgrade.test_data_folder import (

@@ -260,7 +260,7 @@ def test_a_stock_survives_being_sealed(tmp_path: Path, monkeypatch: pytest.Monke
     """What is sealed is what is opened."""
     source = stock.OPEN.read_text(encoding="utf-8")
     content = stock.sealed(source)
-    path = tmp_path / "sealed.b85"
+    path = tmp_path / "held_out.b85"
     path.write_bytes(content)
     monkeypatch.setattr(stock, "SEALED", path)
     monkeypatch.setattr(stock, "SEALED_SHA256", hashlib.sha256(content).hexdigest())

@@ -100,7 +100,7 @@ def outage(tmp_path, make_database):
     desk.close()
 
 
-def test_golden_10_outage_on_working_day_15_is_outlasted(outage: Outage):
+def test_outage_on_working_day_15_is_outlasted(outage: Outage):
     """It leaves by itself and once; that stops the clock, and the Panel's answer is a second fact."""
     outage.server.answers.clear()
     outage.passes(120, 3600, 1)
@@ -119,7 +119,7 @@ def test_golden_10_outage_on_working_day_15_is_outlasted(outage: Outage):
     assert "Acknowledged on 21 December 2026 at 5:30pm" in outage.pack().text
 
 
-def test_golden_10_outage_on_working_day_15_with_the_manual_fallback(outage: Outage):
+def test_outage_on_working_day_15_with_the_manual_fallback(outage: Outage):
     """The manager is told, sends the pack herself and says so; Lockgate never sends a second."""
     outage.server.answers = {"panel.example": "451 4.4.1 no answer from there"}
     outage.passes(300)

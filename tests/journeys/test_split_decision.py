@@ -42,7 +42,7 @@ def receive(at: Deciding, pack: str) -> None:
     at.tell("panel.receipt-recorded", **about, received_at=now)
 
 
-def test_golden_6_split_decision(at):
+def test_split_decision(at):
     """The split leaves on day 15; a further decision under regulation 11(d) starts six months."""
     manager = Manager(at.site, at.case)
     at.site.clock.at = datetime(2026, 12, 21, 15, tzinfo=UTC)

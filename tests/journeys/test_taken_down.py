@@ -28,7 +28,7 @@ def at(tmp_path):
 
 
 @pytest.mark.slow
-def test_golden_13_published_then_a_blogger_re_identifies(at):
+def test_published_then_a_blogger_re_identifies(at):
     """A partner takes it down on a page; the revised one has the same address and the same year."""
     at.copied()
     at.on(2027, 4, 7)

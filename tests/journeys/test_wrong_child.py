@@ -25,7 +25,7 @@ WORDS = "Well child, no concerns"
 wait_for = partial(patiently, patience=90)
 
 
-def test_golden_9_wrong_child_upload(lockgate, tmp_path):
+def test_wrong_child_upload(lockgate, tmp_path):
     """It is closed at once, who saw it is known, 72 hours run, and the agency is told."""
     story = Story(lockgate.players(), lambda _: None)
     for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 NOTE = b"The baby was seen on the ward. Written on the blanket was Juniper, in pen.\n"
 
 
-def test_golden_3_an_unnamed_newborn_is_notified_and_named_later(tmp_path, request):
+def test_an_unnamed_newborn_is_notified_and_named_later(tmp_path, request):
     """Nothing waits for a name, and the name moves no clock."""
     site = Site(tmp_path)
     request.addfinalizer(site.close)
@@ -44,7 +44,7 @@ def test_golden_3_an_unnamed_newborn_is_notified_and_named_later(tmp_path, reque
     assert manager.clocks() == clocks
 
 
-def test_golden_3_the_name_on_the_register_has_documents_read_again(make_database, clock):
+def test_the_name_on_the_register_has_documents_read_again(make_database, clock):
     """The copy that kept the name as a mere word is withdrawn, and the next says Child A."""
     site = make_site(make_database, clock, really_prove=True)
     child = {"label": "Child A", "kind": "person", "role": "child"}

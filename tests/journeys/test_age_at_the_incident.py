@@ -36,7 +36,7 @@ def forms(kind, born_on):
         ("death", date(2008, 11, 28), "17", {"C5"}),
     ],
 )
-def test_golden_11_a_birthday_after_the_incident_changes_nothing(site, kind, born_on, age, running):
+def test_a_birthday_after_the_incident_changes_nothing(site, kind, born_on, age, running):
     """The care leaver is notified with no rapid review, the child with one."""
     manager = Manager(site, site.open_case(aware_at=START))
     for page, form in forms(kind, born_on).items():
@@ -55,7 +55,7 @@ def test_golden_11_a_birthday_after_the_incident_changes_nothing(site, kind, bor
         ("death", date(2008, 11, 27), "for children under 18"),
     ],
 )
-def test_golden_11_a_birthday_on_the_day_of_the_incident_is_refused(site, kind, born_on, why):
+def test_a_birthday_on_the_day_of_the_incident_is_refused(site, kind, born_on, why):
     """With the explanation, on whichever of the three pages comes last."""
     for *first, (last, form) in permutations(forms(kind, born_on).items()):
         manager = Manager(site, site.open_case(aware_at=START))

@@ -31,7 +31,7 @@ def delay(forecast: date) -> dict[str, str]:
     return typed | boxes("forecast_on", forecast)
 
 
-def test_golden_7_delay_notices_at_month_five_and_every_three_months(tmp_path, make_database):
+def test_delay_notices_at_month_five_and_every_three_months(tmp_path, make_database):
     """Each reaches Panel and DfE; the review is late but explained; the verdict lifts the hold."""
     review, trusted = Publishing(tmp_path / "intake"), write_certificate(tmp_path / "relay.pem")
     manager, began, due = Manager(review, review.case), review.desk.today(), review.due("C10")
@@ -95,7 +95,7 @@ def test_golden_7_delay_notices_at_month_five_and_every_three_months(tmp_path, m
 
 @pytest.mark.long
 @pytest.mark.usefixtures("without_ocr")
-def test_golden_7_a_father_reads_nothing_new_until_the_verdict(installation):
+def test_a_father_reads_nothing_new_until_the_verdict(installation):
     """He is not told why; the reviewer reads on, and the delay notice needs no setting."""
     story = Story(installation.players(), lambda _: None, audiences=("REVIEWER", "FAMILY:Father A"))
     manager, father = story.players["manager"], story.players["family-one"]

@@ -43,7 +43,7 @@ def bundle_of(reader: Player) -> tuple[str, list[Any]]:
     return f"/library/api/v1/releases/{release['id']}/bundle", editions
 
 
-def test_golden_14_a_reviewer_is_removed_and_replaced(lockgate, monkeypatch) -> None:
+def test_a_reviewer_is_removed_and_replaced(lockgate, monkeypatch) -> None:
     """Access ends, the work stays, the replacement has the same bundle, and all three are told."""
     story = commissioned(lockgate, monkeypatch)
     manager, first, second = (story.players[key] for key in ("manager", "reviewer", SECOND))

@@ -16,7 +16,7 @@ FURTHER = {
 }
 
 
-def test_golden_5_cross_border(tmp_path, request, make_database):
+def test_cross_border(tmp_path, request, make_database):
     """Three signatures are not enough; the pack names all five seats, before and after signing."""
     site = Site(tmp_path / "intake")
     request.addfinalizer(site.close)

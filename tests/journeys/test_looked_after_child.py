@@ -10,7 +10,7 @@ from tests.unit.intake.site import Site
 from tests.unit.intake.start_kit import THRESHOLD, Manager, boxes
 
 
-def test_golden_2_looked_after_child_dies_of_natural_causes(tmp_path, request):
+def test_looked_after_child_dies_of_natural_causes(tmp_path, request):
     """Only the Secretary of State and Ofsted are notified, until new awareness starts C1 and C5."""
     site = Site(tmp_path)
     request.addfinalizer(site.close)

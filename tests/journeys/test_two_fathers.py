@@ -61,7 +61,7 @@ def read_by(player: Player) -> tuple[str, bytes, str]:
 
 
 @pytest.mark.long
-def test_golden_4_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp_path, monkeypatch):
+def test_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp_path, monkeypatch):
     """They are not in his file, his reader or his search; the reviewer and the other have them."""
     monkeypatch.setitem(cast.REGISTER, "entries", [*cast.REGISTER["entries"], ADOPTER])
     running = Lockgate(fresh_settings(tmp_path / "data"))
@@ -110,7 +110,7 @@ def test_golden_4_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp
         running.stop()
 
 
-def test_golden_4_four_bundles_differ_by_their_own_and_a_broken_withholding_fails_the_proof(
+def test_four_bundles_differ_by_their_own_and_a_broken_withholding_fails_the_proof(
     make_database, clock, monkeypatch
 ):
     """The placement is in none. A builder that forgets the passages releases nothing to him."""

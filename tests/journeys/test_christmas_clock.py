@@ -44,7 +44,7 @@ def at(tmp_path, make_database):
     site.close()
 
 
-def test_golden_1_christmas_clock(at):
+def test_christmas_clock(at):
     """One nil return, one late agency, and the police sign by a delegate on leave cover."""
     site, manager = at.site, Manager(at.site, at.case)
     assert manager.clocks()["C5"]["due_on"] == "2027-01-20"
