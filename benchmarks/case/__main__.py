@@ -29,7 +29,8 @@ Eight agencies send {pages:,} pages in {files} files, made from a seed by
 `benchmarks/case/papers.py`: typed PDFs, Word files, mail chains and sheets. A tenth is scanned at
 200 dpi. A quarter is repeated: forwarded, sent twice, quoted, printed to PDF or scanned again. One
 `lockgate run` takes them from upload to five proved bundles. People never pause, take out all that
-is proposed, and approve each document for all five recipients.
+is proposed, and approve each document for all five recipients. One that would be sent back to the
+officer, because its copies differ or the verifier stopped it, is left out of the bundles.
 
 {table}
 
@@ -54,6 +55,8 @@ def list_rows(own: Figures, old: Figures, floor: Figures, tenth: Figures | None)
     ):
         other = f"{release.NAME}: {old[key] / size:,.0f}"
         yield Row(what, f"{own[key] / size:,.0f} {unit}", other, f"{own[key] / old[key]:.2f}", aim)
+    back = f"{release.NAME}: {old['sent_back']:.0f}"
+    yield Row("documents sent back", f"{own['sent_back']:.0f}", back)
     share = f"{own['recognised'] / own['repeated']:.2f}"
     of = f"repeated: {own['repeated']:,.0f}"
     yield Row("repeated pages recognised", f"{own['recognised']:,.0f}", of, share, "0.9 or more")

@@ -2,7 +2,8 @@
 
 Agencies upload. The officer opens each document when it has been read, looks at the pages that the
 workbench asks for, takes out all that is proposed and submits. The second reader approves each for
-five recipients, who download their bundles.
+five recipients, who download their bundles. A document that would go back to the officer, because
+its copies differ or the verifier stopped it, is counted and left out.
 """
 
 from __future__ import annotations
@@ -42,6 +43,7 @@ class Counts:
     to_look_at: int = 0
     repeated: int = 0
     recognised: int = 0
+    sent_back: int = 0
     first: float = 0.0
     submitted: float = 0.0
     whole: float = 0.0
@@ -96,11 +98,10 @@ class Review:
             documents.append(self._await_reading(agency, upload, began))
             self._decide(documents[-1], paper)
         self.counts.submitted = time.monotonic() - began
-        for document in documents:
-            self._approve(document)
-        self._await_editions(documents)
+        proved = self._await_editions({one for one in documents if self._approve(one)})
+        self.counts.sent_back = len(documents) - len(proved)
         for key in RECIPIENTS:
-            self._download(key, documents)
+            self._download(key, len(proved))
         self.counts.whole = time.monotonic() - began
         return self.counts
 
@@ -171,12 +172,12 @@ class Review:
                 if one["error"]:
                     raise StoryError(f"a change was refused: {one['error']}")
 
-    def _approve(self, document: str) -> None:
+    def _approve(self, document: str) -> bool:
         approver, place = self.story.players["approver"], _place(document)
         audiences = list(RECIPIENTS.values())
         asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
         if asked["clashes"]:
-            raise StoryError(f"copies differ: {asked['clashes']}")
+            return False
         answers = [
             {"risk": one["id"], "reason": "needed-for-learning"}
             for one in asked["risks"]
@@ -186,14 +187,15 @@ class Review:
             body = {"audiences": audiences, "answers": answers}
             _call(approver, "POST", f"{place}/risks", json=body)
         _call(approver, "POST", f"{place}/approvals", json={"audiences": audiences})
+        return True
 
-    def _await_editions(self, documents: Sequence[str]) -> None:
+    def _await_editions(self, approved: set[str]) -> set[str]:
+        """The documents that every recipient has, once each of the others was stopped."""
         for _ in _keep_looking("the editions", 2 * _PAUSE):
-            if stopped := [key for key, now in self._list_states().items() if now == "proposed"]:
-                seen = self.story.players["approver"].api("GET", _place(stopped[0]))
-                raise StoryError(f"an edition was stopped: {seen['editions']}")
-            if self._list_released(RELATIVE) >= set(documents):
-                return
+            approved -= {key for key, now in self._list_states().items() if now == "proposed"}
+            if all(self._list_released(key) >= approved for key in reversed(RECIPIENTS)):
+                break
+        return approved
 
     def _list_releases(self, key: str) -> list[Any]:
         found = self.story.players[key].api("GET", "/library/api/v1/releases")
@@ -202,14 +204,12 @@ class Review:
     def _list_released(self, key: str) -> set[str]:
         return {item["document"] for one in self._list_releases(key) for item in one["items"]}
 
-    def _download(self, key: str, documents: Sequence[str]) -> None:
-        wanted = set(documents)
-        wait_for(f"the release to {key}", lambda: self._list_released(key) >= wanted, _PATIENCE)
+    def _download(self, key: str, documents: int) -> None:
         place = f"/library/api/v1/releases/{self._list_releases(key)[0]['id']}"
         _call(self.story.players["manager"], "PUT", f"{place}/downloads", json={"allowed": True})
         path = f"{place}/bundle"
         with zipfile.ZipFile(io.BytesIO(self.story.players[key].call("GET", path).content)) as got:
-            if len(got.namelist()) < len(documents):
+            if len(got.namelist()) < documents:
                 raise StoryError(f"the bundle of {key} lacks documents")
 
 
