@@ -4,7 +4,8 @@ A claimed message belongs to its consumer until the lease runs out; a living con
 dead one loses it and the message comes again, also when a clock jumped meanwhile. Deliveries that
 end without a verdict are counted, and the one that would exceed the limit becomes a dead letter
 instead. While one message of a case is in hand on a queue, no other of that case is handed out
-there; the types of ``UNORDERED`` do not count.
+there; the types of ``UNORDERED`` do not count. Of those a case gets a second consumer only when
+nothing else waits, so that its backlog holds up neither other cases nor its own withdrawals.
 """
 
 from __future__ import annotations
@@ -90,9 +91,10 @@ _LONGEST = timedelta(hours=1)
 """The longest delay that is believed; one that ends later was set by a clock that was wrong."""
 
 
-def _select_next() -> Any:
+def _select_next(*, passing: bool = False) -> Any:
     """The oldest message that is due, free, and whose case is not in hand.
 
+    ``passing`` leaves out the unordered messages of the case ``busy``; none if nobody works on it.
     A lease that ends after ``sane`` was taken while a clock was wrong; so was a delay past ``far``.
     """
     now, sane, far = (
@@ -107,9 +109,16 @@ def _select_next() -> Any:
         other.c.leased_until > now,
         other.c.leased_until <= sane,
     )
+    busy = exists().where(
+        other.c.queue == bindparam("which"),
+        other.c.case_id == bindparam("busy"),
+        other.c.leased_until > now,
+    )
+    passes = or_(MESSAGES.c.case_id != bindparam("busy"), MESSAGES.c.type.not_in(sorted(UNORDERED)))
     return (
         select(MESSAGES)
         .where(
+            *((busy, passes) if passing else ()),
             MESSAGES.c.queue == bindparam("which"),
             MESSAGES.c.died_at.is_(None),
             or_(MESSAGES.c.available_at <= now, MESSAGES.c.available_at > far),
@@ -127,6 +136,7 @@ def _select_next() -> Any:
 
 
 _NEXT = _select_next()  # built once: that costs several times what running it does
+_PASSING = _select_next(passing=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,9 +287,13 @@ class SqlBus:
             while True:
                 now = self._now()
                 instants = {"now": now, "sane": now + 2 * self._lease, "far": now + _LONGEST}
-                row = connection.execute(_NEXT, {"which": queue, **instants}).mappings().first()
+                asked = {"which": queue, **instants}
+                row = connection.execute(_NEXT, asked).mappings().first()
                 if row is None:
                     return None
+                if row["type"] in UNORDERED:
+                    others = connection.execute(_PASSING, {**asked, "busy": row["case_id"]})
+                    row = others.mappings().first() or row
                 if row["failures"] < self._limit:
                     return self._take(connection, row)
                 self._bury(connection, row["position"], "delivery-limit")

@@ -187,6 +187,27 @@ def test_long_work_on_one_file_holds_up_no_other_of_its_case(bus, kit):
     assert eventually(lambda: bus.depth(kit.work) == 0)
 
 
+@pytest.mark.parametrize("kit", ["sqlite", "postgresql"], indirect=True)
+def test_a_backlog_of_files_gives_way_to_other_cases_and_other_work(bus, kit):
+    """Once one worker is at it. Other files keep their order."""
+    begun, over, heard = threading.Event(), threading.Event(), Heard()
+
+    def scan(_received: Received) -> Outcome:
+        begun.set()
+        assert over.wait(PATIENCE)
+        return DONE
+
+    backlog = [msg(number, event_type="edition.approved") for number in (1, 2, 3)]
+    bus.publish([*backlog, msg(4, event_type="edition.approved", case="case-2"), msg(5)])
+    with consuming(bus, kit.work, scan):
+        assert begun.wait(PATIENCE)
+        with consuming(kit.bus(), kit.work, heard):
+            heard.wait(4)
+        over.set()
+
+    assert heard.ids == ["evt-4", "evt-5", "evt-2", "evt-3"]
+
+
 @pytest.mark.parametrize("event_type", ["no.such-event", "nobody.listens"])
 def test_unroutable_type_is_refused_and_nothing_is_sent(bus, kit, event_type):
     """A batch with a type that nobody hears is refused whole."""
