@@ -1,4 +1,4 @@
-"""Pages that stand in another file of the case as well, compared word by word. No I/O here.
+"""Pages that stand elsewhere in the case as well, compared word by word. No I/O here.
 
 A page is *the same* when every word of it stands there in the same order, spelling and case, and
 nothing is left out at its edges: there the other file has the edge of a page too, or goes on as
@@ -31,6 +31,7 @@ _WORD = re.compile(r"\S+")
 _PHRASE = 4  # words by which a place is looked up; fewer in a row are equal by chance
 _STEP = 3
 _MOST_PLACES = 20
+_FEWEST_WORDS = 40  # a page with fewer is a cover or a divider
 _MOST_WORDS = 3_000  # on a page whose differences are worked out
 
 
@@ -98,6 +99,16 @@ def match_identical(file: PagedWords) -> Iterator[Match]:
     for page, (first, after) in enumerate(pairwise(file.edges), start=1):
         runs = ((first, first, after - first),) if after > first else ()
         yield Match(page, (page,), same=True, runs=runs)
+
+
+def match_within(file: PagedWords) -> Iterator[Match]:
+    """The pages that repeat an earlier page of the same file word for word."""
+    first_with: dict[tuple[str, ...], int] = {}
+    for page, (first, after) in enumerate(pairwise(file.edges), start=1):
+        earlier = first_with.setdefault(tuple(file.words[first:after]), page)
+        if earlier != page and after - first >= _FEWEST_WORDS:
+            same = file.is_typed(page) and file.is_typed(earlier)
+            yield Match(page, (earlier,), same, ((first, file.edges[earlier - 1], after - first),))
 
 
 def match_pages(file: PagedWords, pages: Collection[int], other: PagedWords) -> Iterator[Match]:

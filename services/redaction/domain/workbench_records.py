@@ -24,7 +24,7 @@ class PageViews:
 
 @dataclass(frozen=True, slots=True)
 class PageCopy:
-    """A page that stands in another file of its case; see ``domain.copies``. Numbers only.
+    """A page that stands elsewhere in its case; see ``domain.copies``. Numbers only.
 
     ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
     after another. ``checked_by`` submitted the other file, if this page needs no look therefore.

@@ -15,6 +15,7 @@ from services.redaction.domain.copies import (
     PagedWords,
     match_identical,
     match_pages,
+    match_within,
 )
 from services.redaction.domain.likeness import PageSamples
 from services.redaction.domain.reading import PageSource, Reading
@@ -89,7 +90,7 @@ def find_recognised_reading(
 
 
 class Comparison:
-    """The files of one new document against each other and against those of its case."""
+    """The files of one new document against themselves, each other and those of its case."""
 
     def __init__(
         self,
@@ -108,6 +109,9 @@ class Comparison:
             if (words := self.words.add(file[0], reading))
         ]
         for at, (file, samples) in enumerate(self._files):
+            own = self.words.open(file[0])
+            assert own is not None
+            self.copies += [_record(file[0], file[0], match) for match in match_within(own)]
             self._compare_file(file, samples, [earlier for earlier, _ in self._files[:at]])
 
     def add_files(self, others: Iterable[PrintedFile]) -> None:

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.copies import PagedWords, match_pages
+from services.redaction.domain.copies import PagedWords, match_pages, match_within
 from services.redaction.domain.likeness import PageSamples, sketch
 from tests.unit.redaction.service.room import paragraphs, worded_pages
 
@@ -54,6 +54,16 @@ def test_repeated_pages_are_the_same_wherever_they_stand(seed):
     samples = PageSamples(b"salt", (" ".join(page) for page in (pages[3], pages[1])))
     assert dict(samples.find_shares(sketch(b"salt", source.reading.text))) == {1: 1.0, 2: 1.0}
     assert not list(samples.find_shares(sketch(b"another case", source.reading.text)))
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_a_page_that_a_file_repeats_names_the_first(seed):
+    """But neither one that differs by a word nor a divider."""
+    one, two = make_pages(Random(seed), 2)
+    divider = "this page is left blank".split()
+    file = file_of([one, divider, two, one, divider, [*two[:-1], "never"], one])
+    found = [(match.page, match.other_pages, match.same) for match in match_within(file)]
+    assert found == [(4, (1,), True), (7, (1,), True)]
 
 
 @pytest.mark.parametrize("seed", range(60))

@@ -169,6 +169,20 @@ def test_an_identical_scan_is_recognised_once_and_takes_the_boxes(first):
     assert (again.view["boxes"], get_page(again)["repeats"]["same"]) == ([], False)
 
 
+def test_a_page_that_its_own_file_repeats_is_named_and_must_be_seen(first):
+    """Also after the document was submitted: nobody else has checked it."""
+    first.site.read.readings[b"twice"] = worded_pages(FILLER[::-1], "between", FILLER[::-1])
+    twice = first.another("doc-2", "twice")
+    twice.do("seen", item=twice.item, pages=[1, 2])
+    submit(twice, look=False)
+    *others, last = twice.view["items"][0]["pages"]
+    assert [page["repeats"] for page in others] == [None, None]
+    assert (last["repeats"]["heading"], last["seen"]) == (
+        "The same words as Document 2, page 1",
+        False,
+    )
+
+
 def test_documents_that_are_read_side_by_side_find_each_other(first):
     """The second is read and stored while the first is still being read."""
     site, text = first.site, FILLER[::-1]
