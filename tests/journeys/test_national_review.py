@@ -10,8 +10,8 @@ from services.commands.demo import cast
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
 from shared.domain.calendar import local_date
-from tests.journeys.test_taken_down import proved_for_the_public
 from tests.journeys.test_own_documents import page, text_of
+from tests.journeys.test_taken_down import proved_for_the_public
 from tests.unit.intake.publication_kit import CHECKS
 
 
