@@ -59,12 +59,10 @@ def likeness(one: bytes, two: bytes) -> float:
     """How much of the smaller text stands in the other, 0 to 1; 0 where too little is known."""
     mine, other = _hashes(one), _hashes(two)
     bound = min(_bound(mine), _bound(other))
-    mine_seen = {value for value in mine if value <= bound}
-    other_seen = {value for value in other if value <= bound}
-    smaller = min(len(mine_seen), len(other_seen))
-    if smaller < _FEWEST:
+    smaller, larger = sorted((seen[: bisect_right(seen, bound)] for seen in (mine, other)), key=len)
+    if len(smaller) < _FEWEST:
         return 0.0
-    return len(mine_seen & other_seen) / smaller
+    return len(set(smaller).intersection(larger)) / len(smaller)
 
 
 def _hashes(packed: bytes) -> tuple[int, ...]:

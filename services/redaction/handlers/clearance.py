@@ -20,7 +20,6 @@ from services.redaction.domain.likeness import NEAR, Compared, Seen, likeness, v
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
-    UNDER_REVIEW,
     CaseRegister,
     Item,
     ItemPrint,
@@ -51,7 +50,7 @@ from services.redaction.handlers.reviews import (
 )
 from services.redaction.handlers.secret_origins import list_secrets
 from services.redaction.handlers.secret_questions import load_file_secrets
-from services.redaction.handlers.secret_search import apply_secrets
+from services.redaction.handlers.secret_search import apply_secrets, list_files
 from services.redaction.handlers.withholding import passages_of, withheld_from
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience, AudienceKind
@@ -198,13 +197,8 @@ def look(
 
 def _files(review: Review, uow: UnitOfWork) -> list[_File]:
     """Every file of the case that is open or waits for approval, in the order of documents."""
-    reviews = uow.find(Review, case=review.case, state=UNDER_REVIEW, order_by="number")
-    return [
-        _File(one, item, ())
-        for one in reviews
-        for item in current_items(one, uow)
-        if item.state == "read"
-    ]
+    reviews = {one.id: one for one in uow.find(Review, case=review.case)}
+    return [_File(reviews[item.document], item, ()) for item in list_files(review.case, uow)]
 
 
 def _decided_in(file: _File, uow: UnitOfWork) -> _File:
@@ -446,21 +440,21 @@ _OPPOSITE = {
 def _opposite(
     mine: Sequence[_File], files: Sequence[_File], uow: UnitOfWork
 ) -> dict[tuple[str, ProposalState], _File]:
-    """Where in other documents values of this one are decided, by value and decision."""
+    """Where in other documents values of this one are decided the other way, by value and way."""
     own = {file.item.id for file in mine}
     others = {file.item.id: file for file in files if file.item.id not in own}
-    values = sorted({p.fingerprint for file in mine for p in file.proposals})
     found: dict[tuple[str, ProposalState], _File] = {}
-    for first in range(0, len(values), _AT_ONCE):
-        for proposal in uow.find(
-            Proposal,
-            case=mine[0].review.case,
-            fingerprint=tuple(values[first : first + _AT_ONCE]),
-            state=tuple(_OPPOSITE),
-            order_by="item",
-        ):
-            if proposal.item in others:
-                found.setdefault((proposal.fingerprint, proposal.state), others[proposal.item])
+    for here, there in _OPPOSITE.items():
+        values = sorted({p.fingerprint for file in mine for p in file.proposals if p.state is here})
+        for first in range(0, len(values), _AT_ONCE):
+            some = tuple(values[first : first + _AT_ONCE])
+            decided = uow.tally(
+                Proposal, ("fingerprint", "item"), case=mine[0].review.case, fingerprint=some,
+                state=there,
+            )  # fmt: skip
+            for value, item in sorted(decided):
+                if item in others:
+                    found.setdefault((value, there), others[item])
     return found
 
 
