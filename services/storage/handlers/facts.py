@@ -115,7 +115,7 @@ def on_edition_proved(
         uow.save(fact)
     else:
         uow.add(fact)
-    settle(event.case, uow=uow, log=log, clock=clock)
+    settle(event.case, uow=uow, log=log, clock=clock, only=fact.audience)
     corrections.end(event, uow, clock)
 
 

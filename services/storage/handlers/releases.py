@@ -46,10 +46,11 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.web.projection import MembershipFact
 
 
-def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock) -> None:
+def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock, only: str = "") -> None:
     """Open, extend, cut down or recall every release of a case as the facts demand.
 
-    Those of a destroyed case were recalled with it, and stay so.
+    ``only`` names the one audience whose editions changed. The releases of a destroyed case were
+    recalled with it, and stay so.
     """
     if not uow.find(CaseKey, id=case, state=KeyState.ACTIVE):
         return
@@ -62,6 +63,7 @@ def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     for key, release in releases.items():
         if key not in recipients and release.state is not ReleaseState.RECALLED:
             recall_one(release, MEMBERSHIP_REVOKED, STORAGE, uow, log)
+    recipients = {(person, one) for person, one in recipients if only in {"", one}}
     wanted = {one: _wanted(case, one, uow) for one in {audience for _, audience in recipients}}
     for person, audience in sorted(recipients):
         own = releases.get((person, audience))
