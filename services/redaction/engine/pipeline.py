@@ -12,6 +12,7 @@ import shutil
 import zlib
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
+from functools import partial
 from typing import Any, Self
 
 from PIL import Image
@@ -37,6 +38,7 @@ from services.redaction.editions.withheld import (
     without_blocks,
 )
 from services.redaction.engine import verifier_process
+from services.redaction.engine.page_cache import PageCache
 from services.redaction.proof.case_secrets import Secrets
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.proof.withheld import Withheld
@@ -161,10 +163,11 @@ def build(
     labeller: Labeller,
     render: Render,
     witness: Witness | None = None,
+    cache: PageCache | None = None,
 ) -> bytes:
     """The edition of one reading, as a file of its ``edition_type``.
 
-    ``witness`` sees every page of the source that is drawn.
+    ``witness`` sees every page of the source that is drawn. ``cache`` is of this reading alone.
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
@@ -187,7 +190,7 @@ def build(
         build_page_edition(
             reading,
             made,
-            _seen(reading, render(), witness),
+            _seen(reading, render(), witness, cache or PageCache(0)),
             out,
             title=wanted.title,
             regions=with_covers(reading, wanted.withheld, wanted.regions),
@@ -261,11 +264,13 @@ def _by_hand(wanted: Wanted) -> bool:
 
 
 def _seen(
-    reading: Reading, pages: Iterator[RenderedPage], witness: Witness | None
+    reading: Reading, pages: Iterator[RenderedPage], witness: Witness | None, cache: PageCache
 ) -> Iterator[RenderedPage]:
     read = {page.number: page for page in reading.pages}
     for drawn in pages:
-        page = _as_shown(drawn, read[drawn.number], reading) if drawn.number in read else drawn
+        page = drawn
+        if known := read.get(drawn.number):
+            page = cache.get_page(drawn.number, partial(_as_shown, drawn, known, reading))
         if witness is not None:
             witness.see(reading, page)
         yield page

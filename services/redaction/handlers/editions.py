@@ -34,6 +34,7 @@ from services.redaction.domain.spans import BY_SENDER, Replacement
 from services.redaction.editions.kept import KeptMention
 from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
+from services.redaction.engine.page_cache import share_page_cache
 from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.action_dates import drop_action_dates
 from services.redaction.handlers.approvals import retire_earlier
@@ -141,10 +142,11 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
     labeller = reserved_labels(
         edition.case, job.reading, job.wanted, workshop.units, workshop.vault
     )
+    cache = share_page_cache((job.item.case, job.item.reading, workshop.dpi))
     with pipeline.Witness() as witness, measured("build") as built_pages_of:
         render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
         try:
-            made = pipeline.build(job.reading, job.wanted, labeller, render, witness)
+            made = pipeline.build(job.reading, job.wanted, labeller, render, witness, cache)
         except Invalid as refusal:
             _block(edition, refusal.code, (), uow, workshop)
             return
