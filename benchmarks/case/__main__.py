@@ -1,6 +1,6 @@
 """Plays the case on this source and on the last release, and writes its section of the page.
 
-python -m benchmarks.case [--quick] [--out FILE]
+python -m benchmarks.case [--quick] [--release-on-tenth] [--figures FILE] [--out FILE]
 """
 
 from __future__ import annotations
@@ -39,24 +39,29 @@ processes, memory as their proportional set sizes each second. Pages are counted
 shows them. The floor is tesseract on the scans' own pixels, on all cores, and pdfium's text of the
 other pages.
 """
+_ON_TENTH = "With `--release-on-tenth`, {name} ran only on a tenth of the case, beside Lockgate:"
 
 Figures = dict[str, float]
 
 
-def list_rows(own: Figures, old: Figures, floor: Figures, tenth: Figures | None) -> Iterator[Row]:
-    """The table's lines; ``tenth`` is of the same case at a tenth of the size."""
+def list_costs(own: Figures, old: Figures | None, *, aims: bool = True) -> Iterator[Row]:
+    """What one case cost, beside the release if that ran on the same case."""
     for what, key, unit, size, aim in (
-        ("first document on the workbench", "first", "s", 1, ""),
-        ("all read, decided and submitted", "submitted", "s", 1, ""),
-        ("five proved bundles", "whole", "s", 1, "0.5 or less"),
-        ("CPU", "cpu", "s", 1, ""),
-        ("peak memory", "peak", "MB", 1e6, "below 2,000 MB"),
-        (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", "pages", 1, ""),
+        ("first document on the workbench", "first", " s", 1, ""),
+        ("all read, decided and submitted", "submitted", " s", 1, ""),
+        ("five proved bundles", "whole", " s", 1, "0.5 or less" if old else ""),
+        ("CPU", "cpu", " s", 1, ""),
+        ("peak memory", "peak", " MB", 1e6, "below 2,000 MB"),
+        (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", " pages", 1, ""),
+        ("documents sent back", "sent_back", "", 1, ""),
     ):
-        other = f"{release.NAME}: {old[key] / size:,.0f}"
-        yield Row(what, f"{own[key] / size:,.0f} {unit}", other, f"{own[key] / old[key]:.2f}", aim)
-    back = f"{release.NAME}: {old['sent_back']:.0f}"
-    yield Row("documents sent back", f"{own['sent_back']:.0f}", back)
+        other = f"{release.NAME}: {old[key] / size:,.0f}" if old else ""
+        ratio = f"{own[key] / old[key]:.2f}" if old and old[key] else ""
+        yield Row(what, f"{own[key] / size:,.0f}{unit}", other, ratio, aim if aims else "")
+
+
+def list_ratios(own: Figures, floor: Figures, tenth: Figures | None) -> Iterator[Row]:
+    """The case beside its repeats, the floor, and ``tenth``, the same at a tenth of the size."""
     share = f"{own['recognised'] / own['repeated']:.2f}"
     of = f"repeated: {own['repeated']:,.0f}"
     yield Row("repeated pages recognised", f"{own['recognised']:,.0f}", of, share, "0.9 or more")
@@ -74,6 +79,9 @@ def main() -> int:
     """Measures, prints the table and writes the section."""
     parser = argparse.ArgumentParser(description="A whole case through the service.")
     parser.add_argument("--quick", action="store_true", help="200 pages in place of 2,000")
+    parser.add_argument(
+        "--release-on-tenth", action="store_true", help="spare the release's long run"
+    )
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     parser.add_argument("--figures", type=Path, help="a JSON file to keep and go on from")
     options = parser.parse_args()
@@ -93,17 +101,25 @@ def main() -> int:
                 kept.write_text(json.dumps(found), encoding="utf-8")
         return dict(found[name])
 
-    lots, run = 1 if options.quick else _LOTS, describe_run(quick=options.quick)
+    lots = 1 if options.quick else _LOTS
+    run = found.setdefault(f"run {lots}", describe_run(quick=options.quick))
     register, papers = make_case(lots)
-    tenth = measure("own 1", lambda: measure_case(PROJECT, register, papers[: len(papers) // lots]))
+    few = papers[: len(papers) // lots]
+    tenth = measure("own 1", lambda: measure_case(PROJECT, register, few))
     own = measure(f"own {lots}", lambda: measure_case(PROJECT, register, papers))
     floor = measure(f"floor {lots}", lambda: measure_floor(papers))
+    on_tenth = options.release_on_tenth and not options.quick
     with tempfile.TemporaryDirectory() as folder:
+        tree = Path(release.unpacked(Path(folder)))
         old = measure(
-            f"{release.NAME} {lots}",
-            lambda: measure_case(Path(release.unpacked(Path(folder))), register, papers),
+            f"{release.NAME} {1 if on_tenth else lots}",
+            lambda: measure_case(tree, register, few if on_tenth else papers),
         )
-    lines = table(list(list_rows(own, old, floor, None if options.quick else tenth)))
+    ratios = list_ratios(own, floor, None if options.quick else tenth)
+    lines = table([*list_costs(own, None if on_tenth else old), *ratios])
+    if on_tenth:
+        beside = table(list(list_costs(tenth, old, aims=False)))
+        lines = "\n\n".join((lines, _ON_TENTH.format(name=release.NAME), beside))
     print(lines)
     text = _TEXT.format(run=run, pages=lots * LOT_PAGES, files=len(papers), table=lines)
     write_section(options.out, text)
