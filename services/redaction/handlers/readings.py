@@ -261,7 +261,7 @@ def _closed(review: Review) -> bool:
 
 def _progress_reporter(review: Review, units: UnitOfWorkFactory) -> Progress:
     def report(done: int, total: int) -> None:
-        if done % _PROGRESS_STEP and done != total:
+        if done % _PROGRESS_STEP and done not in {1, total}:
             return
         # A line that nobody gets to see is no reason to read all pages once more.
         with suppress(Unavailable), units() as uow:

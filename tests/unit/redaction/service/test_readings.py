@@ -65,6 +65,21 @@ def test_a_database_that_is_away_for_a_moment_stops_no_reading(room: Room, monke
     assert room.review("doc-1").state is ReviewState.PROPOSED
 
 
+def test_the_length_of_a_long_file_is_told_after_its_first_page(room: Room, monkeypatch):
+    """Ten scanned pages take a while, and until then the queue could not say how many there are."""
+    read = type(room.read).__call__
+
+    def read_pages(self, source, *, on_progress, on_attachment):
+        for page in range(1, 26):
+            on_progress(page, 25)
+        return read(self, source, on_progress=lambda *_: None, on_attachment=on_attachment)
+
+    monkeypatch.setattr(type(room.read), "__call__", read_pages)
+    room.accept("doc-1", TEXT)
+    told = [(one["done"], one["total"]) for one in room.sent("document.progress")]
+    assert told == [(1, 25), (10, 25), (20, 25), (25, 25)]
+
+
 def test_no_value_is_kept_in_clear(room: Room):
     """Neither the database nor events nor the log hold a word of the document."""
     room.accept("doc-1", TEXT)
