@@ -50,7 +50,7 @@ from services.redaction.handlers.reviews import (
 )
 from services.redaction.handlers.secret_origins import list_secrets
 from services.redaction.handlers.secret_questions import load_file_secrets
-from services.redaction.handlers.secret_search import apply_secrets, list_files
+from services.redaction.handlers.secret_search import apply_secrets, list_files_with_reviews
 from services.redaction.handlers.withholding import passages_of, withheld_from
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience, AudienceKind
@@ -197,8 +197,7 @@ def look(
 
 def _files(review: Review, uow: UnitOfWork) -> list[_File]:
     """Every file of the case that is open or waits for approval, in the order of documents."""
-    reviews = {one.id: one for one in uow.find(Review, case=review.case)}
-    return [_File(reviews[item.document], item, ()) for item in list_files(review.case, uow)]
+    return [_File(one, item, ()) for one, item in list_files_with_reviews(review.case, uow)]
 
 
 def _decided_in(file: _File, uow: UnitOfWork) -> _File:

@@ -82,12 +82,19 @@ def on_secrets_changed(
 
 def list_files(case: str, uow: UnitOfWork) -> list[Item]:
     """The readable files of the documents under review, in the order of the documents."""
+    return [item for _, item in list_files_with_reviews(case, uow)]
+
+
+def list_files_with_reviews(case: str, uow: UnitOfWork) -> list[tuple[Review, Item]]:
+    """Each document under review with each of its readable files, in the documents' order."""
     reviews = uow.find(Review, case=case, state=UNDER_REVIEW)
-    numbers = {(one.id, one.version): one.number for one in reviews}
-    items = [
-        i for i in uow.find(Item, case=case, state="read") if (i.document, i.version) in numbers
+    current = {(one.id, one.version): one for one in reviews}
+    files = [
+        (review, item)
+        for item in uow.find(Item, case=case, state="read")
+        if (review := current.get((item.document, item.version)))
     ]
-    return sorted(items, key=lambda one: (numbers[one.document, one.version], one.path))
+    return sorted(files, key=lambda file: (file[0].number, file[1].path))
 
 
 def apply_secrets(
