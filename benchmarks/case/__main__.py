@@ -1,6 +1,6 @@
 """Plays the case on this source and on the last release, and writes its section of the page.
 
-python -m benchmarks.case [--quick] [--release-on-tenth] [--figures FILE] [--out FILE]
+python -m benchmarks.case [--quick] [--figures FILE] [--out FILE]
 """
 
 from __future__ import annotations
@@ -39,25 +39,24 @@ processes, memory as their proportional set sizes each second. Pages are counted
 shows them. The floor is tesseract on the scans' own pixels, on all cores, and pdfium's text of the
 other pages.
 """
-_ON_TENTH = "With `--release-on-tenth`, {name} ran only on a tenth of the case, beside Lockgate:"
 
 Figures = dict[str, float]
 
 
-def list_costs(own: Figures, old: Figures | None, *, aims: bool = True) -> Iterator[Row]:
-    """What one case cost, beside the release if that ran on the same case."""
+def list_costs(own: Figures, old: Figures) -> Iterator[Row]:
+    """What one case cost, beside the release on the same case."""
     for what, key, unit, size, aim in (
         ("first document on the workbench", "first", " s", 1, ""),
         ("all read, decided and submitted", "submitted", " s", 1, ""),
-        ("five proved bundles", "whole", " s", 1, "0.5 or less" if old else ""),
+        ("five proved bundles", "whole", " s", 1, "0.5 or less"),
         ("CPU", "cpu", " s", 1, ""),
         ("peak memory", "peak", " MB", 1e6, "below 2,000 MB"),
         (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", " pages", 1, ""),
         ("documents sent back", "sent_back", "", 1, ""),
     ):
-        other = f"{release.NAME}: {old[key] / size:,.0f}" if old else ""
-        ratio = f"{own[key] / old[key]:.2f}" if old and old[key] else ""
-        yield Row(what, f"{own[key] / size:,.0f}{unit}", other, ratio, aim if aims else "")
+        other = f"{release.NAME}: {old[key] / size:,.0f}{unit}"
+        ratio = f"{own[key] / old[key]:.2f}" if old[key] else ""
+        yield Row(what, f"{own[key] / size:,.0f}{unit}", other, ratio, aim)
 
 
 def list_ratios(own: Figures, floor: Figures, tenth: Figures | None) -> Iterator[Row]:
@@ -79,9 +78,6 @@ def main() -> int:
     """Measures, prints the table and writes the section."""
     parser = argparse.ArgumentParser(description="A whole case through the service.")
     parser.add_argument("--quick", action="store_true", help="200 pages in place of 2,000")
-    parser.add_argument(
-        "--release-on-tenth", action="store_true", help="spare the release's long run"
-    )
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     parser.add_argument("--figures", type=Path, help="a JSON file to keep and go on from")
     options = parser.parse_args()
@@ -108,18 +104,11 @@ def main() -> int:
     tenth = measure("own 1", lambda: measure_case(PROJECT, register, few))
     own = measure(f"own {lots}", lambda: measure_case(PROJECT, register, papers))
     floor = measure(f"floor {lots}", lambda: measure_floor(papers))
-    on_tenth = options.release_on_tenth and not options.quick
     with tempfile.TemporaryDirectory() as folder:
         tree = Path(release.unpacked(Path(folder)))
-        old = measure(
-            f"{release.NAME} {1 if on_tenth else lots}",
-            lambda: measure_case(tree, register, few if on_tenth else papers),
-        )
+        old = measure(f"{release.NAME} {lots}", lambda: measure_case(tree, register, papers))
     ratios = list_ratios(own, floor, None if options.quick else tenth)
-    lines = table([*list_costs(own, None if on_tenth else old), *ratios])
-    if on_tenth:
-        beside = table(list(list_costs(tenth, old, aims=False)))
-        lines = "\n\n".join((lines, _ON_TENTH.format(name=release.NAME), beside))
+    lines = table([*list_costs(own, old), *ratios])
     print(lines)
     text = _TEXT.format(run=run, pages=lots * LOT_PAGES, files=len(papers), table=lines)
     write_section(options.out, text)
