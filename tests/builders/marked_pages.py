@@ -19,6 +19,7 @@ MarkedLine = tuple[str, str, str, str]
 _FILLS = {
     "black": (0, 0, 0), "grey": (0.6, 0.6, 0.6), "white": (1, 1, 1), "red": (0.9, 0.1, 0.1),
     "yellow": (1, 1, 0), "green": (0.4, 1, 0.4), "pink": (1, 0.6, 0.8), "blue": (0.3, 1, 1),
+    "silver": (0.75, 0.75, 0.75),
 }  # fmt: skip
 
 

@@ -7,7 +7,7 @@ import random
 
 import pypdfium2
 import pytest
-from PIL import Image, ImageDraw
+from PIL import Image, ImageDraw, ImageFilter
 
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
@@ -98,6 +98,20 @@ def test_every_mark_on_a_scan_is_named_in_its_place(read, seed, kind):
     reading = read(scan_pdf(page, chance.uniform(-2, 2), kind), ocr=True).reading
     assert not find_lost(lines, reading), show(reading)
     assert not reading.spots
+
+
+@pytest.mark.outside
+def test_close_letters_on_a_soft_scan_are_no_highlight(read):
+    """Their blur greys the paper between them; a word on a grey ground is still named."""
+    program("tesseract")
+    chance, short = random.Random(9), "was case are a Mill name seen mum came some".split()
+    lines = [(" ".join(chance.sample(short, 10)), "", "", "") for _ in range(20)]
+    page = make_marked_pdf([*lines, ("the father", "teacher", "doctor", "silver")], 9, pitch=16.3)
+    image = pypdfium2.PdfDocument(page)[0].render(scale=200 / 72).to_pil()
+    image.filter(ImageFilter.GaussianBlur(0.6)).save(scan := io.BytesIO(), "PDF", resolution=200)
+    text = show(read(scan.getvalue(), ocr=True).reading)
+    assert "teacher [highlighted] doctor" in text
+    assert text.count("highlighted") == 1, text
 
 
 @pytest.mark.outside

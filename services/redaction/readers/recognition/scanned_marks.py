@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from operator import sub
+from statistics import median_high
 
 from PIL import Image
 
@@ -16,6 +18,7 @@ from services.redaction.readers.recognition.unread_regions import find_spots
 
 _SURE = 40.0
 _DARK, _CONTRAST = 100, 60  # shades
+_BLUR, _TINGE = 50, 12  # differences of shade: from the paper, and between red, green and blue
 _LINE, _ANSWER, _RING_WIDTH = 20, 48, 120  # points: the height of a cover, and of a ring
 _MOST_OPTIONS = 9
 _SLICE = 6  # points
@@ -92,10 +95,28 @@ def _erase_words(page: Image.Image, words: Sequence[RawWord]) -> Image.Image:
     """The page with each word painted over in the colour of its ground."""
     bare = page.copy()
     for box in (box for word in words for box in _slice_word(word)):
-        cut = page.crop(box)
-        shades = cut.convert("L").tobytes()
-        ordered = sorted(shades)
-        quarter = 1 if ordered[len(ordered) // 2] < _DARK else 3
-        at = 3 * shades.index(ordered[len(ordered) * quarter // 4])
-        bare.paste(tuple(cut.tobytes()[at : at + 3]), box)
+        bare.paste(_find_ground(page, box), box)
     return bare
+
+
+def _find_ground(page: Image.Image, box: tuple[int, int, int, int]) -> tuple[int, ...]:
+    """The colour behind a word.
+
+    Close letters blur into their ground and dim it. So a ground that is only a little greyer than
+    the rows above and below the word has their colour, and is no mark.
+    """
+    cut = page.crop(box)
+    if median_high(cut.convert("L").tobytes()) < _DARK:
+        return _pick_colour(cut, 0.25)
+    ground = _pick_colour(cut, 0.75)
+    x0, y0, x1, y1 = box
+    beside = min((_pick_colour(page.crop((x0, y, x1, y + 1)), 0.5) for y in (y0 - 1, y1)), key=sum)
+    least, *_, most = sorted(map(sub, beside, ground))
+    return beside if least > 0 and most <= min(_BLUR, least + _TINGE) else ground
+
+
+def _pick_colour(cut: Image.Image, share: float) -> tuple[int, ...]:
+    """The colour of the pixel that is lighter than this share of a picture's pixels."""
+    shades = cut.convert("L").tobytes()
+    at = 3 * shades.index(sorted(shades)[int(len(shades) * share)])
+    return tuple(cut.tobytes()[at : at + 3])
