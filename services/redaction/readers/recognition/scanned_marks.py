@@ -110,7 +110,8 @@ def _find_ground(page: Image.Image, box: tuple[int, int, int, int]) -> tuple[int
         return _pick_colour(cut, 0.25)
     ground = _pick_colour(cut, 0.75)
     x0, y0, x1, y1 = box
-    beside = min((_pick_colour(page.crop((x0, y, x1, y + 1)), 0.5) for y in (y0 - 1, y1)), key=sum)
+    rows = (page.crop((x0, y, x1, y + 1)) for y in (y0 - 1, y1))
+    beside = min((_pick_colour(row, 0.75) for row in rows), key=sum)
     least, *_, most = sorted(map(sub, beside, ground))
     return beside if least > 0 and most <= min(_BLUR, least + _TINGE) else ground
 
