@@ -24,6 +24,7 @@ from services.intake.register_labels import labels_of
 from services.intake.review.handlers import answers, marks, projections, team_roles
 from services.intake.review.handlers.copies_clock import reconcile_copies
 from services.intake.review.handlers.dispatch import on_dispatch_changed
+from services.intake.review.handlers.information_requesters import announce_requests
 from services.intake.review.handlers.information_requests import on_schedule_prepared
 from services.intake.review.handlers.owners import remind_owners
 from services.intake.review.handlers.panel import on_pack_sent
@@ -228,6 +229,11 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         Tick("intake.reconcile-copies", SWEEP_SECONDS, lambda: reconcile_copies(units, desk)),
         Tick("intake.check-texts", CLOCK_SECONDS, lambda: marks.check_the_rest(units, desk)),
         Tick("intake.submit-stored-texts", SWEEP_SECONDS, lambda: submit_stored_texts(units, desk)),
+        Tick(
+            "intake.announce-requests",
+            SWEEP_SECONDS,
+            partial(announce_requests, set(), units, desk),
+        ),
         Tick("intake.cover-leave", CLOCK_SECONDS, lambda: team_roles.update_cover(units, desk)),
         Tick("intake.check-pool", CLOCK_SECONDS, lambda: check_pool(units, desk)),
         Tick("intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units)),

@@ -29,6 +29,7 @@ from services.redaction.handlers import (
     editions,
     readings,
     registers,
+    requesters,
     rereading,
     reviews,
     secret_origins,
@@ -179,6 +180,7 @@ def _consumers(
         ),
         "document.named": titles.on_document_named,
         "deadline.changed": deadlines.on_deadline_changed,
+        "requester.changed": requesters.on_requester_changed,
         "answer.written": partial(
             answer_texts.on_answer_written,
             units=units,

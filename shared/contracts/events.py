@@ -338,6 +338,14 @@ _event(
 _event("guest.resealed", "intake", ("notification.work",), person=_id(), revision=_count())
 _event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
 _event("request-hold.changed", "intake", ("storage.facts",), held=_flag())
+_event(
+    "requester.changed",
+    "intake",
+    ("redaction.facts",),
+    request=_id(),
+    audience=_audience(),
+    open=_flag(),
+)
 # --- redaction --------------------------------------------------------------------------------
 _event(
     "chronology.requested", "redaction", ("redaction.work",), document=_id(), request=_maybe_id()

@@ -79,10 +79,22 @@ class Deadline:
     sequence: int
 
 
+@dataclass(frozen=True, slots=True)
+class Requester:
+    """Whose copies answer a subject access request, and whether it is open; ``id`` is its own."""
+
+    id: str
+    case: str
+    audience: str
+    open: bool
+    sequence: int
+
+
 RECORDS = (
     Record(Approval, "approval", indexed=(("case",),)),
     Record(SendBack, "send_back", indexed=(("case",),)),
     Record(Look, "last_look", indexed=(("case",),)),
     Record(Holder, "holder", indexed=(("case",),)),
     Record(Deadline, "deadline", indexed=(("case",),)),
+    Record(Requester, "requester", indexed=(("case",),)),
 )

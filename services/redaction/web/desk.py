@@ -35,6 +35,7 @@ from services.redaction.handlers import (
     page_views,
     proposals,
     registers,
+    requesters,
     strangers,
 )
 from services.redaction.handlers.authorship import addressee_of, writers_of
@@ -212,11 +213,13 @@ class Desk:
     def family(self, case: str) -> list[Audience]:
         """The family members whom an edition may be made for: each by register label.
 
-        Grown-up relatives, whoever was given a bundle by name on this case, and whom an entry is
-        kept for; a child only in one of the last two ways.
+        Grown-up relatives, whoever was given a bundle by name on this case, subject access
+        requesters, and whom an entry is kept for; a child only in one of the last three ways.
         """
         _, register = self.register(case)
-        found = {one for one in self._given(case) if register.entry(one.label)}
+        with self.units() as uow:
+            asking = requesters.list_requesters(case, uow)
+        found = {one for one in self._given(case) | asking if register.entry(one.label)}
         found |= {
             one
             for entry in register.entries

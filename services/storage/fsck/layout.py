@@ -158,6 +158,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "release.opened": ("notification.work", "intake.facts"),
     "release.recalled": ("notification.work", "intake.facts"),
     "request-hold.changed": ("storage.facts",),
+    "requester.changed": ("redaction.facts",),
     "schedule.prepared": ("intake.work",),
     "request.issued": ("notification.work",),
     "restore-hold.decided": ("storage.facts", "notification.facts"),

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from services.intake.domain.register_people import RegisterNote
 from shared.domain.policy import Role
 from tests.plain_words import said
 from tests.unit.intake.room import LA
@@ -12,6 +13,7 @@ from tests.unit.intake.start_kit import Manager, boxes, summary
 
 SAR, FOI, PAGE = "subject-access-request", "foi-request", "information-requests"
 ASKED = {"requester": "Wilma Quillfeather", "wanted": "All of it", "audience": "PUBLIC"}
+HER = "FAMILY:Mother"
 
 
 def on(day, name="on"):
@@ -32,6 +34,9 @@ def at(tmp_path):
     case = site.open_case()
     site.appoint_all(case)
     site.clock.move(days=(date(2026, 12, 31) - site.clock.now().date()).days)
+    with site.units() as uow:
+        uow.add(RegisterNote(case, 1, "obj", ("Child A", "Mother"), site.clock.now()))
+        uow.commit()
     manager = Manager(site, case)
     manager.sends("closing", {"state": "closed", "reason": "Finished"})
     yield manager
@@ -110,3 +115,27 @@ def test_the_manager_records_and_only_partners_also_read(at):
     for other in (at.site.officer(), at.site.browser("per-auditor", Role.AUDITOR)):
         assert other.get(f"{here}/{PAGE}").status_code == 404
     assert b"Quillfeather" not in at.site.database()
+
+
+def run_tick(at, name):
+    """One of intake's timers runs."""
+    next(one for one in at.site.service.ticks if one.name == f"intake.{name}").run()
+
+
+def test_redaction_hears_who_is_a_requester(at):
+    """When the request is recorded, corrected or closed, and once after each start."""
+    receive(at, FOI, "12-21")
+    to = receive(at, SAR, "12-21")
+    (first,) = at.browser.api("GET", f"/cases/{at.case}/{SAR}").json
+    receive(at, SAR, "12-21", audience=HER, replaces=first["id"])
+    for _ in range(2):
+        run_tick(at, "announce-requests")
+    at.sends("information-closure", to | on("12-30") | {"state": "withdrawn", "note": "Rang"})
+    told = [one.body for one in at.site.events("requester.changed")]
+    assert {one["request"] for one in told} == {to["to"]}
+    assert [(one["audience"], one["open"]) for one in told] == [
+        ("PUBLIC", True),
+        (HER, True),
+        (HER, True),
+        (HER, False),
+    ]

@@ -22,6 +22,7 @@ from services.intake.review.handlers.information_answers import (
     find_next_step,
     load_letter,
 )
+from services.intake.review.handlers.information_requesters import announce_request
 from services.intake.review.handlers.information_requests import (
     ANSWER,
     CLARIFICATION,
@@ -85,7 +86,7 @@ def _identify_request(_: Values, at: Recording) -> str:
 
 
 def _update_clock(record: CaseRecord, values: Values, at: Recording) -> None:
-    """Record the days as facts, and tell storage whether any request is still open."""
+    """Record the days as facts, and tell the other services which requests are open."""
     kind = _FACTS[record.outcome or record.record_kind]
     for fact, day in ((kind, values["on"]), (_F.CLARIFICATION_RECEIVED, values.get("replied_on"))):
         if day:
@@ -96,6 +97,7 @@ def _update_clock(record: CaseRecord, values: Values, at: Recording) -> None:
         at.uow.emit(
             "request-hold.changed", case=at.case, aggregate=f"{at.case}.request-hold", body=body
         )
+        announce_request(record.about, at)
 
 
 def _require_in_time(values: Values, fact: FactKind, at: Recording) -> None:
