@@ -56,6 +56,8 @@ def decide_first(officer: Visitor) -> str:
     officer.press("Take out everywhere")
     officer.reads("saved")
     officer.press("Keep")
+    if officer.page.get_by_role("button", name="Leave it readable").count():
+        officer.press("Leave it readable")
     officer.reads("1 decision saved")
     there = officer.page.evaluate("document.activeElement.className")
     assert there == "lockgate-proposal", "the focus stays at what was decided"

@@ -17,6 +17,7 @@ from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import (
     decide_all,
     keep_all,
+    keep_chosen,
     offered,
     report,
     saved,
@@ -151,6 +152,34 @@ def test_text_is_decided_selected_and_withheld_by_keyboard(site, opened):
     assert rows(site, Review)[0].state is ReviewState.SUBMITTED
 
 
+def test_a_registered_name_is_kept_only_once_that_is_confirmed(site, opened):
+    """Neither K nor Shift+K does it, even with Enter after it; the forms ask too."""
+    name = REGISTER["entries"][0]["names"][0]
+    officer = opened(f"{name} attended.".encode())
+    page, dialog = officer.page, officer.page.locator("#workbench-keep")
+    page.locator("[data-mark]").click()
+    for key in ("k", "Shift+K"):
+        keys(page, key)
+        saved(page)
+        assert site.states("doc-1") == [ProposalState.ACCEPTED]
+        assert name in dialog.inner_text()
+        officer.look("keeping a registered name")
+        keys(page, "Enter")
+        officer.reads("Not kept")
+        assert site.states("doc-1") == [ProposalState.ACCEPTED]
+    keys(page, "k", "Shift+Tab", "Enter")
+    officer.reads("Kept: 1 place")
+    saved(page)
+    assert site.states("doc-1") == [ProposalState.REJECTED]
+    officer.follow("Use forms instead")
+    officer.press("Take out everywhere")
+    officer.press("Keep")
+    officer.look("keeping a registered name by form")
+    assert site.states("doc-1") == [ProposalState.ACCEPTED]
+    officer.press("Leave it readable")
+    assert site.states("doc-1") == [ProposalState.REJECTED]
+
+
 def test_no_decision_is_lost_and_none_overwrites_a_colleague(site, opened):
     """Without a connection, then without a sign-in, while a colleague decides the same."""
     officer = opened(NOTE)
@@ -194,7 +223,7 @@ def test_a_printed_page_is_selected_and_covered_with_the_mouse(site, opened):
     drag((300, 340), (400, 400))
     keys(page, "b", "ArrowDown", "Shift+ArrowRight", "Enter", "u")
     page.locator("[data-mark][data-state=accepted]").first.click()
-    offered(page, "k").click()
+    keep_chosen(page)
     saved(page)
     [region] = rows(site, Region)
     assert (region.x0, region.y0, region.x1, region.y1) == pytest.approx(

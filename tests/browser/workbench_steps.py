@@ -105,7 +105,14 @@ def keep_all(page: Page, words: str) -> None:
     marks = page.locator("[data-mark]:not([data-state=rejected])", has_text=words)
     for _ in range(marks.count()):
         marks.first.click()
-        offered(page, "k").click()
+        keep_chosen(page)
+
+
+def keep_chosen(page: Page) -> None:
+    """Keep the mark that is chosen, and confirm it if it is on the register."""
+    offered(page, "k").click()
+    if (confirm := page.get_by_role("button", name="Leave it readable")).is_visible():
+        confirm.click()
 
 
 def decide_all(page: Page, *, keyboard: bool = False) -> None:

@@ -125,6 +125,11 @@ def _overrules(proposal: Proposal) -> bool:
     return proposal.detector == BY_HAND and proposal.confidence < 1
 
 
+def matches_register(proposal: Proposal) -> bool:
+    """Whether the register proposed it, whatever label a person has given it since."""
+    return proposal.detector == "register" or _overrules(proposal)
+
+
 def in_doubt(proposal: Proposal) -> bool:
     """Whether a person should look at this mention by itself."""
     if proposal.candidates:

@@ -4,7 +4,8 @@ Nothing here is found by its name. A rare occupation beside a village and a day,
 four, a headline: each leaves the text whole and gives the child away to whoever knows one more
 thing. So before a document goes to a family or to the public, and wherever days counted from the
 incident stand beside an exact age, what remains visible in that edition is listed, and the approver
-answers each line. A risk's id follows from what is visible: change that, and it is asked again.
+answers each line. A registered value that was kept is asked about for whoever may not read it.
+A risk's id follows from what is visible: change that, and it is asked again.
 The list helps a person to look; that it is empty promises nothing. This module does no I/O.
 """
 
@@ -30,6 +31,7 @@ from shared.domain.errors import Conflict, Invalid
 class RiskKind(StrEnum):
     """What remains visible."""
 
+    REGISTERED_KEPT = "registered-kept"
     COMBINATION = "combination"
     BIRTH_DATE = "birth-date"
     EXACT_DATES = "exact-dates"
@@ -121,6 +123,10 @@ _PRESS = re.compile(
 _FINE_AGE = re.compile(r"\b(?:hours?|days?|weeks?|months?|fortnight)\b", re.IGNORECASE)
 _BIRTHDAY = re.compile(r"\bbirthdays?\b|\bborn (?:the|that|this) (?:day|same day)\b", re.IGNORECASE)
 _LETTER = re.compile(r"\w")
+KEPT = frozenset(
+    {RiskKind.NAME_KEPT, RiskKind.PLACE_KEPT, RiskKind.NUMBER_KEPT, RiskKind.EXACT_DATES}
+)
+"""The questions about kept words, whether or not they are on the register."""
 _EVERYTHING = frozenset(RiskKind)
 _ASKED: dict[AudienceKind, frozenset[RiskKind]] = {
     AudienceKind.OWN: frozenset(),
@@ -147,11 +153,13 @@ def residual_risks(
     *,
     reported: Mapping[tuple[int, int], Collection[str]] | None = None,
     withheld: Sequence[tuple[int, int]] = (),
+    registered: Sequence[tuple[int, int]] = (),
 ) -> list[Risk]:
     """What the approver must answer for one file before this audience may have it, in order.
 
     ``reported`` are passages that report speech, each with the labels of who may have spoken.
-    Nothing is asked about what is ``withheld`` from this audience.
+    Nothing is asked about what is ``withheld`` from this audience. ``registered`` are kept
+    registered values, which have a question of their own.
     """
     wanted = _ASKED[audience.kind]
     if not wanted:
@@ -164,9 +172,11 @@ def residual_risks(
         shown = shown[:start] + "\0" * len(shown[start:end]) + shown[end:]
     style = date_style(audience, register)
     siblings, press = _places(_SIBLINGS, shown), _places(_PRESS, shown)
+    apart = Covered(registered)
+    unasked = [one for one in visible if not apart.touches(one.start, one.end)]
     found = [
-        *_kept(item, visible),
-        *_listed(item, text, visible),
+        *_kept(item, unasked),
+        *_listed(item, text, unasked),
         *_worded(item, [*siblings, *_numbered(proposals, audience, register)], press),
         *_birth_dates(item, text, shown, visible, style),
         *_combinations(item, siblings, visible, style),
@@ -177,6 +187,14 @@ def residual_risks(
         ),
     ]
     return sorted((one for one in found if one.kind in wanted), key=_order)
+
+
+def make_kept_risks(item: str, text: str, places: Iterable[tuple[int, int]]) -> list[Risk]:
+    """A risk for each kept registered value, with all the places where it is written alike."""
+    alike: dict[tuple[str, ...], list[tuple[int, int]]] = {}
+    for start, end in places:
+        alike.setdefault(tuple(text[start:end].split()), []).append((start, end))
+    return [make_risk(item, RiskKind.REGISTERED_KEPT, same) for same in alike.values()]
 
 
 def is_unhidden(proposal: Proposal) -> bool:

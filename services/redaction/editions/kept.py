@@ -36,7 +36,7 @@ def kept_mentions(
     """What an edition with these replacements shows of the ranges that were kept, each once."""
     edges = _Gone(replacements, len(text))
     mentions: dict[KeptMention, None] = {}
-    for start, end in _visible(_joined(text, _whole(text, kept)), replacements):
+    for start, end in find_kept_ranges(text, kept, replacements):
         first, last = edges.around(start, end)
         before = _BEFORE.search(text, max(first, start - _REACH), start)
         after = _AFTER.match(text, end, min(last, end + _REACH))
@@ -45,6 +45,13 @@ def kept_mentions(
         )
         mentions[mention] = None
     return list(mentions)
+
+
+def find_kept_ranges(
+    text: str, kept: Iterable[Range], replacements: Sequence[Replacement]
+) -> list[Range]:
+    """Where such an edition shows them: whole words, and neighbours as one."""
+    return list(_visible(_joined(text, _whole(text, kept)), replacements))
 
 
 def _whole(text: str, kept: Iterable[Range]) -> Iterator[Range]:

@@ -37,10 +37,11 @@ from services.redaction.domain.residual import (
     answer_of,
     asked,
     find_unhidden_risks,
-    is_unhidden,
+    make_kept_risks,
     require_answered,
     residual_risks,
 )
+from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.reported_speech import reported
 from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.reviews import (
@@ -180,8 +181,8 @@ def look(
         has_secrets = bool(list_secrets(case, uow))
     shelf = _Shelf(vault, actor, {})
     risks: tuple[AskedRisk, ...] = ()
-    unhidden = any(is_unhidden(one) for file in mine for one in file.proposals)
-    if any(has_secrets or unhidden or asked(one) for one in audiences):
+    kept = any(one.state is ProposalState.REJECTED for file in mine for one in file.proposals)
+    if any(has_secrets or kept or asked(one) for one in audiences):
         known = register or open_register(record, vault, actor).register
         risks = _risks(mine, audiences, known, answers, shelf, passages, items, units)
     clashes = [clash for pair in near for clash in _clashes(*pair, shelf)]
@@ -235,11 +236,13 @@ def _risks(
             # One question for a sentence: the one that says what is at stake.
             covered = {one.places for one in about_secrets.values()}
             withheld = [(one.start, one.end) for one in gone]
+            kept = find_kept_values(reading.text, file.proposals, audience, register, gone)
             others = residual_risks(
                 item, reading.text, file.proposals, audience, register,
                 reported={place: who for place, who in said.items() if (place,) not in covered},
-                withheld=withheld,
+                withheld=withheld, registered=kept,
             )  # fmt: skip
+            others += make_kept_risks(item, reading.text, kept)
             others += find_unhidden_risks(item, file.proposals, audience, withheld)
             for risk in (*about_secrets.values(), *others):
                 found.setdefault(risk.id, (risk, []))[1].append(str(audience))

@@ -18,6 +18,7 @@ from services.redaction.domain.person_labels import in_use, suggest_people
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
+from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.labels import (
     has_case_label,
     open_labels,
@@ -103,8 +104,12 @@ class Marks:
         registered = {entry.label for entry in register.entries}
         may_be = suggest_people(labeller, NICKNAMES)
         may_be = {label: may_be[label] for label in may_be.keys() - registered}
+        marks = {one.id: _mark(one, labels[one.id], file, register, may_be) for one, file in every}
+        for item, file in files.items():
+            for key in select_registered(file.reading.text, found[item], register):
+                marks[key]["registered"] = True
         return _Layout(
-            marks=[_mark(one, labels[one.id], file, register, may_be) for one, file in every],
+            marks=list(marks.values()),
             groups=[_group(one) for one in grouped(worded, may_be)],
             labels=sorted(registered | {in_use(labeller, label) for label in known}),
             record=now if same and now.version == record.version else record,

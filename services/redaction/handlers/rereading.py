@@ -1,7 +1,8 @@
 """When the register changes: every document of the case is searched once more.
 
 What people decided stays; what is new is proposed, and the editions whose text would now be
-another are withdrawn. The others stay, and count as approved under the new register.
+another are withdrawn. So are those whose kept words now need a second reader's reason. The others
+stay, and count as approved under the new register.
 """
 
 from __future__ import annotations
@@ -27,6 +28,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, Detect, Span
 from services.redaction.handlers.decision_hashes import is_as_approved, item_decisions
+from services.redaction.handlers.kept_values import shows_unexplained_value
 from services.redaction.handlers.labels import open_labels
 from services.redaction.handlers.outdated import SharedFile, shared_files
 from services.redaction.handlers.readings import READER, ReadItem, propose
@@ -148,9 +150,12 @@ def _propose_again(
     for file in files:
         now = [one for one in merged.values() if one.item == file.item.id]
         gone = file.editions if changed else _outdated(file, now, as_decided, found, uow, vault)
-        outdated += gone
         for edition in file.editions:
-            if edition.id in as_decided and edition not in gone:
+            if edition in gone or shows_unexplained_value(
+                edition, uow, vault, READER, found.register
+            ):
+                outdated.append(edition)
+            elif edition.id in as_decided:
                 _carry(edition, file.item, current, uow)
     withdraw_for_approval(outdated, uow)
     if new and open_again:

@@ -196,7 +196,7 @@ class WorkbenchSchema(Schema):
         "Mark",
         "id item category label state added_by",
         "page start end",
-        "doubt mine case_label",
+        "doubt mine case_label registered",
         candidates=_TEXTS,
         may_be=_shape("KnownPerson", "label name"),
     )

@@ -43,6 +43,7 @@ PLACES_SHOWN = 8
 RISKS_SHOWN = 100
 """How many are asked about at a time; the next follow when these are answered."""
 RISKS = {
+    RiskKind.REGISTERED_KEPT: "A name or detail on the register was kept",
     RiskKind.COMBINATION: "A rare fact, a place and a time stand close together",
     RiskKind.BIRTH_DATE: "An exact age beside a day gives the date of birth away",
     RiskKind.EXACT_DATES: "Exact dates are kept",

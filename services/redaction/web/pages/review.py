@@ -14,6 +14,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.decisions import unread_unchecked
 from services.redaction.domain.reading import Reading, Word
 from services.redaction.domain.records import (
+    CaseRegister,
     Edition,
     EditionState,
     Item,
@@ -28,12 +29,19 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
 from services.redaction.domain.workbench_records import AppliedChange
+from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers import page_views
 from services.redaction.handlers.approvals import sent_back_note
 from services.redaction.handlers.case_places import describe_reach
 from services.redaction.handlers.changes import find_new_secrets
 from services.redaction.handlers.copies import describe_copies
-from services.redaction.handlers.proposals import new_region_id
+from services.redaction.handlers.proposals import (
+    find_labelled,
+    find_named,
+    new_region_id,
+    open_review,
+)
+from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.second_reading import take
 from services.redaction.readers.base.warnings import WARNINGS
@@ -51,6 +59,7 @@ from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.domain.refusals import refusal_message
+from shared.ports.vault import Actor
 from shared.web.forms import Form, read_form
 from shared.web.guard import guarded, identity, may
 
@@ -173,7 +182,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
 def _deciding(pages: Blueprint, desk: Desk) -> None:
     @pages.post("/documents/<document>/decide")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
-    def decide(document: str) -> Redirect:
+    def decide(document: str) -> Redirect | str:
         chosen, seen = request.form.getlist("proposal"), _read_seen()
         if "entry" in request.form:
             marks, entry = dict.fromkeys(chosen, seen), request.form["entry"]
@@ -184,6 +193,9 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
             )
             return _back(document, request.form.get("proposal"))
         state, how = wanted_for()
+        unconfirmed = state is ProposalState.REJECTED and "confirmed" not in request.form
+        if unconfirmed and (words := _list_registered_words(desk, document, how)):
+            return _ask_before_keeping(document, words)
         if how == "label":
             asked = {"under": request.form["label"], "state": state, "seen": seen}
             made = desk.apply_change(document, "decide-label", **asked)
@@ -201,6 +213,37 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
         changed = desk.accept_rest(document)
         flash(f"{changed} {'proposal' if changed == 1 else 'proposals'} accepted.", "success")
         return _back(document)
+
+
+def _list_registered_words(desk: Desk, document: str, how: str) -> list[str]:
+    """The words of those marks that the form would decide and that hold a registered value."""
+    with desk.units() as uow:
+        review = open_review(document, uow)
+        if how == "label":
+            marks = find_labelled(review.case, request.form["label"], uow)
+        else:
+            marks = find_named(review, request.form.getlist("proposal"), uow)
+        record = uow.get(CaseRegister, review.case)
+    register = open_register(record, desk.vault, Actor(identity().actor, "register")).register
+    words: set[str] = set()
+    for item in {one.item for one in marks}:
+        text, here = desk.reading(desk.item(item)).text, [one for one in marks if one.item == item]
+        found = select_registered(text, here, register)
+        words |= {text[one.start : one.end] for one in here if one.id in found}
+    return sorted(words)
+
+
+def _ask_before_keeping(document: str, words: Sequence[str]) -> str:
+    """A page that sends the same form again, confirmed."""
+    names = ("proposal", "label", "seen", "decision")
+    here = {name: _asked(name) or None for name in ("item", "page")}
+    return render_template(
+        "redaction/keep.html",
+        words=words,
+        sent=[(name, value) for name in names for value in request.form.getlist(name)],
+        action=url_for("redaction.decide", document=document, item=here["item"], page=here["page"]),
+        back=_back(document, request.form.get("proposal")).location,
+    )
 
 
 def _read_seen() -> str:

@@ -1,7 +1,7 @@
 // What can be done with the thing that is chosen. The card's buttons and the keys are this one table:
 // for each type, what it is called and a list of [key, words, what to do], the first being the usual one.
 
-import { askKind, askLabel, askWithholding } from "./dialogs.js";
+import { askKeeping, askKind, askLabel, askWithholding } from "./dialogs.js";
 import { counted } from "./dom.js";
 import { alike, decision, marksOf, REMOVED } from "./model.js";
 
@@ -66,7 +66,11 @@ function mark(bench, thing) {
     const answer = await askLabel(view, bench.textOf(thing), thing);
     if (answer && answer.label !== thing.label) bench.perform(`The label is now ${answer.label}.`, labelling(answer));
   };
-  const keep = thing.state !== "rejected" && ["k", "Keep", decide([thing], "rejected")];
+  const confirmKeeping = (marks, everywhere) => async () => {
+    if (marks.some((one) => one.registered) && !(await askKeeping(bench.textOf(thing)))) return bench.say("Not kept.");
+    decide(marks, "rejected", everywhere)();
+  };
+  const keep = thing.state !== "rejected" && ["k", "Keep", confirmKeeping([thing])];
   const takeOut = thing.state !== "accepted" && ["t", "Take out", decide([thing], "accepted")];
   if (thing.added_by === "sender") {
     return {
@@ -113,7 +117,7 @@ function mark(bench, thing) {
       takeOut,
       keep,
       ["e", "Take out everywhere", decide(same, "accepted", true)],
-      ["K", "Keep everywhere", decide(same, "rejected", true)],
+      ["K", "Keep everywhere", confirmKeeping(same, true)],
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
       readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
     ],

@@ -69,6 +69,13 @@ export async function askKind(view, text) {
   return data && { category: data.get("category"), ...(field.value.trim() && { label: field.value.trim() }) };
 }
 
+// Cancel has the focus: K and then Enter is how an officer keeps a word and goes on.
+export async function askKeeping(text) {
+  const asked = ask(part("keep"), text, () => null);
+  part("keep").querySelector("[data-close]").focus();
+  return Boolean(await asked);
+}
+
 export async function askWithholding(view, text) {
   const holder = part("withhold-from");
   holder.replaceChildren(

@@ -633,6 +633,7 @@ def keep_and_prove(room: Room, document: str, text: str) -> EditionState:
     )  # fmt: skip
     room.decide_all(document)
     room.submit(document)
+    room.answer(document)
     room.approve(document)
     room.work()
     [edition] = room.editions(document)
@@ -667,6 +668,7 @@ def test_the_verifier_is_told_only_of_what_stays_in_the_edition(room: Room):
     )  # fmt: skip
     room.decide_all("doc-1")
     room.submit("doc-1")
+    room.answer("doc-1")
     room.approve("doc-1")
     room.work()
     assert room.prove.kept == [KeptMention("down", "Amelia", "Street")]
