@@ -16,6 +16,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from hmac import compare_digest
+from typing import TypeVar
 
 from shared.adapters import keyring_record as layout
 from shared.adapters.keyring_record import Entry
@@ -25,6 +26,7 @@ from shared.ports.blobs import unreadable
 from shared.ports.keyring import Reconciled
 
 Step = Callable[[str], None]
+_Read = TypeVar("_Read")
 _TRIES = 3
 
 
@@ -103,6 +105,15 @@ class BlobKeyring:
             return ()
         return tuple(sorted(key_id for _, key_id in places))
 
+    def list_restores(self) -> tuple[int, ...]:
+        """The numbers of the restores that any copy that answers has marked, in order."""
+        return tuple(sorted(self._read_names(layout.RESTORES, layout.read_restore)))
+
+    def mark_restore(self, number: int) -> None:
+        """Mark a restore in every copy that answers; raises Unavailable if none does."""
+        if len(self._spread_restore(number)) == len(self._stores):
+            raise Unavailable("keyring-unavailable", "No copy of the keyring can be written to.")
+
     def reconcile(self) -> Reconciled:
         """Make the copies equal; see the port."""
         places = self._places(layout.CASES)
@@ -117,6 +128,8 @@ class BlobKeyring:
         for case, key_id in sorted(places):
             if key_id and case not in graves:
                 mended += self._mend(case, key_id)
+        for number in self.list_restores():
+            away.update(self._spread_restore(number))
         for name, store in self._stores.items():
             try:
                 store.erase_replaced()
@@ -211,6 +224,17 @@ class BlobKeyring:
             found += [entry] if entry else []
         return max(found, key=lambda entry: entry.generation, default=None)
 
+    def _spread_restore(self, number: int) -> list[str]:
+        """Write a restore's mark where it is missing; gives the copies that did not take it."""
+        place, away = layout.restore_place(number), []
+        for name, store in self._stores.items():
+            try:
+                if not _present(store, place):
+                    store.put(place, [place.encode()])
+            except Unavailable:
+                away.append(name)
+        return away
+
     def _refuse_erased(self, case: str) -> None:
         if self.erased(case):
             raise Refused(
@@ -219,11 +243,14 @@ class BlobKeyring:
 
     def _places(self, prefix: str) -> set[tuple[str, str]]:
         """Case and key id of everything in the copies that answer; Unavailable if none does."""
-        found: set[tuple[str, str]] = set()
+        return self._read_names(prefix, layout.read_place)
+
+    def _read_names(self, prefix: str, parse: Callable[[str], _Read | None]) -> set[_Read]:
+        found: set[_Read] = set()
         away = 0
         for store in self._stores.values():
             try:
-                read = (layout.read_place(info.key) for info in store.keys(prefix))
+                read = (parse(info.key) for info in store.keys(prefix))
                 found |= {place for place in read if place}
             except Unavailable:
                 away += 1

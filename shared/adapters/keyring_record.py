@@ -12,6 +12,7 @@ from shared.crypto.framing import encode_context
 from shared.domain.errors import Corrupt, Invalid
 
 CASES = "cases/"
+RESTORES = "restores/"
 TOMBSTONE = "erased"
 
 _MAGIC = b"lockgate/keyring"
@@ -80,6 +81,17 @@ def key_place(case: str, key_id: str) -> str:
 def tombstone_place(case: str) -> str:
     """Where the tombstone of a case stands."""
     return case_folder(case) + TOMBSTONE
+
+
+def restore_place(number: int) -> str:
+    """Where the mark of a restore lies. Its name is all that it says."""
+    return f"{RESTORES}{number}"
+
+
+def read_restore(place: str) -> int | None:
+    """The number of a restore's mark; None for any other place."""
+    found = re.fullmatch(f"{RESTORES}([0-9]{{1,9}})", place)
+    return int(found[1]) if found else None
 
 
 def read_place(place: str) -> tuple[str, str] | None:

@@ -78,6 +78,17 @@ class Keyring(Protocol):
         """The ids of a case's keys in the copies that answer, in order; none once erased."""
         ...
 
+    def list_restores(self) -> tuple[int, ...]:
+        """The numbers of the restores that any copy that answers has marked, in order."""
+        ...
+
+    def mark_restore(self, number: int) -> None:
+        """Mark a restore for good, by a positive number; ``reconcile`` tells copies that are away.
+
+        Raises Unavailable if no copy takes it.
+        """
+        ...
+
     def reconcile(self) -> Reconciled:
         """Make the copies equal: spread tombstones, erase what they forbid, mend what is missing.
 

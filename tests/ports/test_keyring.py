@@ -523,3 +523,25 @@ def test_files_of_others_are_passed_over(tmp_path):
     keyring.keep("case-1", "key-1", RECORD)
     assert keyring.cases() == ("case-1",)
     assert keyring.reconcile().mended == 0
+
+
+def test_restores_are_marked_in_every_copy(kit):
+    """The marks are no cases, and any one copy knows them."""
+    for number in (2000, 1000):
+        kit.keyring.mark_restore(number)
+
+    assert {BlobKeyring(one).list_restores() for one in kit.copies} == {(1000, 2000)}
+    assert (kit.keyring.cases(), kit.keyring.graves()) == ((), frozenset())
+
+
+def test_a_copy_that_was_away_learns_of_a_restore(mirrored):
+    """A restore does not wait for it, but needs one copy."""
+    mirrored.copies[1].away = True
+    mirrored.keyring.mark_restore(1000)
+    with pytest.raises(Unavailable):
+        BlobKeyring(mirrored.copies[1]).mark_restore(2000)
+    mirrored.copies[1].away = False
+
+    mirrored.keyring.reconcile()
+
+    assert BlobKeyring(mirrored.copies[1]).list_restores() == (1000,)

@@ -18,7 +18,7 @@ from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
 from services.commands.backup.manifests import Manifest, damaged
 from services.commands.backup.mounts import is_unmounted
-from services.commands.backup.references import skip_references
+from services.commands.backup.references import skip_issued
 from services.commands.backup.restoring import Restored, Target
 from services.commands.backup.restoring import restore as put_back
 from services.commands.backup.store import Store
@@ -303,7 +303,7 @@ def _close_access(settings: Settings, engines: dict[str, Engine], manifest: Mani
     place_holds(units, manifest.made_at)
     end_invitations(units["intake"], clock.now())
     with units["intake"]() as uow:
-        skip_references({*keyring.cases(), *keyring.graves()}, clock.now(), uow)
+        skip_issued(keyring, clock.now(), uow)
         uow.commit()
 
 

@@ -1,4 +1,4 @@
-"""Moves this year's counters past every reference that may have been issued since a backup."""
+"""Moves every counter past every reference that may have been issued since a backup."""
 
 from __future__ import annotations
 
@@ -7,18 +7,42 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from services.intake.domain.cases import PUBLICATIONS, Case, YearCount
+from services.intake.domain.documents import DocumentName, SkippedReferences
 from services.storage.domain.key_sets import case_of
 from shared.domain.calendar import local_date, start_of_day
 from shared.domain.ids import NATIONAL, is_id, read_time
+from shared.ports.keyring import Keyring
 from shared.ports.unit_of_work import UnitOfWork
 
+SKIPPED_DOCUMENTS = 1000
+"""How far a restore moves the numbers of documents on, before rounding down to a hundred."""
 
-def skip_references(key_sets: Iterable[str], now: datetime, uow: UnitOfWork) -> None:
+
+def skip_issued(keyring: Keyring, now: datetime, uow: UnitOfWork) -> None:
+    """Skip the references of documents, cases and publications, and mark that in the keyring.
+
+    The mark is the number above which documents go on. It is durable before any of them can be
+    issued, so the next restore, of whichever backup, goes on above it in turn.
+    """
+    earlier = keyring.list_restores()
+    last = uow.find(DocumentName, order_by="number", descending=True, limit=1)
+    number = (max([0, *earlier, *(one.number for one in last)]) + SKIPPED_DOCUMENTS) // 100 * 100
+    keyring.mark_restore(number)
+    for (case,) in uow.tally(Case, ("id",)):
+        uow.remove(SkippedReferences, case)
+        uow.add(SkippedReferences(case, number))
+    skip_references({*keyring.cases(), *keyring.graves()}, now, uow, len(earlier) + 1)
+
+
+def skip_references(
+    key_sets: Iterable[str], now: datetime, uow: UnitOfWork, restores: int = 1
+) -> None:
     """``key_sets`` are the keyring's, erased ones included. No backup holds the keyring.
 
     A case has its key before its reference, so no reference is higher than the number of cases
     that got a key that year. Publishing leaves no trace in the keyring: those numbers go on from
-    the count of all cases plus the hours since New Year, which a later restore exceeds in turn.
+    the count of all cases, once for each of the ``restores`` so far, since each case can take one
+    number between two of them. The hours since New Year cover restores that left no mark.
     """
     cases = {case for case in map(case_of, key_sets) if is_id(case)}
     year = local_date(now).year
@@ -30,7 +54,7 @@ def skip_references(key_sets: Iterable[str], now: datetime, uow: UnitOfWork) -> 
             _raise_counter(series, len(recent), uow)
     if cases:
         hours = (now - new_year) // timedelta(hours=1)
-        _raise_counter(f"{PUBLICATIONS}-{year}", len(cases) + hours, uow)
+        _raise_counter(f"{PUBLICATIONS}-{year}", len(cases) * restores + hours, uow)
 
 
 def _raise_counter(series: str, least: int, uow: UnitOfWork) -> None:

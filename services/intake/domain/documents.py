@@ -115,6 +115,14 @@ class DocumentName:
 
 
 @dataclass(frozen=True, slots=True)
+class SkippedReferences:
+    """After a restore, new documents of the case ``id`` get numbers above ``number``."""
+
+    id: str
+    number: int
+
+
+@dataclass(frozen=True, slots=True)
 class Receipt:
     """A signed receipt as given to the agency: ids, hashes and the log's proof, nothing to read."""
 

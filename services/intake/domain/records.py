@@ -23,6 +23,7 @@ from services.intake.domain.documents import (
     OwnDocument,
     Receipt,
     ReleaseNote,
+    SkippedReferences,
 )
 from services.intake.domain.drafts import Draft, SentDraft
 from services.intake.domain.messages import Message
@@ -78,6 +79,7 @@ RECORDS: tuple[Record, ...] = (
         indexed=(("case", "state"), ("request",), ("case", "sha256"), ("replaces",)),
     ),
     Record(DocumentName, "document_name", indexed=(("case", "letter"),)),
+    Record(SkippedReferences, "skipped_references"),
     Record(OwnDocument, "own_document", indexed=(("case",),)),
     Record(Draft, "draft", unique=(("case", "part", "aside"),)),
     Record(SentDraft, "sent_draft", indexed=(("case",),)),

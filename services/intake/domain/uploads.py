@@ -3,7 +3,7 @@
     open ──finish──▶ received ──check──▶ accepted
       │                 │  ▲  └────────▶ refused
       │                 │  └─again── waiting (the scanner gave no clear answer: not clean)
-      │                 └◀─password─▶ locked (kept until it is unlocked or cancelled)
+      │                 └◀─password─▶ locked (refused if no password comes by its last day)
       └── cancel, or no part for a week ──▶ abandoned
 
 Only ``received`` (or ``waiting``) turns into a document, and only once: the ids of the document
@@ -14,7 +14,7 @@ crash lands on the same ones.
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 
 from shared.domain.errors import Conflict, Invalid
@@ -25,6 +25,14 @@ MAX_SIZE = 4 << 30
 """The most bytes of any file; the antivirus engine may take fewer (``Desk.max_upload``)."""
 MAX_NAME = 255
 ABANDONED_AFTER = timedelta(days=7)
+
+PASSWORD_PERIOD = timedelta(days=7)
+"""From the day on which a password is asked for to the last day on which it is taken."""
+PASSWORD_LATE = "password-late"  # noqa: S105 - a reason's code
+LATE_HELP = (
+    "The file's password was not entered in time, so the file is not kept. Send it again and "
+    "enter its password."
+)
 
 LOCKED_WHOLE, LOCKED_INSIDE = "password-needed", "password-needed-inside"
 """Why an upload is locked: the file itself is protected, or a file inside it."""
@@ -65,7 +73,8 @@ class Upload:
 
     ``declared_size`` is None for a plain form, which does not say. ``reason`` is a refusal code.
     ``ending`` is that of the name if the checks know it, else empty; None for an upload begun
-    before it was kept. ``finished_by`` said that every byte was sent.
+    before it was kept. ``finished_by`` said that every byte was sent. ``password_due`` is the last
+    day of a locked one; None until the timer meets one that an earlier release locked.
     """
 
     id: str
@@ -90,6 +99,11 @@ class Upload:
     ending: str | None = None
     revision: int = 0
     channel: Channel | None = None
+    password_due: date | None = None
+
+    def find_last_day(self, today: date) -> date:
+        """The last day on which its password is taken, counted from today if none is set yet."""
+        return self.password_due or today + PASSWORD_PERIOD
 
 
 class PartState(StrEnum):

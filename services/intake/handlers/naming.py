@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from services.intake.domain.documents import Document, DocumentName, OwnDocument
+from services.intake.domain.documents import Document, DocumentName, OwnDocument, SkippedReferences
 from services.intake.domain.drafts import SentDraft
 from services.intake.people.records import Agency
 from shared.domain.document_names import PURPOSES
@@ -30,7 +30,8 @@ def name_document(document: Document, uow: UnitOfWork) -> None:
             descending=True,
             limit=1,
         )
-        number = last[0].number + 1 if last else 1
+        skipped = uow.find(SkippedReferences, id=document.case)
+        number = max([0, *(one.number for one in last), *(one.number for one in skipped)]) + 1
     name = DocumentName(document.id, document.case, letter, number, purpose)
     uow.add(name)
     if own:
