@@ -4,7 +4,13 @@ from __future__ import annotations
 
 from types import MappingProxyType
 
-from services.intake.domain.uploads import LEFT_LOCKED, LOCKED_INSIDE, LOCKED_WHOLE
+from services.intake.domain.uploads import (
+    LATE_HELP,
+    LEFT_LOCKED,
+    LOCKED_INSIDE,
+    LOCKED_WHOLE,
+    PASSWORD_LATE,
+)
 from services.intake.inspection.reasons import REASONS
 
 _OWN = MappingProxyType(
@@ -18,6 +24,7 @@ _OWN = MappingProxyType(
         "sending it.",
         LOCKED_INSIDE: "A file inside it is protected by a password. Enter the password to finish "
         "sending it.",
+        PASSWORD_LATE: LATE_HELP,
         LEFT_LOCKED: "A protected file inside it is not read. Send that file again by itself.",
         "antivirus-not-configured": "No antivirus check is installed here.",
         "antivirus-incomplete": "The antivirus check may have left out large parts of the file.",

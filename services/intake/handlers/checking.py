@@ -37,10 +37,14 @@ from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.handlers.naming import name_document
 from services.intake.handlers.receipts import ReceiptFacts, make_receipt
 from services.intake.handlers.requests import settle_request
-from services.intake.handlers.uploads import FILE_NAME, log_facts, part_context
+from services.intake.handlers.uploads import (
+    FILE_NAME,
+    log_facts,
+    part_context,
+    start_password_period,
+)
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
-from services.intake.notices import send_notice
 from shared.domain.errors import Corrupt, Invalid
 from shared.domain.ids import new_id
 from shared.domain.refusals import REFUSALS
@@ -313,8 +317,8 @@ def _ask_password(upload: Upload, reason: str, uow: UnitOfWork, desk: Desk) -> N
     fresh = uow.get(Upload, upload.id)
     if (fresh.state, fresh.touched_at) != (upload.state, upload.touched_at):
         return  # cancelled meanwhile, or another check came first
-    uow.save(replace(fresh, state=UploadState.LOCKED, reason=reason, touched_at=desk.clock.now()))
-    send_notice("upload-locked", upload.case, upload.request, uow, people=(upload.person,))
+    locked = replace(fresh, state=UploadState.LOCKED, reason=reason, touched_at=desk.clock.now())
+    start_password_period(locked, uow, desk)
 
 
 def refuse(upload_id: str, reason: str, *, uow: UnitOfWork, desk: Desk) -> None:

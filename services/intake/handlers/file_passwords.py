@@ -11,8 +11,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from services.intake.domain.uploads import (
+    LATE_HELP,
     LEFT_LOCKED,
     LOCKED_INSIDE,
+    PASSWORD_LATE,
     PartState,
     Upload,
     UploadPart,
@@ -44,7 +46,8 @@ def unlock_upload(
     """Unlock a locked upload, or an open one that has every byte, and send it to be checked.
 
     Commits as it goes, and leaves any other upload alone. Raises Invalid ``file-password-wrong``,
-    ``file-password-another`` (what was unlocked stays so) or a refusal of the sandbox.
+    ``file-password-another`` (what was unlocked stays so), ``password-late`` if it was given up
+    meanwhile, or a refusal of the sandbox.
     """
     upload = uow.get(Upload, upload_id)
     if upload.state not in {UploadState.LOCKED, UploadState.OPEN}:
@@ -106,6 +109,8 @@ def _note_locked_inside(upload_id: str, uow: UnitOfWork) -> None:
 
 def _send_to_checks(upload_id: str, reason: str, by: str, uow: UnitOfWork, desk: Desk) -> Upload:
     upload = uow.get(Upload, upload_id)
+    if upload.reason == PASSWORD_LATE:
+        raise Invalid(PASSWORD_LATE, LATE_HELP)
     if upload.state is not UploadState.LOCKED:
         return finish(upload_id, by=by, uow=uow, desk=desk)
     upload = replace(upload, state=UploadState.RECEIVED, reason=reason, touched_at=desk.clock.now())

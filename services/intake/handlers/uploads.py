@@ -10,12 +10,14 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from services.intake.domain.cases import check_key, hash_key
+from services.intake.domain.cases import Case, CaseState, check_key, hash_key
 from services.intake.domain.documents import PARTNERSHIP, Document, DocumentState, OwnDocument
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import (
     ABANDONED_AFTER,
     PART_SIZE,
+    PASSWORD_LATE,
+    PASSWORD_PERIOD,
     Channel,
     PartState,
     Upload,
@@ -28,14 +30,16 @@ from services.intake.domain.uploads import (
     too_large,
     wrong_offset,
 )
-from services.intake.handlers.answering import check_guest_replaces
+from services.intake.handlers.answering import check_guest_replaces, officers_for
 from services.intake.handlers.deadlines import open_case_record
-from services.intake.handlers.desk import Desk, service_actor
+from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
+from services.intake.notices import send_notice
 from shared.domain.document_names import LASTING, LASTING_DOCUMENT, LASTING_UPLOAD
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id, scattered_id
+from shared.domain.policy import Role
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext
@@ -300,10 +304,11 @@ def cancel_upload(upload_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> No
 
 
 def abandon_old(seen: Collection[str], *, uow: UnitOfWork, desk: Desk) -> frozenset[str]:
-    """Give up uploads that nobody touched for a week, and answer which ones seem to be such.
+    """Give up uploads that have waited too long, and answer which ones seem to be such.
 
-    Only those that the last look has ``seen`` as such are given up: a clock that is ahead for a
-    moment costs nobody a half-sent file.
+    These are open ones that nobody touched for a week, and locked ones past their last day. Only
+    those that the last look has ``seen`` as such are given up: a clock that is ahead for a moment
+    costs nobody a file.
     """
     limit = desk.clock.now() - ABANDONED_AFTER
     old = [one for one in uow.find(Upload, state=UploadState.OPEN) if one.touched_at < limit]
@@ -311,7 +316,35 @@ def abandon_old(seen: Collection[str], *, uow: UnitOfWork, desk: Desk) -> frozen
         if upload.id in seen:
             _log(upload, "upload-abandoned", "intake", desk)
             uow.save(replace(upload, state=UploadState.ABANDONED))
+    for upload in uow.find(Upload, state=UploadState.LOCKED):
+        if upload.password_due is None:
+            start_password_period(upload, uow, desk)
+        elif upload.password_due < desk.today():
+            old.append(upload)
+            if upload.id in seen:
+                _give_up_locked(upload, uow, desk)
     return frozenset(one.id for one in old)
+
+
+def start_password_period(locked: Upload, uow: UnitOfWork, desk: Desk) -> None:
+    """Save a locked upload with its last day, and ask its sender for the password."""
+    uow.save(replace(locked, password_due=desk.today() + PASSWORD_PERIOD))
+    send_notice("upload-locked", locked.case, locked.request, uow, people=(locked.person,))
+
+
+def _give_up_locked(upload: Upload, uow: UnitOfWork, desk: Desk) -> None:
+    """Everybody who answers the request is told: its sender may be a program, or the manager."""
+    now, case = desk.clock.now(), upload.case
+    uow.save(replace(upload, state=UploadState.REFUSED, reason=PASSWORD_LATE, touched_at=now))
+    facts = log_facts(upload) | {"actor": SERVICE, "reason": PASSWORD_LATE}
+    log_made_again(f"refused-{upload.id}", "document-refused", case, facts, desk.vault)
+    request = uow.get(AgencyRequest, upload.request)
+    if request.state is not RequestState.CANCELLED and uow.count(
+        Case, id=case, state=CaseState.OPEN
+    ):
+        officers = officers_for(request, uow, desk)
+        send_notice("upload-given-up", case, request.id, uow, people=officers)
+        send_notice("return-file-given-up", case, request.id, uow, roles=[Role.MANAGER])
 
 
 def sweep_parts(*, uow: UnitOfWork, desk: Desk, limit: int = 100) -> int:

@@ -48,6 +48,7 @@ def _ask_password(front: Front, upload_id: str) -> Any:
         "intake/file_password.html",
         name=front.desk.open_text(upload.case, FILE_NAME, upload.sealed_name),
         inside=upload.reason == LOCKED_INSIDE,
+        last_day=upload.find_last_day(front.desk.today()),
         form=Form(errors=errors),
         errors=errors,
         back=back,

@@ -497,7 +497,22 @@ _TEMPLATES: dict[str, Words] = {
     "upload-locked": Words(
         "Your upload needs its password",
         "A file that you uploaded is protected and cannot be read yet. Open the request on the "
-        "site and enter the file's password there. Never send a password by email.",
+        "site and enter the file's password there within 7 days, or the file is deleted. Never "
+        "send a password by email.",
+    ),
+    "upload-given-up": Words(
+        "Your agency needs to send a file again",
+        "A file from your agency was protected, and its password was not entered in time. The file "
+        "was not read and is not kept. Send it again on the request's page, which says which file "
+        "it was, and enter its password there. Never send a password by email.",
+        "/requests",
+    ),
+    "return-file-given-up": Words(
+        "An agency's file was deleted unread",
+        "A file for one of your cases was protected, and its password was not entered in time. The "
+        "agency was asked to send it again. Open the case, then the agency's request, to see which "
+        "file it was.",
+        "/cases",
     ),
     "upload-refused": Words(
         "Your upload could not be accepted",
