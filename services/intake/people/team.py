@@ -13,7 +13,9 @@ class TeamMember:
     """One person's place on the team; a partner's has the code of a ``seat``.
 
     It counts only on the cases of the managers in ``agreed_by``, because an administrator can
-    invent a manager. A deputy has the role and seat of the person ``deputy_for``, during the leave.
+    invent a manager. A deputy has the role and seat of the person ``deputy_for``, during the leave,
+    where a manager is also in ``days_agreed_by``. ``account_roles`` are all the roles everywhere
+    that the person has held since ``added_at``, which is unknown for a place stored before 0.4.0.
     """
 
     id: str
@@ -28,11 +30,28 @@ class TeamMember:
     added_by: str = ""
     agreed_by: tuple[str, ...] = ()
     revision: int = 0
+    days_agreed_by: tuple[str, ...] = ()
+    account_roles: tuple[str, ...] = ()
+    added_at: datetime | None = None
 
     @property
     def place(self) -> tuple[str, str, str, str]:
-        """What a manager agrees to; the post and the days of leave can change without that."""
+        """What makes two entries the same place: the later one replaces the earlier."""
         return self.person, self.role, self.seat, self.deputy_for
+
+    def has_agreement_of(self, manager: str) -> bool:
+        """Whether this manager entered or agreed to the place, and for a deputy to its days."""
+        knows_days = not self.deputy_for or manager in (self.added_by, *self.days_agreed_by)
+        return manager in self.agreed_by and knows_days
+
+    def is_within(self, agreed: TeamMember) -> bool:
+        """Whether this gives nothing that ``agreed`` does not: no other place, day or authority."""
+        days = [day for day in (self.leave_from, self.leave_until) if day]
+        return (
+            self.place == agreed.place
+            and (self.delegate or not agreed.delegate)
+            and all(map(agreed.stands_in_on, days))
+        )
 
     def stands_in_on(self, day: date) -> bool:
         """Whether this is a deputy and the day is one of the leave."""

@@ -11,7 +11,7 @@ from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.front import Front, actor
 from services.intake.pages.times import TypedWrongError, typed_day
-from services.intake.people.handlers import colleagues, directory, team
+from services.intake.people.handlers import colleagues, directory, team, team_leavers
 from services.intake.people.pages.labels import ROLES
 from services.intake.people.pages.members import check_who
 from services.intake.people.team import TeamMember
@@ -25,6 +25,13 @@ from shared.web.guard import guarded, may
 
 _ROLES = (Role.MANAGER.value, Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value)
 _FIELDS = ("email", "name", "post", "place")
+_WHY_LEFT = {
+    team_leavers.Reason.SHUT_OUT: "They were shut out.",
+    team_leavers.Reason.ROLE_LOST: "An administrator took a role from them.",
+    team_leavers.Reason.TAKEN_OFF: "They were taken off a case, and have this role on no running "
+    "case.",
+    team_leavers.Reason.COLLEAGUE_LEFT: "Their colleague has left the team.",
+}
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -62,7 +69,7 @@ def add(pages: Blueprint, front: Front) -> None:
             left_out = team.list_missing_members(case, uow)
             uow.commit()
         if left_out:
-            flash("Some could not be added: they are shut out, or their role or seat does not fit.")
+            flash("Some could not be added: they left the team, or a role or seat does not fit.")
             return redirect(f"/cases/{case}/people", 303)
         flash("The standing team is on this case.", "success")
         return redirect(f"/cases/{case}", 303)
@@ -153,6 +160,8 @@ def _render_team(front: Front, form: Form) -> str:
     desk, today = front.desk, front.desk.today()
     with front.units() as uow:
         members = uow.find(TeamMember, order_by="deputy_for")
+        leavers = team_leavers.find_leavers(uow)
+        present = [one for one in members if one.id not in leavers]
         seats = standing_team.list_seats(uow, desk)
         people = directory.see_some({one.person for one in members}, uow=uow, vault=desk.vault)
         known = colleagues.known_to(actor(), uow=uow, vault=desk.vault)
@@ -160,14 +169,15 @@ def _render_team(front: Front, form: Form) -> str:
         names = front.staff.person_names(named, uow)
         uncovered = {
             one.id: team_roles.list_uncovered_cases(one, uow, desk)
-            for one in members
+            for one in present
             if one.stands_in_on(today)
         }
     places = {one: dict(ROLES)[one] for one in _ROLES} | {one.value: one.called for one in seats}
     return render_template(
         "review/team.html",
-        members=members,
-        waiting=[one for one in members if actor() not in one.agreed_by],
+        members=present,
+        leavers=[(one, _WHY_LEFT[leavers[one.id]]) for one in members if one.id in leavers],
+        waiting=[one for one in present if not one.has_agreement_of(actor())],
         people={one.id: one for one in people},
         names=names,
         posts={one.id: standing_team.open_post(one, desk) for one in members},
@@ -175,7 +185,7 @@ def _render_team(front: Front, form: Form) -> str:
         further=[one.value for one in seats if one.number > 1],
         deputies=[
             (one.id, f"Deputy for {names[one.person]}: {places[one.seat or one.role]}")
-            for one in members
+            for one in present
             if not one.deputy_for
         ],
         uncovered=uncovered,

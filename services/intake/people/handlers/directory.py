@@ -18,6 +18,7 @@ from services.intake.people.handlers import (
     guests,
     links,
     sessions,
+    team_leavers,
     throttle,
 )
 from services.intake.people.handlers.sign_in import DIRECTORY
@@ -205,7 +206,8 @@ def change_roles(
 ) -> None:
     """Change what a person may be; takes effect at their next request.
 
-    Links and API tokens that they made with a role or at an agency that they leave end.
+    Links and API tokens that they made with a role or at an agency that they leave end. Whoever
+    loses a role leaves the standing team.
 
     Raises Invalid ``roles``, ``agency`` or ``…-missing``.
     """
@@ -214,6 +216,7 @@ def change_roles(
         uow.get(Agency, agency)
     person = _account(person_id, uow)
     changed = sessions.bump(replace(person, roles=checked, agency=agency), uow)
+    team_leavers.note_roles(person_id, {*person.roles, *checked}, uow)
     now = _now(clock)
     if (person.roles, person.agency) != (checked, agency):
         links.stop_emailed(person_id, now, uow, vault, by=by)

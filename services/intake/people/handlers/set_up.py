@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from services.intake.domain.decisions import Seat
+from services.intake.people.handlers import team_leavers
 from services.intake.people.handlers.directory import PersonView
 from services.intake.people.records import Agency, AgencyContact, CaseMembership, Person
-from services.intake.people.team import TeamMember
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -58,7 +58,8 @@ def list_manager_steps(uow: UnitOfWork) -> list[SetUpStep]:
     """The managers' steps. The team may be the standing team, or have been chosen on a case."""
     agencies = [one for (one,) in uow.tally(Agency, ("id",))]
     on_cases = Counter(uow.tally(CaseMembership, ("role",)))
-    roles = on_cases | Counter(uow.tally(TeamMember, ("role",), deputy_for=""))
+    team = team_leavers.list_present_members(uow)
+    roles = on_cases | Counter((one.role,) for one in team if not one.deputy_for)
     return [
         SetUpStep(
             "Add the agencies that you ask for records",

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import combinations
 
 from services.intake.log_entries import log_made_again
-from services.intake.people.handlers import changes
+from services.intake.people.handlers import changes, team_leavers
 from services.intake.people.records import CaseMembership, Person
 from services.intake.people.team import FormerMember, TeamMember
 from shared.domain.errors import Conflict
@@ -22,6 +22,9 @@ def save_team(
 ) -> None:
     """Make these the team. ``by`` agrees to the new ones; a deputy leaves with their colleague.
 
+    Other managers' agreements pass to an entry only if it gives no more than the one it replaces,
+    and that person had not left the team.
+
     Raises Conflict ``seat-held``, ``role-conflict`` or ``no-case``.
     """
     require_managed_case(by, uow)
@@ -33,15 +36,17 @@ def save_team(
     }
     _check_duties(kept.values())
     before = {one.id: one for one in uow.find(TeamMember)}
-    agreed = {one.place: one.agreed_by for one in before.values()}
+    present = team_leavers.list_present_members(uow)
     for key in sorted(before.keys() - {one.id for one in kept.values()}):
         uow.remove(TeamMember, key)
         uow.add(FormerMember(key, before[key].person, before[key].agreed_by, clock.now()))
         _log_change("team-member-removed", before[key], by, vault)
     for one in kept.values():
         if one.id not in before:
-            managers = tuple(sorted({by, *agreed.get(one.place, ())}))
-            uow.add(replace(one, added_by=by, agreed_by=managers))
+            managers = tuple(sorted({by, *_find_agreements(one, present)}))
+            agreed = replace(one, added_by=by, agreed_by=managers, days_agreed_by=managers)
+            roles = uow.get(Person, one.person).roles
+            uow.add(replace(agreed, account_roles=roles, added_at=clock.now()))
             _log_change("team-member-added", one, by, vault)
     others = {one.id for one in uow.find(Person, active=True) if Role.MANAGER in one.roles} - {by}
     changes.tell("team-changed", by, others, uow)
@@ -51,8 +56,9 @@ def agree_to_members(members: Collection[str], *, by: str, uow: UnitOfWork, vaul
     """Let these members join the cases of the manager ``by``; raises Conflict ``no-case``."""
     require_managed_case(by, uow)
     for one in uow.find(TeamMember):
-        if one.id in members and by not in one.agreed_by:
-            uow.save(replace(one, agreed_by=(*one.agreed_by, by)))
+        if one.id in members and not one.has_agreement_of(by):
+            managers = tuple(sorted({by, *one.agreed_by}))
+            uow.save(replace(one, agreed_by=managers, days_agreed_by=(*one.days_agreed_by, by)))
             _log_change("team-member-agreed", one, by, vault)
 
 
@@ -75,6 +81,11 @@ def list_missing_members(case: str, uow: UnitOfWork) -> list[TeamMember]:
     ever = uow.tally(CaseMembership, ("person", "role"), case=case)
     members = uow.find(TeamMember, deputy_for="", order_by="id")
     return [one for one in members if (one.person, one.role) not in ever]
+
+
+def _find_agreements(entry: TeamMember, present: Collection[TeamMember]) -> set[str]:
+    covering = [one for one in present if entry.is_within(one)]
+    return {by for one in covering for by in one.agreed_by if one.has_agreement_of(by)}
 
 
 def _check_duties(members: Collection[TeamMember]) -> None:

@@ -10,7 +10,7 @@ from marshmallow import Schema, fields, validate
 
 from services.intake.domain.national import LinkedCase
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import colleagues, directory, team
+from services.intake.people.handlers import colleagues, directory, team, team_leavers
 from services.intake.people.pages import guests
 from services.intake.people.pages.guests import case_of
 from services.intake.people.pages.labels import CASE_ROLE_NAMES
@@ -141,6 +141,7 @@ def _page(desk: Desk, case: str, form: Form) -> str:
         local = not uow.count(LinkedCase, review=case)
         keeps_team = local and may(Action.CASE_OPEN)
         missing = team.list_missing_members(case, uow) if keeps_team else []
+        leavers = team_leavers.find_leavers(uow) if missing else {}
         named = {who for one in missing for who in (one.person, one.added_by)}
         people = directory.see_some({*ids, *named}, uow=uow, vault=desk.vault)
         invited = {
@@ -157,6 +158,7 @@ def _page(desk: Desk, case: str, form: Form) -> str:
         local=local,
         keeps_team=keeps_team,
         missing=missing,
+        leavers=leavers,
         guests=linked,
         choices=[(one.id, one.called) for one in known],
         labels=[(label, label) for label in labels],

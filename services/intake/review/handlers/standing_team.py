@@ -10,7 +10,7 @@ from services.intake.handlers.deadlines import open_case_record
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.national import is_national
 from services.intake.people.domain import STAFF_ROLES
-from services.intake.people.handlers import directory, team
+from services.intake.people.handlers import directory, team, team_leavers
 from services.intake.people.handlers.sign_in import DIRECTORY
 from services.intake.people.records import Person
 from services.intake.people.team import LeaveCover, TeamMember, TeamSeat
@@ -53,6 +53,8 @@ def check_local_case(case: str, uow: UnitOfWork) -> None:
 def adopt_team(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
     """Replace the standing team and seats with this case's, but for those who only stand in.
 
+    Whoever has left the team is not brought back by a role that they keep on the case.
+
     Raises Conflict ``text-held``, and as ``check_local_case`` and ``team.save_team``.
     """
     check_local_case(case, uow)
@@ -67,6 +69,9 @@ def adopt_team(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
             "A partner's post or organisation is being checked, or was held back. Try again in a "
             "minute, or change it under Who signs.",
         )
+    leavers = team_leavers.find_leavers(uow)
+    left = {one.place: one for one in uow.find(TeamMember) if one.id in leavers}
+    members = [left.get(one.place, one) for one in members]
     deputies = [one for one in uow.find(TeamMember) if one.deputy_for]
     team.save_team([*members, *deputies], by=by, uow=uow, vault=desk.vault, clock=desk.clock)
     for old in uow.find(TeamSeat):

@@ -9,8 +9,8 @@ from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.handlers.national import is_national
 from services.intake.notices import send_notice
-from services.intake.people.handlers import directory, team
-from services.intake.people.records import CaseMembership, Person
+from services.intake.people.handlers import directory, team, team_leavers
+from services.intake.people.records import CaseMembership
 from services.intake.people.team import LeaveCover, TeamMember
 from services.intake.review.handlers import seating, signing, standing_team
 from services.intake.review.handlers.partners import speakers
@@ -26,25 +26,26 @@ def staff_case(case: str, by: str, uow: UnitOfWork, desk: Desk) -> None:
     Whoever was taken off the case stays off. The manager is told if anybody is left out.
     """
     standing_team.check_local_case(case, uow)
-    agreed = [one for one in uow.find(TeamMember) if by in one.agreed_by]
+    agreed = [one for one in team_leavers.list_present_members(uow) if one.has_agreement_of(by)]
     seats = _copy_seats(case, by, uow, desk) if agreed else {}
     for one in team.list_missing_members(case, uow):
         if one in agreed and (not one.seat or one.seat in seats):
             _give_role(case, one, seats.get(one.seat), by, uow, desk)
     for one in agreed:
-        if one.stands_in_on(desk.today()) and _find_role(case, one.deputy_for, one.role, uow):
+        if one.stands_in_on(desk.today()):
             _start_cover(case, one, uow, desk)
     if team.list_missing_members(case, uow):
         send_notice("team-incomplete", case, case, uow, people=[by])
 
 
 def update_cover(units: UnitOfWorkFactory, desk: Desk) -> None:
-    """End the roles of deputies whose leave is over, then give those of deputies on duty today."""
+    """End each deputy's role that would not be given now, then give those that are due today."""
     with units() as uow:
-        on_duty = {one.id: one for one in uow.find(TeamMember) if one.stands_in_on(desk.today())}
+        present = team_leavers.list_present_members(uow)
+        on_duty = {one.id: one for one in present if one.stands_in_on(desk.today())}
         for cover in uow.find(LeaveCover):
             deputy = on_duty.get(cover.member)
-            if not deputy or not _find_role(cover.case, deputy.deputy_for, deputy.role, uow):
+            if not deputy or not _find_agreeing_manager(cover.case, deputy, uow, desk):
                 _end_cover(cover, uow, desk)
                 uow.commit()
         for deputy in on_duty.values():
@@ -93,9 +94,7 @@ def _copy_seats(case: str, by: str, uow: UnitOfWork, desk: Desk) -> dict[str, Ca
 def _give_role(
     case: str, member: TeamMember, seat: CaseSeat | None, by: str, uow: UnitOfWork, desk: Desk
 ) -> CaseMembership | None:
-    """The new role; None for somebody who is shut out, or whose duties on the case rule it out."""
-    if not uow.get(Person, member.person).active:
-        return None
+    """The new role; None for somebody whose duties on the case rule it out."""
     try:
         if seat:
             signing.appoint(
@@ -122,16 +121,30 @@ def _give_role(
     return given
 
 
+def _find_agreeing_manager(case: str, deputy: TeamMember, uow: UnitOfWork, desk: Desk) -> str:
+    """The manager on whose word the deputy stands in here; nobody if the colleague has left.
+
+    A manager who only stands in does not count, or deputies could keep each other on a case.
+    """
+    if not _find_role(case, deputy.deputy_for, deputy.role, uow):
+        return ""
+    covers = {one.id for one in uow.find(LeaveCover, case=case)}
+    held = directory.members_of(case, uow=uow, role=Role.MANAGER.value)
+    own = {one.person for one in held if one.id not in covers}
+    managers = [one for one in desk.staff.managers(case, uow) if one in own]
+    return next(filter(deputy.has_agreement_of, managers), "")
+
+
 def _start_cover(case: str, deputy: TeamMember, uow: UnitOfWork, desk: Desk) -> None:
-    managers = [one for one in desk.staff.managers(case, uow) if one in deputy.agreed_by]
+    manager = _find_agreeing_manager(case, deputy, uow, desk)
     earlier = uow.find(CaseMembership, case=case, person=deputy.person)
     taken_off = any(one.revoked_at and one.revoked_by != SERVICE for one in earlier)
-    if not managers or taken_off or _find_role(case, deputy.person, deputy.role, uow):
+    if not manager or taken_off or _find_role(case, deputy.person, deputy.role, uow):
         return
     seat = speakers(case, uow, desk).get(deputy.deputy_for) if deputy.seat else None
     if deputy.seat and not seat:
         return
-    if given := _give_role(case, deputy, seat, managers[0], uow, desk):
+    if given := _give_role(case, deputy, seat, manager, uow, desk):
         uow.add(LeaveCover(given.id, deputy.id, case, _find_appointment(given, uow)))
 
 
