@@ -1,7 +1,7 @@
 """C13 and C14: one clock for each subject access or freedom of information request.
 
 Closing the case does not stop them. While clarification is awaited they have no due date; then C13
-gains the days waited, and C14 starts again.
+gains every day from that of asking to that of the reply, both included, and C14 starts again.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ def _reckon(start: ClockFact, times: Timeline, today: date, calendar: Calendar) 
         resumed_on = max(paused_on, local_date(end.happened_at))
     extended = times.fact(_F.ANSWER_EXTENDED) is not None
     if code is ClockCode.C13:
-        waited = (resumed_on - paused_on).days
+        waited = (resumed_on - paused_on).days + 1 if asked else 0
         due = due_dates.subject_access(day0, calendar, complex_=extended, paused_days=waited)
     else:
         due = due_dates.information_request(resumed_on, calendar, extended=extended)

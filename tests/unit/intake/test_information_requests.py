@@ -55,13 +55,23 @@ def test_subject_access_has_a_month_which_can_be_extended_and_paused(at):
     )
     for kind, form, due in (
         ("extension", extension | on("12-29"), "25 February 2027"),
-        ("clarification", to | on("12-01") | on("12-08", "replied_on"), "4 March 2027"),
+        ("clarification", to | on("12-01") | on("12-08", "replied_on"), "5 March 2027"),
         ("extension", extension | on("12-29") | {"state": "cancelled"}, "4 January 2027"),
         ("clarification", to | on("12-01"), "Paused"),
     ):
         at.sends(f"information-{kind}", form)
         assert due in at.clocks()["C13"]["headline"]
     assert "Paused" in at.reads(PAGE)
+
+
+@pytest.mark.parametrize(
+    ("replied", "due"), [("12-14", "12 January 2027"), ("12-16", "14 January 2027")]
+)
+def test_a_pause_leaves_out_the_day_of_asking_and_the_day_of_the_reply(at, replied, due):
+    """Due on 11 January; a reply on the same day adds one day, and one two days later three."""
+    to = receive(at, SAR, "12-11")
+    at.sends("information-clarification", to | on("12-14") | on(replied, "replied_on"))
+    assert due in at.clocks()["C13"]["headline"]
 
 
 def test_freedom_of_information_skips_the_holidays_of_the_whole_uk(at):
