@@ -137,6 +137,9 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
+    "services.intake.review.handlers.information_answers": {
+        "FOI_EXEMPTIONS": "services.intake.review.handlers.refusal_notices:FOI_EXEMPTIONS"
+    },
     "services.intake.handlers.register_people": {
         "labels_of": "services.intake.register_labels:labels_of"
     },

@@ -31,7 +31,8 @@ class Requests(Story):
 
     def answer(self, audience="PUBLIC", **given):
         """Write the answer, and have its letter approved with every proposal taken out."""
-        self.add_record("information-answer", to=self.to, words=None, **given)
+        empty = dict.fromkeys(("words", "reasons", "balance"))
+        self.add_record("information-answer", to=self.to, **empty | given)
         assert self.press().status_code == 303
         self._approve_newest(audience)
 
@@ -65,7 +66,7 @@ def test_a_freedom_of_information_answer_holds_nobodys_secret(story):
     case.officer.call("POST", listing, form={"document": document})
     story.add_record("information-answer", to=story.to)
     assert story.press().status_code == 422
-    story.answer(exemptions=["s40"])
+    story.answer(exemptions=["s40"], reasons="It is about other people.")
     letter, copy = (text_of(story.press(file=one).data) for one in ("answer.pdf", "E-02-1.pdf"))
     assert "Part of it" in letter
     assert "Section 40: personal information" in letter

@@ -74,6 +74,8 @@ def _describe_request(asked: InformationRequest, at: Recording) -> dict[str, Any
         "asked": asked,
         "clock": ShownClock(asked.clock),
         "step": answers.find_next_step(asked, letter, at),
+        "held": answers.find_answer_hold(asked, at),
+        "barred": answers.find_bar(asked),
         "schedule": answers.describe_schedule(schedule, at) if schedule else [],
         "left_out": sorted(one.called for one in left_out.values()),
         "letter": letter,

@@ -10,7 +10,9 @@ from flask import Blueprint, Response, abort, render_template
 
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
+from services.intake.review.handlers.holds import find_hold
 from services.intake.review.handlers.public_reviews import (
+    PUBLIC,
     PublicEdition,
     PublicReview,
     content,
@@ -36,12 +38,14 @@ def add(pages: Blueprint, front: Front) -> None:
             at = Recording(case, actor(), uow, front.desk)
             state, reference = state_of(at), at.reference
             paused = case in find_held(HoldKind.PUBLICATION, uow)
+            held = find_hold(case, PUBLIC, uow)
         return render_template(
             "review/publishing.html",
             case=case,
             reference=reference,
             state=state,
             paused=paused,
+            held=held,
             takes_down=may(Action.REVIEW_WRITE, Target(case=case)),
             back=f"/cases/{case}/review",
         )

@@ -14,9 +14,11 @@ from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.pages.review.messages import contact_of
 from services.intake.people.pages.guests import link_page
-from services.intake.review.handlers import messages, proceedings, taking_part
+from services.intake.review.handlers import messages, taking_part
+from services.intake.review.handlers.holds import find_hold
 from services.intake.review.kinds import taking_part as steps
 from services.intake.views.own_documents import shown
+from shared.domain.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role
 from shared.web.forms import Form
@@ -159,7 +161,7 @@ def _overview(front: Front, case: str, form: Form) -> str:
         rows = [
             (one, [shown(s, at.uow, "the reviewer") for s in one.contributions]) for one in people
         ]
-        who, held = steps.who_field(at), proceedings.holds(case, proceedings.FAMILY, at.uow)
+        who, held = steps.who_field(at), find_hold(case, AudienceKind.FAMILY, at.uow)
     waiting = [
         (one.said[taking_part.ADVOCATE][0].id, f"{one.advocate_name}, for {one.name} ({one.label})")
         for one in people

@@ -26,6 +26,7 @@ from services.intake.handlers.deadlines import REASON, keep_fact, open_case_reco
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.log_entries import log_made_again
 from services.intake.review.handlers.cases import read_cleared_reference
+from services.intake.review.handlers.holds import require_no_hold
 from shared.contracts.envelope import Event, canonical
 from shared.domain.bodies import SITE, Body
 from shared.domain.errors import Conflict
@@ -65,12 +66,15 @@ def dispatch(
 ) -> list[Dispatch]:
     """Send a notice to each body, with these editions attached; ``fact`` once all have gone.
 
-    Raises Invalid ``notice-detail``; Conflict ``edition-not-proved`` or ``case-destroyed``.
+    Raises Invalid ``notice-detail``; Conflict ``edition-not-proved``, ``copy-held`` or
+    ``case-destroyed``.
     """
     uow, desk, to = at.uow, at.desk, list(dict.fromkeys(bodies))
     case = open_case_record(at.case, uow)
     if not all(stand(editions, at.case, body, uow) for body in to):
         raise Conflict("edition-not-proved", "Only an approved and checked copy can be sent.")
+    for body in to if editions else ():
+        require_no_hold(at.case, "PUBLIC" if body is Body.NSPCC else "PANEL", uow, editions)
     given = {name: str(value or "") for name, value in (details or {}).items()}
     subject, text = _written(notice, given, case, at)
     words = canonical({"subject": subject, "text": text, "details": given})

@@ -13,6 +13,7 @@ from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.handlers.case_records import Recording, cleared, holding, values_of
 from services.intake.handlers.deadlines import timeline
 from services.intake.people.records import Agency
+from services.intake.review.handlers.holds import require_no_hold
 from services.intake.review.handlers.report_drafts import standing_draft
 from shared.domain.audience import AudienceKind
 from shared.domain.document_names import sender_of
@@ -75,6 +76,7 @@ def open_draft(number: int, at: Recording) -> tuple[EditionFile, Source]:
     if check is None or not 0 < number <= len(check.files):
         raise Invalid("draft-missing", "There is no draft for your agency to check now.")
     file = check.files[number - 1]
+    require_no_hold(at.case, AUDIENCE, at.uow, [file.id])
     context = ObjectContext(at.case, check.document, file.version, "edition", AUDIENCE)
     at.uow.commit()
     return file, at.desk.vault.open(file.object, context, Actor(at.by, "fact-check"))

@@ -14,8 +14,8 @@ from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.documents import OwnDocument, ReleaseNote
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.naming import names_of
-from services.intake.review.handlers import proceedings
 from services.intake.review.handlers.downloads import Download, logged
+from services.intake.review.handlers.holds import find_hold
 from services.intake.review.handlers.information_requests import (
     ANSWER,
     GIVEN,
@@ -30,32 +30,33 @@ from services.intake.review.handlers.own_documents import (
     present,
     send_text,
 )
-from services.intake.review.handlers.public_reviews import PUBLIC, PublicEdition, content, standing
+from services.intake.review.handlers.public_reviews import (
+    PUBLIC,
+    PublicEdition,
+    read_unless_held,
+    standing,
+)
+from services.intake.review.handlers.refusal_notices import (
+    REFUSED,
+    find_missing_reasons,
+    write_notice,
+)
 from services.intake.review.handlers.word_files import Passage, fingerprint_of
 from shared.domain.document_names import REQUEST_ANSWER, describe_document
 from shared.domain.errors import Conflict
 
-NOT_HELD, REFUSED, NEITHER = "not-held", "refused", "neither-confirm-nor-deny"
+NOT_HELD, NEITHER = "not-held", "neither-confirm-nor-deny"
+NOT_AUTHORITY = "not-a-public-authority"
 ANSWERS = {
     GIVEN: "We are giving you the documents in the schedule below.",
     NOT_HELD: "We do not hold the information that you asked for.",
     REFUSED: "We are refusing your request.",
     NEITHER: "We neither confirm nor deny that we hold the information that you asked for.",
-}
-FOI_EXEMPTIONS = {
-    "s12": "Section 12: the cost is over the limit",
-    "s14": "Section 14: a vexatious or repeated request",
-    "s21": "Section 21: available by other means",
-    "s22": "Section 22: intended for future publication",
-    "s30": "Section 30: investigations and proceedings",
-    "s31": "Section 31: law enforcement",
-    "s32": "Section 32: court records",
-    "s36": "Section 36: effective conduct of public affairs",
-    "s38": "Section 38: health and safety",
-    "s40": "Section 40: personal information",
-    "s41": "Section 41: provided in confidence",
-    "s42": "Section 42: legal professional privilege",
-    "s44": "Section 44: prohibited by law",
+    NOT_AUTHORITY: (
+        "This partnership is not a public authority under the Freedom of Information Act, so the "
+        "Act does not apply to it. This does not say whether we hold what you asked for. You can "
+        "ask the council, the police or the health service, which are public authorities."
+    ),
 }
 _LABELS = (
     "In every document, details that could identify other people are replaced or removed, and "
@@ -70,10 +71,6 @@ _OWN_RIGHTS = (
     "Our privacy notice says why we use personal information, where it comes from, who receives it "
     "and how long we keep it. You can ask us to correct, erase or restrict yours, or object to its "
     "use. You can complain to us or to the Information Commissioner, or apply to a court."
-)
-_FOI_RIGHTS = (
-    "You can ask us for an internal review of this answer. If you are still not satisfied, you can "
-    "complain to the Information Commissioner."
 )
 
 
@@ -116,10 +113,25 @@ def _find_gap(asked: InformationRequest) -> str:
         return "The schedule has no documents to give. Change the answer."
     if asked.answer == NOT_HELD and schedule and (schedule.editions or schedule.left_out):
         return "Documents were found, so you cannot say that nothing is held. Change the answer."
-    withholds = asked.answer == GIVEN and schedule and schedule.partly_withheld
-    if asked.is_foi and withholds and not asked.values[ANSWER]["exemptions"]:
-        return "Something is withheld. Change the answer to name the exemptions."
     return ""
+
+
+def find_bar(asked: InformationRequest) -> str:
+    """What the law requires before the letter goes, even if it is approved; empty if nothing."""
+    return find_missing_reasons(asked)
+
+
+def find_answer_hold(asked: InformationRequest, at: Recording) -> str:
+    """Which hold keeps back the documents, and what the manager can do; empty if none does."""
+    editions = [one.id for one in asked.schedule.editions] if asked.schedule else []
+    held = asked.may_get_documents and find_hold(at.case, asked.audience, at.uow, editions)
+    if not held:
+        return ""
+    why = "A freedom of information answer is public. " if asked.is_foi else ""
+    return (
+        f"{why}{held} The time limit still runs. If the hold must stay, change the answer to a "
+        "refusal."
+    )
 
 
 def _write_letter(asked: InformationRequest, at: Recording) -> list[Passage]:
@@ -130,10 +142,7 @@ def _write_letter(asked: InformationRequest, at: Recording) -> list[Passage]:
         notes = _LABELS if asked.is_foi else f"{_LABELS}\n{_WHY}"
         table = (("Document", "What is withheld"), *describe_schedule(asked.schedule, at))
         found.append(Passage("Schedule", notes, table))
-    if answer["exemptions"]:
-        named = "\n".join(FOI_EXEMPTIONS[one] for one in answer["exemptions"])
-        found.append(Passage("The parts of the Freedom of Information Act that we rely on", named))
-    return [*found, Passage("Your rights", _FOI_RIGHTS if asked.is_foi else _OWN_RIGHTS)]
+    return found + (write_notice(asked) if asked.is_foi else [Passage("Your rights", _OWN_RIGHTS)])
 
 
 def describe_schedule(schedule: Schedule, at: Recording) -> list[tuple[str, str]]:
@@ -148,14 +157,16 @@ def describe_schedule(schedule: Schedule, at: Recording) -> list[tuple[str, str]
 
 def find_next_step(asked: InformationRequest, letter: Letter, at: Recording) -> str:
     """What must happen before the request counts as answered; empty if nothing."""
+    if lacking := find_bar(asked) or _find_gap(asked):
+        return lacking
     if not letter.sent:
-        return _find_gap(asked) or "Read the letter, and send it for redaction."
+        return "Read the letter, and send it for redaction."
     if not letter.sent.ready_at:
         return "The redaction officer checks the letter, and the second reader approves it."
+    if held := find_answer_hold(asked, at):
+        return held
     if letter.audience == PUBLIC:
         return ""
-    if held := proceedings.holds(at.case, proceedings.FAMILY, at.uow):
-        return held
     opened = at.uow.count(ReleaseNote, case=at.case, audience=letter.audience, recalled_at=None)
     return "" if opened else "Invite the requester, or open their release again."
 
@@ -165,7 +176,7 @@ def send_answer(asked: InformationRequest, at: Recording) -> None:
 
     Raises Conflict ``answer-incomplete``, and what ``send_text`` raises.
     """
-    if gap := _find_gap(asked):
+    if gap := find_bar(asked) or _find_gap(asked):
         raise Conflict("answer-incomplete", gap)
     letter = load_letter(asked, at)
     versions = at.uow.find(CaseRecord, case=at.case, record_kind=ANSWER, about=asked.id)
@@ -178,7 +189,12 @@ def send_answer(asked: InformationRequest, at: Recording) -> None:
 def list_files(
     asked: InformationRequest, letter: Letter, at: Recording
 ) -> dict[str, PublicEdition]:
-    """By file name, the public copies for the manager to send, once the letter is approved."""
+    """By file name, the public copies for the manager to send, once the letter is approved.
+
+    There are none while a hold or ``find_bar`` stops the answer.
+    """
+    if find_bar(asked) or find_answer_hold(asked, at):
+        return {}
     own = standing(at.uow, document=letter.sent.upload.document) if letter.sent else []
     files = {"answer.pdf": own[0]} if own else {}
     if own and asked.answer == GIVEN and asked.schedule:
@@ -194,6 +210,7 @@ def download_file(asked: InformationRequest, name: str, at: Recording) -> Downlo
     """One of ``list_files``, logged; raises Conflict ``answer-not-approved`` for anything else."""
     edition = list_files(asked, load_letter(asked, at), at).get(name)
     if edition is None:
-        raise Conflict("answer-not-approved", "This file is not part of an approved answer.")
-    made = Download(name, "application/pdf", content(edition, at.desk.vault))
+        why = find_answer_hold(asked, at) or "This file is not part of an approved answer."
+        raise Conflict("answer-not-approved", why)
+    made = Download(name, "application/pdf", read_unless_held(edition, at.uow, at.desk.vault))
     return logged(made, REQUEST_ANSWER, by=at.by, desk=at.desk, case=at.case)

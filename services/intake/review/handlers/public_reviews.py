@@ -15,11 +15,11 @@ from services.intake.domain.documents import (
     EditionState,
 )
 from services.intake.domain.publication import Publication
+from services.intake.review.handlers.holds import find_hold, require_no_hold
 from shared.domain.audience import AudienceKind
 from shared.domain.errors import Corrupt
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext, Vault
-from shared.restore_holds import HoldKind, find_held
 
 PUBLIC = AudienceKind.PUBLIC.value
 
@@ -52,19 +52,28 @@ def standing(uow: UnitOfWork, **equals: Any) -> list[PublicEdition]:
 
 def online(uow: UnitOfWork, **equals: Any) -> list[PublicReview]:
     """What is public now, newest first."""
-    held = find_held(HoldKind.PUBLICATION, uow)
-    return [one for one in find_published(uow, **equals) if one.publication.id not in held]
+    found = find_published(uow, **equals)
+    return [one for one in found if not find_hold(one.publication.id, PUBLIC, uow)]
 
 
 def find_published(uow: UnitOfWork, **equals: Any) -> list[PublicReview]:
-    """What is public, or would be but for a hold after a restore; newest first."""
+    """What is public, or would be but for a hold; newest first."""
     found = uow.find(Publication, down_at=None, order_by="published_on", descending=True, **equals)
     editions = {one.file.id: one for one in standing(uow, id=[one.edition for one in found])}
     return [PublicReview(one, editions[one.edition]) for one in found if one.edition in editions]
 
 
+def read_unless_held(edition: PublicEdition, uow: UnitOfWork, vault: Vault) -> bytes:
+    """The bytes; raises Conflict ``copy-held``, and as ``content`` does."""
+    require_no_hold(edition.file.case, PUBLIC, uow, [edition.file.id])
+    return content(edition, vault)
+
+
 def content(edition: PublicEdition, vault: Vault) -> bytes:
-    """The bytes; raises Corrupt ``edition-mismatch`` unless they are those that were proved."""
+    """The bytes of an edition that is ``online``; any other is read by ``read_unless_held``.
+
+    Raises Corrupt ``edition-mismatch`` unless they are those that were proved.
+    """
     file = edition.file
     context = ObjectContext(file.case, edition.document, file.version, "edition", PUBLIC)
     found = vault.read(file.object, context, Actor("intake", "public-read"))

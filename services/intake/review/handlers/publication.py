@@ -21,7 +21,6 @@ from services.intake.handlers.national import is_national
 from services.intake.handlers.restore_holds import lift_hold
 from services.intake.notices import send_notice
 from services.intake.people.handlers.directory import names_of
-from services.intake.review.handlers import proceedings
 from services.intake.review.handlers.commissioned import not_commissioned
 from services.intake.review.handlers.dispatch import (
     Body,
@@ -31,9 +30,10 @@ from services.intake.review.handlers.dispatch import (
     dispatch,
     dispatches_of,
 )
+from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN, find_hold
 from services.intake.review.handlers.learning import themes
 from services.intake.review.handlers.own_documents import last_good, sent_of
-from services.intake.review.handlers.public_reviews import find_published, standing
+from services.intake.review.handlers.public_reviews import PUBLIC, find_published, standing
 from services.intake.review.handlers.reviewers import appointed
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Role
@@ -43,8 +43,6 @@ from shared.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 PLAN = "publication-plan"
 COPIES = "publication-copies"
 REASONS_SENT = "reasons-sent"
-TAKEDOWN = "takedown"
-IDENTIFIES = "somebody-can-be-identified"
 EDITION_WITHDRAWN = "document-withdrawn-or-changed"
 ENDED = "time-online-over"
 
@@ -134,7 +132,7 @@ def not_publishable(at: Recording) -> str:
         return while_online(at) or found.lacking
     return (
         while_online(at)
-        or proceedings.holds(at.case, proceedings.PUBLICATION, at.uow)
+        or find_hold(at.case, PUBLIC, at.uow, [found.edition.id])
         or _copies_lacking(found.edition, at)
         or _reasons_lacking(at)
     )
@@ -228,6 +226,12 @@ def take_down(reason: str, evidence: str, at: Recording) -> None:
     send_notice(
         "review-taken-down", at.case, evidence, at.uow, roles=[Role.MANAGER, Role.SIGNATORY]
     )
+
+
+def stop_unsent_copy(at: Recording) -> None:
+    """While publication is held, the NSPCC's copy is called off unless it has gone."""
+    if (found := published(at.case, at.uow)) and find_hold(at.case, PUBLIC, at.uow):
+        call_off(found.edition, at)
 
 
 def end(at: Recording) -> None:

@@ -25,8 +25,9 @@ from services.intake.people.handlers.guest_links import Details, MadeLink
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import CaseMembership
 from services.intake.people.relatives import Advocate, EmailChoice
-from services.intake.review.handlers import proceedings, projections
+from services.intake.review.handlers import projections
 from services.intake.review.handlers.family import relatives_of
+from services.intake.review.handlers.holds import find_hold
 from services.intake.review.handlers.own_documents import Sending, Sent, send_file, sent_of
 from services.intake.review.handlers.word_files import Passage, fingerprint_of, word_file
 from shared.contracts.envelope import Event
@@ -127,7 +128,7 @@ def participants(at: Recording) -> list[Participant]:
 
 
 def _have_the_draft(at: Recording) -> set[str]:
-    if proceedings.holds(at.case, proceedings.FAMILY, at.uow):
+    if find_hold(at.case, AudienceKind.FAMILY, at.uow):
         return set()
     drafts = [one.upload.document for one in sent_of(at.case, REPORT, at.uow) if one.stands]
     notes = at.uow.find(EditionNote, document=drafts, state=EditionState.PROVED)

@@ -23,6 +23,7 @@ from services.intake.review.handlers import proceedings
 from services.intake.review.handlers.commissioned import not_commissioned
 from services.intake.review.handlers.dispatch import call_off, dispatch, stand, went_another_way
 from services.intake.review.handlers.proceedings import BOTH, FAMILY, NOTHING, PUBLICATION
+from services.intake.review.handlers.publication import stop_unsent_copy
 from shared.domain.bodies import Body
 from shared.domain.calendar import add_months, local_date
 from shared.domain.policy import Action, Role
@@ -39,6 +40,11 @@ def _in_words(day: date) -> str:
 def _concluded_holds_nothing(values: Values, _: Recording) -> None:
     if values["status"] == _CONCLUDED and values["holds"] != NOTHING:
         raise WrongFields({"holds": "Proceedings that have concluded hold nothing back"})
+
+
+def _apply_holds(_record: CaseRecord, _values: Values, at: Recording) -> None:
+    proceedings.tell_storage(at.case, at.uow)
+    stop_unsent_copy(at)
 
 
 def _holding_back(at: Recording) -> Status:
@@ -192,7 +198,11 @@ KINDS = (
                 options=(
                     (NOTHING, "Nothing"),
                     (FAMILY, "Anything new for the family", "This includes letters to them."),
-                    (PUBLICATION, "Publication"),
+                    (
+                        PUBLICATION,
+                        "Publication",
+                        "This includes a published review, and freedom of information.",
+                    ),
                     (BOTH, "Publication, and anything new for the family"),
                 ),
             ),
@@ -210,7 +220,7 @@ KINDS = (
         again="Add other proceedings",
         outcome="holds",
         check=_concluded_holds_nothing,
-        then=lambda _record, _values, at: proceedings.tell_storage(at.case, at.uow),
+        then=_apply_holds,
         section="publication",
         order=10,
         status=_holding_back,

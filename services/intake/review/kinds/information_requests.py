@@ -15,10 +15,9 @@ from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.case_records import TO, Kind, Notice, Recording
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.intake.review.handlers.information_answers import (
-    FOI_EXEMPTIONS,
     NEITHER,
+    NOT_AUTHORITY,
     NOT_HELD,
-    REFUSED,
     find_next_step,
     load_letter,
 )
@@ -36,6 +35,7 @@ from services.intake.review.handlers.information_requests import (
     reckon_clocks,
 )
 from services.intake.review.handlers.public_reviews import PUBLIC
+from services.intake.review.handlers.refusal_notices import FOI_EXEMPTIONS, QUALIFIED, REFUSED
 from shared.domain.audience import RELATIVE_LABEL
 from shared.domain.calendar import in_words, start_of_day
 from shared.domain.ids import new_id
@@ -122,11 +122,13 @@ def _check_answer(asked: InformationRequest, values: Values, _: Recording) -> No
     answer, errors = values["answer"], {}
     if answer == GIVEN and not asked.is_foi and asked.audience == PUBLIC:
         errors["answer"] = "Add them to the identity register and change the request first"
-    if values["exemptions"] and (not asked.is_foi or answer == NOT_HELD):
+    if answer == NOT_AUTHORITY and not asked.is_foi:
+        errors["answer"] = "Choose another answer: this one is only for freedom of information"
+    if values["exemptions"] and (not asked.is_foi or answer in {NOT_HELD, NOT_AUTHORITY}):
         errors["exemptions"] = "Untick the exemptions: they do not apply to this answer"
     elif asked.is_foi and answer in {REFUSED, NEITHER} and not values["exemptions"]:
         errors["exemptions"] = "Choose the exemptions that you rely on"
-    if answer == REFUSED and not values["words"]:
+    if answer == REFUSED and not (values["words"] or (asked.is_foi and values["reasons"])):
         errors["words"] = "Enter why the request is refused"
     if errors:
         raise WrongFields(errors)
@@ -254,21 +256,41 @@ KINDS = (
                     (NOT_HELD, "Nothing is held"),
                     (REFUSED, "Refuse"),
                     (NEITHER, "Neither confirm nor deny"),
+                    (
+                        NOT_AUTHORITY,
+                        "The partnership is not a public authority",
+                        "For freedom of information only. The Act still covers each partner.",
+                    ),
                 ),
             ),
             Field(
                 "words",
                 "What else should the letter say?",
                 FieldType.TEXT,
-                hint="Explain a refusal, and any public interest test. Name nobody, and do not "
-                "describe what is withheld.",
+                hint="Explain a refusal. Here and below, name nobody, and do not describe what is "
+                "withheld.",
             ),
             Field(
                 "exemptions",
                 "Exemptions, for freedom of information only",
                 FieldType.CHOICES,
                 hint="The letter names them for the answer as a whole, never for one passage.",
-                options=tuple(FOI_EXEMPTIONS.items()),
+                options=tuple(
+                    (code, words, "Qualified") if code in QUALIFIED else (code, words)
+                    for code, words in FOI_EXEMPTIONS.items()
+                ),
+            ),
+            Field(
+                "reasons",
+                "Why does each exemption apply?",
+                FieldType.TEXT,
+                hint="Only for the exemptions above. Needed if anything is withheld.",
+            ),
+            Field(
+                "balance",
+                "Why does the public interest favour withholding?",
+                FieldType.TEXT,
+                hint="Needed for a qualified exemption. Give the arguments on both sides.",
             ),
         ),
         _check_answer,

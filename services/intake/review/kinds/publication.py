@@ -21,6 +21,7 @@ from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.review.handlers import publication
 from services.intake.review.handlers.commissioned import not_commissioned
 from services.intake.review.handlers.dispatch import Body, call_off, dispatch, went_another_way
+from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN
 from services.intake.review.handlers.own_documents import last_good, sent_of
 from services.intake.review.handlers.publication import (
     COPIED_TO,
@@ -400,7 +401,7 @@ KINDS = (
         status=_explain_publishing,
     ),
     Kind(
-        publication.TAKEDOWN,
+        TAKEDOWN,
         "Take the review down in an emergency",
         "It leaves the public page at once. The Panel, the Department for Education and the NSPCC "
         "are told. Copies that people have already saved stay with them.",
@@ -411,7 +412,7 @@ KINDS = (
                 FieldType.CHOICE,
                 "Choose why it must come down",
                 options=(
-                    (publication.IDENTIFIES, "Somebody can be identified"),
+                    (IDENTIFIES, "Somebody can be identified"),
                     ("risk-of-harm", "It puts somebody at risk in another way"),
                     ("legal-order", "A court, the police or a coroner requires it"),
                     ("serious-error", "It has a serious error"),

@@ -1,0 +1,59 @@
+"""Whether a hold keeps a copy from its audience. Every way out of intake asks ``find_hold``."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.intake.domain.case_records import CaseRecord
+from services.intake.domain.documents import EditionNote, OwnDocument
+from services.intake.review.handlers import proceedings
+from shared.domain.audience import AudienceKind
+from shared.domain.document_names import REQUEST_ANSWER
+from shared.domain.errors import Conflict
+from shared.ports.unit_of_work import UnitOfWork
+from shared.restore_holds import HoldKind, find_held
+
+TAKEDOWN = "takedown"
+IDENTIFIES = "somebody-can-be-identified"
+
+_RESTORED = (
+    "Lockgate was restored from a backup, so publication is paused. The manager checks what can "
+    "reopen, from Today."
+)
+_TAKEN_DOWN = (
+    "One of the documents was taken down from the public page because somebody could be "
+    "identified. Hand in a revised version, or have it left out."
+)
+
+
+def find_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str] = ()) -> str:
+    """Why these editions, or any, may not go to an audience now, and what to do; else empty.
+
+    The words are for staff. A letter that answers a request may go to the public by itself under
+    any hold, so that the request can be refused in time.
+    """
+    kind = audience.partition(":")[0]
+    if kind == AudienceKind.FAMILY:
+        return proceedings.holds(case, proceedings.FAMILY, uow)
+    if kind != AudienceKind.PUBLIC or _are_answer_letters(editions, uow):
+        return ""
+    if editions and uow.count(
+        CaseRecord, case=case, record_kind=TAKEDOWN, holds=True, about=editions, outcome=IDENTIFIES
+    ):
+        return _TAKEN_DOWN
+    if find_held(HoldKind.PUBLICATION, uow, case=case):
+        return _RESTORED
+    return proceedings.holds(case, proceedings.PUBLICATION, uow)
+
+
+def require_no_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str]) -> None:
+    """Raises Conflict ``copy-held`` with the words of ``find_hold``."""
+    if held := find_hold(case, audience, uow, editions):
+        raise Conflict("copy-held", held)
+
+
+def _are_answer_letters(editions: Sequence[str], uow: UnitOfWork) -> bool:
+    documents = {one.document for one in uow.find(EditionNote, id=editions)} if editions else ()
+    return bool(documents) and len(documents) == uow.count(
+        OwnDocument, id=tuple(documents), purpose=REQUEST_ANSWER
+    )

@@ -1,0 +1,85 @@
+"""Every way by which a copy for the public leaves intake heeds the holds on publication."""
+
+import pytest
+
+from services.intake.domain.dispatch import UNSENT, Dispatch
+from services.intake.handlers.case_records import Recording
+from services.intake.review.handlers.dispatch import dispatch
+from shared.domain.bodies import Body
+from shared.domain.errors import Conflict
+from shared.restore_holds import HoldKind, RestoreHold
+from tests.unit.intake.publication_kit import BLOG, FIRST
+from tests.unit.intake.request_kit import TRIAL, Answering
+from tests.unit.intake.room import MANAGER
+
+VERDICT = TRIAL | {"status": "concluded", "holds": "nothing"}
+
+
+@pytest.fixture
+def at(tmp_path):
+    """A review that is published, and an approved answer that gives its report."""
+    made = Answering(tmp_path)
+    _, made.edition = made.published()
+    made.receive()
+    made.send_schedule(made.edition)
+    made.write_answer()
+    made.approve_letter()
+    assert made.press(file="R-01-1.pdf").data == FIRST
+    yield made
+    made.close()
+
+
+def hold_after_restore(at):
+    """What a restore leaves behind."""
+    with at.unit() as uow:
+        uow.add(RestoreHold("hold-1", HoldKind.PUBLICATION, at.case, at.case, at.clock.now()))
+
+
+@pytest.mark.parametrize(
+    ("hold", "words"),
+    [
+        (lambda at: at.adds("proceedings", TRIAL), "Parallel proceedings hold back publication"),
+        (lambda at: at.adds("proceedings", TRIAL | {"holds": "both"}), "Parallel proceedings"),
+        (hold_after_restore, "restored from a backup"),
+        (lambda at: at.adds("takedown", BLOG), "somebody could be identified"),
+    ],
+    ids=["publication", "both", "restore", "takedown"],
+)
+def test_a_hold_stops_every_copy_for_the_public_but_not_a_refusal(at, hold, words):
+    """The answer, the public page and the NSPCC's copy; the page names the hold."""
+    hold(at)
+    for name in ("answer.pdf", "R-01-1.pdf"):
+        assert at.press(file=name).status_code == 422
+    assert words in at.read_step()
+    assert "change the answer to a refusal" in at.read_step()
+    closure = {"to": at.to, "state": "answered", "on": "2027-04-07"}
+    assert words in at.refused("information-closure", closure)
+    assert at.public.get("/public/reviews/2027-1/download").status_code == 404
+    assert at.listed() == []
+    with at.units() as uow:
+        here = Recording(at.case, MANAGER, uow, at.desk)
+        with pytest.raises(Conflict, match=words):
+            dispatch("published", [Body.NSPCC], here, about="x", editions=[at.edition])
+    at.write_answer("neither-confirm-nor-deny", exemptions=["s30"])
+    at.approve_letter()
+    assert at.press(file="answer.pdf").data == b"%PDF the letter"
+
+
+def test_lifting_the_hold_opens_the_answer_and_the_public_page_again(at):
+    """Meanwhile the public is not told why, and the NSPCC's unsent copy is called off."""
+    held = at.adds("proceedings", TRIAL)
+    at.sweep()
+    assert at.is_gone()
+    assert not at.find(Dispatch, state=UNSENT)
+    assert "Parallel proceedings" in at.manager.get(f"/cases/{at.case}/publishing").text
+    at.adds("proceedings", VERDICT | {"replaces": held})
+    assert at.press(file="R-01-1.pdf").data == FIRST
+    assert at.public.get("/public/reviews/2027-1/download").data == FIRST
+
+
+def test_a_hold_for_the_family_alone_stops_nothing_for_the_public(at):
+    """Each hold covers its own audience."""
+    at.adds("proceedings", TRIAL | {"holds": "family"})
+    assert at.press(file="R-01-1.pdf").data == FIRST
+    assert at.listed()
+    assert at.find(Dispatch, state=UNSENT)
