@@ -22,7 +22,7 @@ from shared.adapters.sandbox_isolation import (
     die_with_caller,
     restrict,
 )
-from shared.ports.program import SCRATCH, ProgramRefusal, ProgramStopped
+from shared.ports.program import SCRATCH, ProgramRefusal, ProgramStopped, is_machine_fault
 from shared.ports.sandbox import Frame
 
 _BLOCK = 1 << 16
@@ -30,16 +30,23 @@ _BLOCKS_KEPT = 64
 
 
 class Channel:
-    """The socket, as whole messages."""
+    """The socket, as whole messages.
+
+    Where it fails, the process ends at once: a parser would take the error for damage in the file,
+    or go on without the bytes.
+    """
 
     def __init__(self, fd: int) -> None:
         self._fd = fd
 
     def send(self, tag: bytes, payload: bytes) -> None:
-        """Write one message; raises OSError when the caller is gone."""
+        """Write one message."""
         parts = memoryview(wire.HEADER.pack(tag, len(payload)) + payload)
-        while parts:
-            parts = parts[os.write(self._fd, parts[: 1 << 20]) :]
+        try:
+            while parts:
+                parts = parts[os.write(self._fd, parts[: 1 << 20]) :]
+        except OSError:
+            os._exit(wire.CHANNEL_FAILED)
 
     def receive(self) -> bytes:
         """Read one answer; raises EOFError when the caller is gone."""
@@ -49,7 +56,10 @@ class Channel:
     def _exactly(self, length: int) -> bytes:
         data = bytearray()
         while len(data) < length:
-            piece = os.read(self._fd, min(length - len(data), 1 << 20))
+            try:
+                piece = os.read(self._fd, min(length - len(data), 1 << 20))
+            except OSError:
+                os._exit(wire.CHANNEL_FAILED)
             if not piece:
                 raise EOFError
             data += piece
@@ -155,14 +165,19 @@ def _run(channel: Channel, start: dict[str, Any]) -> None:
     try:
         program = importlib.import_module(start["program"])
         program.main(start["request"], source, lambda frame: _emit_to(channel, frame))
-    except ProgramRefusal as refusal:
-        channel.send(wire.REFUSE, refusal.code.encode("ascii", "replace"))
     except ProgramStopped:
         channel.send(wire.UNAVAILABLE, b"")
     except MemoryError:
         channel.send(wire.REFUSE, b"sandbox-memory")
     except RecursionError:
         channel.send(wire.REFUSE, b"file-too-deep")
+    except Exception as error:
+        if is_machine_fault(error):
+            channel.send(wire.UNAVAILABLE, b"")
+        elif isinstance(error, ProgramRefusal):
+            channel.send(wire.REFUSE, error.code.encode("ascii", "replace"))
+        else:
+            raise
     else:
         channel.send(wire.DONE, b"")
 

@@ -14,13 +14,14 @@ import os
 import select
 import signal
 import socket
+import struct
 import subprocess
 import sys
 import threading
 import time
 import weakref
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import suppress
+from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -30,6 +31,7 @@ from shared.adapters import sandbox_wire as wire
 from shared.adapters.sandbox_scratch import Scratch
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.refusals import refusal_message
+from shared.ports.program import is_machine_fault
 from shared.ports.sandbox import Frame, Limits
 from shared.ports.source import BytesSource, Source
 
@@ -91,8 +93,22 @@ class ProcessSandbox:
     ) -> Iterator[Frame]:
         """Yield the program's frames. The port names what is raised.
 
-        ``wall_seconds`` counts the time spent waiting for the program, not the caller's own.
+        ``wall_seconds`` counts the time spent waiting for the program, not the caller's own. After
+        a crash the program runs once more, as a copy of a new fork server, for its verdict alone.
         """
+        try:
+            yield from self._run_once(program, request, source, limits)
+        except Invalid as refused:
+            if refused.code != "sandbox-crash":
+                raise
+            self.close()
+            for _ in self._run_once(program, request, source, limits):
+                pass  # the caller has had some of these frames, so it must begin again
+            raise _stopped() from refused
+
+    def _run_once(
+        self, program: str, request: Mapping[str, Any], source: Source, limits: Limits
+    ) -> Iterator[Frame]:
         child = _Child(source, limits, self._code_folders, partial(self._copy, program))
         try:
             walls = child.start(program, request)
@@ -119,12 +135,10 @@ class ProcessSandbox:
             self._fork_server = None
 
     def _copy(self, program: str, channel: int, lifeline: int) -> _Copy:
-        """A fresh copy that holds these descriptors."""
+        """A fresh copy that holds these descriptors; raises OSError when there can be none."""
         with self._lock:
-            if self._fork_server is not None and self._fork_server.usable:
-                with suppress(OSError):  # somebody has killed it
-                    return self._fork_server.copy(program, channel, lifeline)
-            self._fork_server = _ForkServer()
+            if self._fork_server is None or not self._fork_server.usable:
+                self._fork_server = _ForkServer()
             return self._fork_server.copy(program, channel, lifeline)
 
 
@@ -169,27 +183,25 @@ class _ForkServer:
     def copy(self, program: str, channel: int, lifeline: int) -> _Copy:
         """A copy that is to run this program; raises OSError when there can be none."""
         self._left -= 1
-        with self._lock:
-            request = sandbox_fork_server.COPY + program.encode()
-            socket.send_fds(self._control, [request], [channel, lifeline])
-            return _Copy(
-                self, *sandbox_fork_server.PID.unpack(self._answer(sandbox_fork_server.PID.size))
-            )
+        request = sandbox_fork_server.COPY + program.encode()
+        return _Copy(self, *self._ask(request, sandbox_fork_server.PID, channel, lifeline))
 
     def end(self, pid: int) -> tuple[int, int]:
         """Kill a copy and all it started; its exit status and peak memory. May raise OSError."""
-        with self._lock:
-            self._control.send(sandbox_fork_server.END + sandbox_fork_server.PID.pack(pid))
-            status, peak = sandbox_fork_server.ENDED.unpack(
-                self._answer(sandbox_fork_server.ENDED.size)
-            )
+        request = sandbox_fork_server.END + sandbox_fork_server.PID.pack(pid)
+        status, peak = self._ask(request, sandbox_fork_server.ENDED)
         return status, peak
 
-    def _answer(self, size: int) -> bytes:
-        answer = self._control.recv(sandbox_fork_server.MOST)
-        if len(answer) != size:
-            raise ConnectionResetError
-        return answer
+    def _ask(self, request: bytes, form: struct.Struct, *descriptors: int) -> tuple[int, ...]:
+        """Its answer. After an OSError it is asked no more: the next answer may be this one's."""
+        with self._lock:
+            try:
+                socket.send_fds(self._control, [request], descriptors)
+                return form.unpack(self._control.recv(sandbox_fork_server.MOST))
+            except (OSError, struct.error) as error:
+                self._left = 0
+                self._control.close()
+                raise ConnectionResetError from error
 
 
 def _put_down(process: subprocess.Popen[bytes], control: socket.socket, caller: int) -> None:
@@ -236,17 +248,25 @@ class _Child:
         self._status = 0
         self._first_peak_bytes = self._peak_bytes = 0
         self._scratch: Scratch | None = None
-        self._socket, theirs = socket.socketpair()
-        lifeline, self._lifeline = os.pipe()
         try:
-            self._process = start(theirs.fileno(), lifeline)
+            try:
+                self._connect(start)
+            except ConnectionError:  # the fork server is lost, and there will be a new one
+                self._connect(start)
         except OSError as error:
-            self._socket.close()
-            os.close(self._lifeline)
             raise _unavailable("start") from error
-        finally:
-            theirs.close()
-            os.close(lifeline)
+
+    def _connect(self, start: Callable[[int, int], _Copy]) -> None:
+        """Get a copy on a channel of its own: an attempt that failed may have left one behind."""
+        with ExitStack() as theirs, ExitStack() as ours:
+            self._socket, channel = socket.socketpair()
+            ours.enter_context(self._socket)
+            theirs.enter_context(channel)
+            lifeline, self._lifeline = os.pipe()
+            ours.callback(os.close, self._lifeline)
+            theirs.callback(os.close, lifeline)
+            self._process = start(channel.fileno(), lifeline)
+            ours.pop_all()
 
     def frames(self) -> Iterator[Frame]:
         """The frames of the program that was started, until it is done; raises as the port says."""
@@ -272,8 +292,11 @@ class _Child:
             "file": self._limits.file_bytes,
         }
         if self._limits.scratch_bytes:
-            with suppress(OSError):  # the program finds that it has none, and says so
+            try:
                 self._scratch = Scratch()
+            except OSError as error:  # else the program finds that it has none, and says so
+                if is_machine_fault(error):
+                    raise _unavailable("scratch") from error
         order = {
             "program": program,
             "request": dict(request),
@@ -282,8 +305,11 @@ class _Child:
             "code": list(self._code_folders),
             "scratch": str(self._scratch.path) if self._scratch else "",
         }
-        self._send(json.dumps(order).encode())
-        tag, payload = self._receive() or (wire.UNAVAILABLE, b"no-answer")
+        try:
+            self._send(json.dumps(order).encode())
+            tag, payload = self._receive() or (wire.UNAVAILABLE, b"no-answer")
+        except Invalid as error:  # it has seen no byte of the file yet
+            raise _unavailable("no-answer") from error
         if tag != wire.HELLO:
             step = payload.decode("ascii", "replace") if tag == wire.UNAVAILABLE else "protocol"
             raise _unavailable(step)
@@ -330,7 +356,7 @@ class _Child:
         except TimeoutError as error:
             raise refusal("sandbox-timeout") from error
         except OSError as error:
-            raise self._death() from error
+            raise self._explain_socket_error() from error
         finally:
             self._left -= time.monotonic() - began
 
@@ -378,17 +404,26 @@ class _Child:
             return self._socket.recv(min(most, 1 << 20))
         except TimeoutError as error:
             raise refusal("sandbox-timeout") from error
-        except ConnectionError:
-            return b""
+        except OSError as error:
+            raise self._explain_socket_error() from error
         finally:
             self._left -= time.monotonic() - began
+
+    def _explain_socket_error(self) -> LockgateError:
+        """The child's death, if it has hung up and ended badly; else the caller's own failure."""
+        waiting = select.poll()
+        waiting.register(self._socket, select.POLLHUP)
+        if not waiting.poll(0):
+            return _stopped()
+        death = self._death()
+        return death if self._status else _stopped()
 
     def _death(self) -> LockgateError:
         """Why the child is gone without saying goodbye."""
         ours = not self._gone_by_itself()
         self._reap()
         by_signal = -self._status if self._status < 0 else 0
-        if by_signal in _TOLD_TO_END:
+        if by_signal in _TOLD_TO_END or self._status == wire.CHANNEL_FAILED:
             return _stopped()
         if by_signal == signal.SIGXCPU:
             return refusal("sandbox-timeout")

@@ -25,6 +25,9 @@ REFUSE, DONE, UNAVAILABLE = b"X", b"D", b"U"
 PEAK = "peak_kib"
 """Key in the hello report: the process's memory peak so far, which it inherits from its caller."""
 
+CHANNEL_FAILED = 75
+"""Exit status of a child that could not use the channel, and so could not say why (EX_TEMPFAIL)."""
+
 MAX_READ = 1 << 20
 """Largest piece of the source one request may ask for."""
 

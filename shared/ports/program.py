@@ -6,6 +6,7 @@ given up its rights, so importing it can do no harm either.
 
 from __future__ import annotations
 
+import errno
 import io
 from collections.abc import Callable
 from typing import Protocol, cast
@@ -17,6 +18,11 @@ Emit = Callable[[Frame], None]
 
 SCRATCH = "SANDBOX_SCRATCH"
 """The environment variable that names the run's scratch folder; not set when it has none."""
+
+_OF_THE_MACHINE = frozenset(
+    {errno.EIO, errno.ENOSPC, errno.EDQUOT, errno.ESTALE, errno.ENFILE, errno.ENOBUFS}
+)
+"""Errors of disk and kernel. Those that a run's own limits cause, such as ENOMEM, are not here."""
 
 
 class ProgramSource(Protocol):
@@ -57,3 +63,14 @@ class ProgramRefusal(Exception):
 
 class ProgramStopped(Exception):
     """Something outside ended what the program had started, which says nothing of the file."""
+
+
+def is_machine_fault(error: BaseException | None) -> bool:
+    """Whether an error, or one that led to it, is a failure of the disk or the kernel."""
+    seen = set()
+    while error is not None and id(error) not in seen:
+        if isinstance(error, OSError) and error.errno in _OF_THE_MACHINE:
+            return True
+        seen.add(id(error))
+        error = error.__cause__ or error.__context__
+    return False

@@ -45,7 +45,8 @@ class Sandbox(Protocol):
         Raises Invalid with the code the program refused with (``file-encrypted``,
         ``file-damaged``, ``file-bomb`` and so on), ``sandbox-timeout``, ``sandbox-memory`` or
         ``sandbox-crash``; Unavailable ``sandbox-unavailable`` when isolation cannot be set up,
-        and ``sandbox-stopped`` when somebody ended the process, which says nothing of the file.
+        and ``sandbox-stopped`` when somebody ended the process or the machine failed it, which says
+        nothing of the file. A crash is the file's only if it repeats in a second run.
         Closing the iterator early ends the process.
         """
         ...

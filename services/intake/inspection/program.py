@@ -15,7 +15,7 @@ from services.intake.inspection.names import WITH_MACROS, name_finding
 from shared.domain.filetypes import CONVERTED, PICTURES, READABLE, identify
 from shared.domain.office_files import fault_of
 from shared.domain.refusals import REFUSALS, refusal_of
-from shared.ports.program import Emit, ProgramRefusal, ProgramSource
+from shared.ports.program import Emit, ProgramRefusal, ProgramSource, is_machine_fault
 from shared.unlocking.search import CONTAINERS, find_protected
 
 AHEAD = ("pikepdf", "PIL.Image", "PIL.JpegImagePlugin", "PIL.PngImagePlugin")
@@ -47,12 +47,10 @@ def _findings(source: ProgramSource, file_type: str, ending: str) -> Iterator[st
         yield finding
     try:
         yield from _type_findings(source, file_type, ending)
-    except ProgramRefusal as refusal:
-        yield refusal.code
-    except MemoryError:
-        raise
-    except Exception:  # noqa: BLE001 - parsers raise anything on damaged input
-        yield "file-damaged"
+    except Exception as error:  # parsers raise anything on damaged input
+        if isinstance(error, MemoryError) or is_machine_fault(error):
+            raise
+        yield error.code if isinstance(error, ProgramRefusal) else "file-damaged"
 
 
 def _type_findings(source: ProgramSource, file_type: str, ending: str) -> Iterator[str]:
