@@ -49,7 +49,9 @@ from tests.faults import points, removed
 _PDEATHSIG = 1
 _SPARED_AFTER = DELIVERY_LIMIT - 4
 """A message that was in hand at ten deaths is parked, as it should be (``test_poison``). So once it
-has seen this many, no named point kills until it is handled; those points stay armed."""
+has seen this many, no named point kills until it is handled; those points stay armed. Its deliveries
+are counted, since RabbitMQ counts a death as no defect."""
+_ACKNOWLEDGING = 1.0  # seconds after its handler for which a message is still spared
 
 
 class Armed:
@@ -62,6 +64,7 @@ class Armed:
         self._met: dict[str, int] = {}
         self._killed = set(_lines(folder / "killed"))
         self._spared: set[tuple[str, str]] = set()
+        self._spared_until = 0.0
 
     def install(self) -> None:
         """Put everything in place; called once, in the process that is to be killed."""
@@ -97,7 +100,8 @@ class Armed:
             and any(words in named for words in plan.get("matching", "").split("|"))
             and (number - plan.get("part", 0)) % plan.get("parts", 1) < plan.get("width", 1)
         )
-        return line if planned and line not in self._killed and not self._spared else ""
+        spared = self._spared or time.monotonic() < self._spared_until
+        return line if planned and line not in self._killed and not spared else ""
 
     def _wrong_clock(self) -> None:
         plain, file = SystemClock.now, self._folder / "clock"
@@ -126,11 +130,13 @@ class Armed:
             if any(text.encode() in received.message.payload for text in poison):
                 _add(self._folder / "killed", f"{self._name}: poison {received.attempt}")
                 os.kill(os.getpid(), signal.SIGKILL)
-        spared = {(one.queue, one.message.id) for one in several if one.defects >= _SPARED_AFTER}
+        spared = {(one.queue, one.message.id) for one in several if one.attempt > _SPARED_AFTER}
         self._spared.update(spared)
         try:
             yield
         finally:
+            if spared:
+                self._spared_until = time.monotonic() + _ACKNOWLEDGING
             self._spared.difference_update(spared)
 
     def _watch_messages(self) -> None:

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import pytest
 
+from services.commands.demo.client import StoryError
 from tests.faults import points
 from tests.faults.frame import SEED, WIDE, Outcome, Report
-from tests.faults.world import World
+from tests.faults.world import DEAD_LETTERS, World
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +30,14 @@ def laps_under_fire(world: World, rounds: int, parts: int) -> Outcome:
         if turn >= rounds and len(world.keeper.killed()) > before:
             break
         world.keeper.arm(parts=parts, part=SEED % parts, width=turn + 1)
-        world.lap().play()
+        try:
+            world.lap().play()
+        except StoryError as error:  # the broker parks a message without a line in any log
+            world.keeper.untell("kill")
+            error.add_note(
+                f"dead letters: {world.people['administrator'].api('GET', DEAD_LETTERS)}"
+            )
+            raise
     world.keeper.untell("kill")
     return world.settled(len(world.keeper.killed()) - before)
 
