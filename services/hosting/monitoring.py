@@ -23,6 +23,7 @@ from shared.runtime import compose
 from shared.runtime.manage import Manager, Part, managed
 from shared.runtime.metrics import Figures, of_loops, of_process, of_service
 from shared.runtime.runner import Running
+from shared.service import Service
 from shared.settings import Settings
 
 
@@ -50,7 +51,14 @@ def of_worker(running: Running, bus: Bus, settings: Settings) -> tuple[Figures, 
     service = running.service
     assert isinstance(service.uow, SqlUnits)
     own = _OWN[service.name](tally_of(service.uow), settings)
-    return (*of_service(service, bus), of_loops(running), *own)
+    return (*of_service(service, bus), of_loops(running), *own, *list_pack_figures(service))
+
+
+def list_pack_figures(service: Service) -> tuple[Figures, ...]:
+    """Intake's late packs, which its web process reports too: its worker may be what is lost."""
+    if service.name != "intake":
+        return ()
+    return (partial(intake.look_at_packs, service.uow, SystemClock()),)
 
 
 def _of_storage(tally: Tally, settings: Settings) -> tuple[Figures, ...]:

@@ -27,7 +27,7 @@ import services.storage.bootstrap as storage
 from services.hosting import composition
 from services.hosting.composition import Ground
 from services.hosting.identity import of_service
-from services.hosting.monitoring import loops_ready, of_worker, watched
+from services.hosting.monitoring import list_pack_figures, loops_ready, of_worker, watched
 from services.hosting.restore_marker import check_ready
 from services.intake.people.ports import Desk as PeopleDesk
 from shared.adapters import questions_http
@@ -192,7 +192,7 @@ def serve(name: str, settings: Settings, ready: Callable[[int], None]) -> None:
     apart = compose_apart(name, settings)
     server = make_server(settings.host, settings.port, apart.wsgi(), settings.web_threads)
     web = threading.Thread(target=server.serve, name="web", daemon=True)
-    with watched(settings, name, apart.parts()):
+    with watched(settings, name, apart.parts(), list_pack_figures(apart.service)):
         stand()
         web.start()
         ready(int(server.bind_addr[1]))

@@ -30,6 +30,7 @@ from services.intake.review.handlers.owners import remind_owners
 from services.intake.review.handlers.panel import on_pack_sent
 from services.intake.review.handlers.pool import check_pool
 from services.intake.review.handlers.publication import take_down_withdrawn
+from services.intake.review.handlers.unsent_packs import PackResumer
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
 from services.intake.stored_texts import submit_stored_texts
@@ -224,6 +225,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         Tick("intake.ask-scanner-again", SWEEP_SECONDS, ask_again),
         Tick("intake.sweep-parts", SWEEP_SECONDS, sweep),
         Tick("intake.abandon-uploads", ABANDON_SECONDS, abandon),
+        Tick("intake.resume-packs", CLOCK_SECONDS, PackResumer(units, desk).resume_packs),
         Tick("intake.reminders", CLOCK_SECONDS, remind),
         Tick("intake.take-down-withdrawn", SWEEP_SECONDS, lambda: take_down_withdrawn(units, desk)),
         Tick("intake.reconcile-copies", SWEEP_SECONDS, lambda: reconcile_copies(units, desk)),

@@ -1,12 +1,15 @@
-"""Intake's own gauges: where the statutory clocks stand, and how uploads fare."""
+"""Intake's own gauges: where the statutory clocks stand, how uploads fare, and late packs."""
 
 from __future__ import annotations
 
 from services.intake.domain.clocks import ClockCode, ClockState
 from services.intake.domain.standing import Reminder, Standing
 from services.intake.domain.uploads import Upload, UploadState
+from services.intake.review.handlers.unsent_packs import find_unsent_packs
 from shared.observe.metrics import METRICS
+from shared.ports.clock import Clock
 from shared.ports.tally import Tally
+from shared.ports.unit_of_work import UnitOfWorkFactory
 
 EXPLAINED = "overdue-explained"
 
@@ -31,3 +34,10 @@ def look(tally: Tally) -> None:
     uploads = tally(Upload, "state")
     for upload in UploadState:
         METRICS.gauge("lockgate_uploads", "Uploads by state.", uploads[upload,], state=upload)
+
+
+def look_at_packs(units: UnitOfWorkFactory, clock: Clock) -> None:
+    """Set how many packs that every partner has signed are late in leaving."""
+    with units() as uow:
+        late = sum(one.is_late(clock.now()) for one in find_unsent_packs(uow))
+    METRICS.gauge("lockgate_signed_packs_late", "Fully signed packs that have not left.", late)

@@ -19,6 +19,14 @@ groups:
         annotations:
           summary: "A statutory clock ends today or on the next working day."
           runbook: docs/runbooks/clock-at-risk.md
+      - alert: LockgateSignedPackLate
+        expr: >-
+          max(lockgate_signed_packs_late) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "Every partner has signed a pack, and it has not gone to the Panel."
+          runbook: docs/runbooks/pack-late.md
       - alert: LockgateDeliveryParked
         expr: >-
           max by (kind) (lockgate_deliveries{state="parked"}) > 0

@@ -73,3 +73,17 @@ tests:
             exp_annotations:
               summary: "A process does not answer."
               runbook: docs/runbooks/does-not-start.md
+  - interval: 1m
+    input_series:  # the worker is lost, and the web process goes on reporting
+      - {series: 'lockgate_signed_packs_late{instance="worker"}', values: "0 0 stale"}
+      - {series: 'lockgate_signed_packs_late{instance="web"}', values: "0x4 1x5 0x3"}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: LockgateSignedPackLate, exp_alerts: []}
+      - eval_time: 8m
+        alertname: LockgateSignedPackLate
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: "Every partner has signed a pack, and it has not gone to the Panel."
+              runbook: docs/runbooks/pack-late.md
+      - {eval_time: 12m, alertname: LockgateSignedPackLate, exp_alerts: []}

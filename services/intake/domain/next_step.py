@@ -293,6 +293,7 @@ def _first(name: str, place: Place, *rows: tuple[object, Status, str]) -> Task:
 
 _ANEW = {DecisionState.OPEN: "Edit the decision", DecisionState.COMPLETE: "Write a new decision"}
 _UNACKNOWLEDGED = "The pack is sent: record the acknowledgement when it comes"
+_COVER = "Everybody has signed: the cover of the pack is being checked"
 _CHECKED = "The rapid review is with the redaction officer and the second reader"
 
 
@@ -345,7 +346,7 @@ def _review(now: CaseNow) -> Iterator[Task]:
         (
             state is DecisionState.OPEN and not sent,
             Status.WAITING,
-            f"Waiting for signatures: {seats}",
+            f"Waiting for signatures: {seats}" if seats else _COVER,
         ),
         (state is DecisionState.COMPLETE, Status.DONE, ""),
         (sent and "signed" not in now.lacks, Status.DONE, ""),

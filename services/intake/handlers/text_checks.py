@@ -54,6 +54,16 @@ def submit_text(
     _start(check, text, by, uow, desk)
 
 
+def begin_anew(check: TextCheck, uow: UnitOfWork, desk: Desk) -> None:
+    """Ask again for a check that got no answer.
+
+    It gets a new id, so that a late answer to the first request cannot pass for a newer one.
+    """
+    text = read_text(check, SERVICE, desk)
+    uow.remove(TextCheck, check.id)
+    _start(replace(check, id=new_id(PREFIX), waiting=False, revision=0), text, SERVICE, uow, desk)
+
+
 def is_clear(typed: TypedText, case: str, about: str, uow: UnitOfWork) -> bool:
     """Whether the declared readers may have the text that was last submitted about this."""
     for check in uow.find(TextCheck, case=case, record=about, typed=typed.name):

@@ -27,6 +27,7 @@ from services.intake.review.handlers.panel_cases import panel_cases
 from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.progress import AGENCY, owed_answers
 from services.intake.review.handlers.report_drafts import latest_report
+from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent_packs
 from services.intake.views.case_list import CaseList
 from services.intake.views.review_tasks import list_steps
 from shared.domain.policy import Action, Role, Target
@@ -46,6 +47,9 @@ class Duty:
     status: Status = Status.TO_DO
     due_on: date | None = None
     task: str = ""
+
+
+_LATE_PACK = Duty("The signed pack has not gone to the Panel", status=Status.URGENT, task="sign")
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,13 +90,25 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
     roles = defaultdict[str, set[Role]](set)
     for held in subject().memberships:
         roles[held.case].add(held.role)
+    late = _find_late_packs(cases, tuple(one for one in roles if Role.MANAGER in roles[one]))
     for row in cases.load_rows(roles):
         if row.now is None:
             continue
         at = Recording(row.case.id, actor(), cases.uow, cases.desk, subject=subject())
         read = partial(_list_case_duties, row, row.now, at, roles[at.case])
         clock = row.nearest_clock if may(Action.CASE_SEE, Target(case=at.case)) else None
-        yield CaseDuties(row.case, cases.snapshot.load((Duty, at.case, at.subject), read), clock)
+        duties = cases.snapshot.load((Duty, at.case, at.subject), read)
+        if at.case in late:
+            duties = [_LATE_PACK, *(one for one in duties if one.status is not Status.WAITING)]
+        yield CaseDuties(row.case, duties, clock)
+
+
+def _find_late_packs(cases: CaseList, managed: tuple[str, ...]) -> set[str]:
+    """The cases with one. Lateness is never cached: a pack becomes late while nothing changes."""
+    packs = cases.snapshot.load(
+        (UnsentPack, managed), lambda: find_unsent_packs(cases.uow, managed)
+    )
+    return {one.decision.case for one in packs if one.is_late(cases.desk.clock.now())}
 
 
 def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Role]) -> list[Duty]:

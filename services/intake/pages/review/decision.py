@@ -23,6 +23,7 @@ from services.intake.review.handlers.annexes import current_review
 from services.intake.review.handlers.decision_page import ShownDecision, listed, shown_decision
 from services.intake.review.handlers.pack_gaps import find_gaps
 from services.intake.review.handlers.pack_hold import set_hold
+from services.intake.review.handlers.unsent_packs import find_unsent_packs
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Role, Target
 from shared.ports.retry import commit_with_retry
@@ -96,6 +97,7 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         draft = decision_drafts.draft_of(case, actor(), uow)
         has_review = bool(current_review(case, uow))
         doubts = marks.has_doubts(case, uow)
+        late = [one for one in find_unsent_packs(uow, [case]) if one.is_late(desk.clock.now())]
         gaps = None
         if shown and shown.decision.state is not DecisionState.COMPLETE:
             gaps = find_gaps(decisions.current_version(shown.decision, uow), uow, desk)
@@ -113,6 +115,7 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         has_review=has_review,
         doubts=doubts,
         gaps=gaps,
+        late_pack=late[0] if late else None,
         partnership=desk.partnership,
         states=STATES,
         stages=STAGES,

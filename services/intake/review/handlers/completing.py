@@ -25,7 +25,7 @@ from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.deadlines import clocks_of, keep_fact, refresh, timeline
 from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.naming import names_of
-from services.intake.handlers.text_checks import is_clear
+from services.intake.handlers.text_checks import begin_anew, is_clear
 from services.intake.log_entries import log_made_again
 from services.intake.people.handlers import directory
 from services.intake.review.handlers.cases import read_cleared_reference, sin_reference
@@ -69,11 +69,19 @@ def draft_pack(decision: Decision, uow: UnitOfWork, desk: Desk) -> None:
     _announce("pack.drafted", decision, _seal(decision, (), uow, desk), uow)
 
 
+def _find_awaited_checks(case: str, uow: UnitOfWork) -> list[TextCheck]:
+    return uow.find(TextCheck, case=case, typed=_ON_THE_COVER, waiting=True, result_stands=False)
+
+
 def _is_cover_ready(case: str, uow: UnitOfWork) -> bool:
-    waiting = uow.count(
-        TextCheck, case=case, typed=_ON_THE_COVER, waiting=True, result_stands=False
-    )
-    return not waiting and uow.get(Case, case).texts_submitted
+    return not _find_awaited_checks(case, uow) and uow.get(Case, case).texts_submitted
+
+
+def check_cover_anew(decision: Decision, uow: UnitOfWork, desk: Desk) -> None:
+    """Ask again for each check that a signed decision waits for; without any, complete it."""
+    for check in _find_awaited_checks(decision.case, uow):
+        begin_anew(check, uow, desk)
+    complete_if_signed(decision.id, uow, desk)
 
 
 def settle_cover(case: str, check_id: str, uow: UnitOfWork, desk: Desk) -> None:
@@ -118,6 +126,11 @@ def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     _announce("decision.completed", decision, sealed, uow)
     if not decision.is_correction:
         _tell_the_clocks(version, max(one.signed_at for one in standing), uow, desk)
+
+
+def announce_completed(decision: Decision, uow: UnitOfWork) -> None:
+    """Tell notification again of a complete decision; it makes one pack however often it hears."""
+    _announce("decision.completed", decision, decision.signatures, uow)
 
 
 def _announce(event: str, decision: Decision, sealed: str, uow: UnitOfWork) -> None:
