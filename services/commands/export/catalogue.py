@@ -9,12 +9,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from services.commands.export.formats import clean_name
+from services.commands.export.quarantine import QUARANTINED, Quarantine
 from services.commands.export.rows import DESTROYED, WITHDRAWN, CaseRows
 from services.intake.domain.documents import Document, DocumentName
 from services.intake.domain.uploads import Upload, UploadState
 from services.notification.domain.records import Pack
 from services.redaction.domain.linked import LinkedRegister
-from services.redaction.domain.records import Edition, EditionState, Item, Review, ReviewState
+from services.redaction.domain.records import Edition, EditionState, Item
 from services.storage.domain.key_sets import set_of_key
 from services.storage.domain.records import CaseKey, KeyState, ObjectState, StoredObject
 from services.storage.sealing.objects import WORKING_KINDS
@@ -33,7 +34,10 @@ _SOURCES = {"original": "originals", "part": "attachments"}
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One object, its path in the export, and what the index says of it."""
+    """One object, its path in the export, and what the index says of it.
+
+    ``reason`` is why it is quarantined; a file that only ``holds_quarantined`` ones is not.
+    """
 
     stored: StoredObject
     path: str
@@ -42,6 +46,8 @@ class Entry:
     file_name: str = ""
     state: str = ""
     agency: str = ""
+    reason: str = ""
+    holds_quarantined: bool = False
 
 
 class Catalogue:
@@ -54,7 +60,7 @@ class Catalogue:
         self._titles = {
             one.id: f"{one.reference} {title_of(one.purpose)}" for one in rows.find(DocumentName)
         }
-        self._reviews = {one.id: one for one in rows.find(Review)}
+        self._quarantine = Quarantine(rows)
         self._editions = {one.id: one for one in rows.find(Edition)}
         self._destroyed = {one.id for one in rows.find(CaseKey) if one.state is not KeyState.ACTIVE}
         self._hides_registers = alone and bool(list(rows.find(LinkedRegister)))
@@ -84,13 +90,10 @@ class Catalogue:
                 yield entry
 
     def _find_obstacle(self, stored: StoredObject, document: str) -> str:
-        review = self._reviews.get(document)
         if set_of_key(stored.case, stored.key_id) in self._destroyed:
             return DESTROYED
         if document in self._rows.withdrawn:
             return f"{WITHDRAWN} ({self._documents[document].withdraw_reason})"
-        if stored.kind in _SOURCES and review and review.state is ReviewState.QUARANTINED:
-            return f"quarantined ({review.reason})"
         if stored.kind == "register" and self._hides_registers:
             return "holds people of linked cases; register.json has this review's own"
         return ""
@@ -114,5 +117,9 @@ class Catalogue:
             filter(None, map(clean_name, (title, stored.audience, name.rsplit(".", 1)[0])))
         )
         file = f"{stem}-{stored.log_index}.{_ENDINGS.get(file_type, 'bin')}"
-        path = f"{self._folder}/{group}/{file}"
-        return Entry(stored, path, group, title, name, state, known.agency if known else "")
+        reason = self._quarantine.find_reason(stored) if stored.kind in _SOURCES else ""
+        holds = stored.kind in _SOURCES and not reason and self._quarantine.holds_any(stored)
+        if reason:
+            group, file = QUARANTINED, f"{clean_name(reason)}-{file}.{QUARANTINED}"
+        path, agency = f"{self._folder}/{group}/{file}", known.agency if known else ""
+        return Entry(stored, path, group, title, name, state, agency, reason, holds)

@@ -1,10 +1,11 @@
-"""The tables and the register of one case as files, and what its index page shows of them."""
+"""A case's tables, register and chronology as files, and what its index page shows of them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from typing import Any
 
+from services.commands.export.chronology import Chronology, merge_chronology
 from services.commands.export.folder import File
 from services.commands.export.formats import encode_csv, encode_json
 from services.commands.export.rows import TABLES, CaseRows, Row, UnreadableError, detect_unreadable
@@ -13,11 +14,13 @@ from services.intake.domain.case_records import CaseRecord, Field
 from services.intake.people.records import Agency, Person
 from services.intake.review.kinds import declared
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.register import dump_register
+from services.redaction.domain.register import Register, dump_register
 from services.redaction.handlers.registers import open_register, own_part
 from services.storage.domain.records import LogLeaf
 from services.storage.sealing.case_keys import DIRECTORY
 from shared.ports.vault import Actor, Vault
+
+_ENCODERS = {"json": encode_json, "csv": encode_csv}
 
 
 class Records:
@@ -33,10 +36,10 @@ class Records:
         self._agencies = {one.id: one.name for one in rows.find_anywhere(Agency)}
         self.counts: dict[str, int] = {}
         self.names: dict[str, Any] = {}
+        self.chronology = Chronology()
 
     def list_files(self, vault: Vault, actor: Actor) -> Iterator[File]:
-        """Each table that has rows as JSON and CSV, then the names and the register in force."""
-        encoders = {"json": encode_json, "csv": encode_csv}
+        """Each table that has rows as JSON and CSV, then the names, register and chronology."""
         for service, table in TABLES:
             if table.name in OMITTED_TABLES or not (count := self._rows.count_rows(service, table)):
                 continue
@@ -45,13 +48,14 @@ class Records:
                 continue
             stem = "log" if table.record.kind is LogLeaf else f"records/{service}/{table.name}"
             self.counts[stem] = count
-            for ending, encode in encoders.items():
+            for ending, encode in _ENCODERS.items():
                 opened = map(self._open_record, self._rows.read_table(service, table))
                 yield File(f"{self._folder}/{stem}.{ending}", encode(opened))
         self.counts["names"] = len(self.names)
-        for ending, encode in encoders.items():
+        for ending, encode in _ENCODERS.items():
             named = ({"id": key, "name": name} for key, name in sorted(self.names.items()))
             yield File(f"{self._folder}/names.{ending}", encode(named))
+        register = Register()
         for record in [one for one in self._rows.find(CaseRegister) if one.version]:
             try:
                 with detect_unreadable("The register in force"):
@@ -60,6 +64,14 @@ class Records:
                 self._rows.omissions.add((error.what, error.reason))
             else:
                 yield File(f"{self._folder}/register.json", [dump_register(register).encode()])
+        yield from self._list_chronology(register, vault, actor)
+
+    def _list_chronology(self, register: Register, vault: Vault, actor: Actor) -> Iterator[File]:
+        self.chronology = merge_chronology(self._rows, register, vault, actor)
+        for stem, rows in self.chronology.tables.items():
+            self.counts[stem] = len(rows)
+            for ending, encode in _ENCODERS.items():
+                yield File(f"{self._folder}/{stem}.{ending}", encode(rows))
 
     def list_forms(self) -> Iterator[Row]:
         """The forms of the review process, oldest first, with questions and answers in words."""

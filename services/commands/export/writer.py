@@ -12,6 +12,7 @@ from services.commands.backup.snapshot import together
 from services.commands.export.catalogue import Catalogue, Entry
 from services.commands.export.folder import MANIFEST, ClearFolder, Digests, File, format_manifest
 from services.commands.export.formats import clean_name, encode_csv, encode_json, render_page
+from services.commands.export.quarantine import QUARANTINED, WARNING, explain_reason, write_warning
 from services.commands.export.records import Records
 from services.commands.export.rows import DAMAGED, CaseRows, UnreadableError, detect_unreadable
 from services.intake.domain.cases import Case
@@ -43,6 +44,7 @@ class Section:
     destroyed: bool
     publication: Publication | None
     published: str
+    quarantined: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,6 +122,7 @@ class Writer:
             destroyed=any(one.state is not KeyState.ACTIVE for one in keys),
             publication=publications[0] if publications else None,
             published=next((one.path for one in entries if one.group == "published"), ""),
+            quarantined=sum(one.group == QUARANTINED for one in entries),
         )
         self.sections.append(section)
         listed = [_describe_file(one, records.names) for one in entries]
@@ -132,12 +135,16 @@ class Writer:
             records=records,
             omissions=sorted(rows.omissions),
             has_register=f"{folder}/register.json" in digests,
+            warning=WARNING,
+            explain_reason=explain_reason,
         )
         indexes = {
             "index.html": page,
             "files.json": encode_json(listed),
             "files.csv": encode_csv(listed),
         }
+        if apart := [one for one in listed if one["group"] == QUARANTINED]:
+            indexes[f"{QUARANTINED}/README.txt"] = iter([write_warning(apart)])
         digests |= self.folder.write_files(
             File(f"{folder}/{name}", pieces) for name, pieces in indexes.items()
         )
@@ -227,4 +234,6 @@ def _describe_file(entry: Entry, names: Mapping[str, str]) -> dict[str, Any]:
         "sha256": stored.sha256,
         "object": stored.id,
         "document": stored.document,
+        "reason": entry.reason,
+        "holds_quarantined": entry.holds_quarantined,
     }

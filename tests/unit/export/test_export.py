@@ -200,7 +200,8 @@ def test_what_is_damaged_or_quarantined_is_said(place, story, tmp_path):
     kit.check_manifest(out)
     assert [one.stat().st_size for one in out.rglob("originals/*")] == [1 << 20]
     assert "2 damaged" in (out / "index.html").read_text()
-    assert "quarantined (unreadable)" in next(out.glob("cases/*/index.html")).read_text()
+    assert len(list(out.rglob("quarantined/unreadable-*.txt.quarantined"))) == 1
+    assert "could not be read (unreadable)" in next(out.glob("cases/*/index.html")).read_text()
 
 
 @pytest.mark.outside
