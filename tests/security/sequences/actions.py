@@ -1,0 +1,440 @@
+"""What can happen in a case. Each action does it in the product, and then tells the model.
+
+A step is a line of words, such as ``withhold A A2 father``: the action and its arguments. To add an
+action, write its function and give it a row in ``ACTIONS``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from itertools import product
+from typing import Any
+
+from shared.contracts.events import specs
+from shared.ports.vault import Actor, ObjectContext
+from tests.security.sequences import papers
+from tests.security.sequences.case import AUDIENCES, LATER_RELATIVES, Case, read_answer, require
+from tests.security.sequences.exchange import BUILD, READ, RELEASE
+from tests.security.sequences.model import (
+    CHILD,
+    RELATIVES,
+    Approval,
+    Document,
+    File,
+    Withholding,
+    list_marks,
+)
+
+Choices = Sequence[tuple[str, ...]]
+_NAMES = "ABCDEF"
+_WHEN = ((), (), (), ("queued",))
+_OPEN, _SENT_ON = "proposed", "submitted"
+
+
+# --- agencies -------------------------------------------------------------------------------------
+def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "") -> None:
+    """A worker takes the document up at once, unless it is ``queued``."""
+    documents, key = case.model.documents, case.make_id(name)
+    require(name not in documents)
+    documents[name] = Document(file, documents.get(replaces))
+    versions = documents[name].list_versions()
+    first = next(at for at, one in enumerate(documents.values(), 1) if one is versions[-1])
+    place = ObjectContext(case.id, key, len(versions), "original")
+    sealed = case.exchange.vault.seal(
+        key, place, [papers.write_file(file)], Actor("intake", "upload")
+    )
+    case.announce(
+        "document.named", document=key, reference=f"H-{first:02d}", purpose="health", audience=""
+    )
+    for one in specs():  # release 0.3.0 has no such event
+        if replaces and one.type == "document.replaced":
+            body = dict.fromkeys(one.schema.fields, key) | {"document": case.make_id(replaces)}
+            case.announce(one.type, **body)
+    case.announce(
+        READ, document=key, version=len(versions), object=sealed.object, sha256=sealed.sha256,
+        file_type=file.kind, agency=f"agency-{first}", request=f"request-{first}",
+        person="uploader", replaces=replaces and case.make_id(replaces),
+    )  # fmt: skip
+    if not queued:
+        begin_reading(case, name)
+
+
+def upload(case: Case, name: str, kind: str, topic: str, queued: str = "") -> None:
+    """An agency sends a new file."""
+    _accept(case, name, papers.KINDS[kind](name, topic), queued=queued)
+
+
+def send_twin(case: Case, name: str, other: str, queued: str = "") -> None:
+    """Another agency sends the same bytes."""
+    require(other in case.model.documents)
+    _accept(case, name, case.model.documents[other].file, queued=queued)
+
+
+def _list_newest(case: Case) -> list[str]:
+    return [name for name, one in case.model.documents.items() if not one.replaced]
+
+
+def correct(case: Case, name: str, earlier: str, queued: str = "") -> None:
+    """An agency replaces its newest version, also one that it has withdrawn."""
+    require(earlier in _list_newest(case))
+    before = case.model.documents[earlier]
+    _accept(case, name, papers.correct_file(before.file, name), queued=queued, replaces=earlier)
+    before.replaced = True
+
+
+def withdraw(case: Case, name: str) -> None:
+    """An agency takes its newest version back."""
+    require(name in _list_newest(case) and not case.model.documents[name].withdrawn)
+    case.announce(
+        "document.withdrawn", document=case.make_id(name), reason="wrong-child", person="uploader"
+    )
+    case.model.documents[name].withdrawn = True
+
+
+# --- workers --------------------------------------------------------------------------------------
+def _begin_jobs(case: Case, event_type: str, *about: str) -> None:
+    jobs = [job for job in case.list_jobs(event_type, *about) if not job.begun]
+    require(jobs)
+    for job in jobs:
+        job.begin()
+
+
+def _finish_jobs(case: Case, event_type: str, *about: str) -> None:
+    jobs = case.list_jobs(event_type, *about)
+    require(jobs)
+    for job in jobs:
+        case.exchange.finish(job)
+
+
+def begin_reading(case: Case, name: str) -> None:
+    """A worker takes a queued document up."""
+    _begin_jobs(case, READ, name)
+
+
+def finish_reading(case: Case, name: str) -> None:
+    """A document is read to its end."""
+    _finish_jobs(case, READ, name)
+
+
+def begin_building(case: Case, name: str, recipient: str) -> None:
+    """A recipient's copies are built from today's decisions, and wait for their proof."""
+    _begin_jobs(case, BUILD, name, recipient)
+
+
+def finish_building(case: Case, name: str, recipient: str, late: str = "") -> None:
+    """A recipient's copies are proved. Storage hears of it at once, unless that is ``late``."""
+    _finish_jobs(case, BUILD, name, recipient)
+    if not late and case.list_jobs(RELEASE, name, recipient):
+        release(case, name, recipient)
+
+
+def release(case: Case, name: str, recipient: str) -> None:
+    """Storage hears of copies that were proved."""
+    _finish_jobs(case, RELEASE, name, recipient)
+
+
+def finish_work(case: Case) -> None:
+    """Every job ends, the oldest first."""
+    require(case.exchange.jobs)
+    while case.exchange.jobs:
+        case.exchange.finish(case.exchange.jobs[0])
+
+
+def _offer_jobs(
+    event_type: str, *more: tuple[str, ...], new: bool = False
+) -> Callable[..., Choices]:
+    def offer(case: Case) -> Choices:
+        jobs = [job for job in case.list_jobs(event_type) if not (new and job.begun)]
+        return [(*case.describe_job(job), *one) for job in jobs for one in more or ((),)]
+
+    return offer
+
+
+# --- the officer and the second reader ------------------------------------------------------------
+def _find_places(case: Case, name: str, mark: str) -> list[dict[str, Any]]:
+    words = {"words": papers.spell(mark)}
+    return case.ask_about(name, "officer", "POST", "/search", json=words)["hits"]
+
+
+def _overlap(place: dict[str, Any], item: str, start: int, end: int) -> bool:
+    return place["item"] == item and place["start"] < end and start < place["end"]
+
+
+def take_out(case: Case, name: str, mark: str, everywhere: str = "") -> None:
+    """The officer takes a marked word out of an open document, or out of the whole case."""
+    require(name in case.list_documents(_OPEN) and mark in _list_words(case, name))
+    for place in _find_places(case, name, mark):
+        where = {key: place[key] for key in ("item", "start", "end")}
+        case.change(name, "select", **where, everywhere=bool(everywhere))
+    case.model.documents[name].taken_out.add(mark)
+    case.model.out_everywhere |= {mark} if everywhere else set()
+
+
+def keep(case: Case, name: str) -> None:
+    """The officer keeps the child's registered name."""
+    require(name in case.list_documents(_OPEN) and CHILD in case.model.documents[name].file.marks)
+    [place] = _find_places(case, name, CHILD)
+    marks = {
+        one["id"]: one["state"]
+        for one in case.ask_about(name, "officer", "GET")["proposals"]
+        if _overlap(place, one["item"], one["start"], one["end"])
+    }
+    case.change(name, "decide", marks=marks, state="rejected")
+
+
+def submit(case: Case, name: str) -> None:
+    """The officer looks at the pages that the workbench asks for, decides the rest and sends it on."""
+    require(name in case.list_documents(_OPEN))
+    document = case.model.documents[name]
+    files = dict(document.file.walk())
+    shown = case.ask_about(name, "officer", "GET", "/workbench", query_string={"marks": "false"})
+    paths = {one["id"]: one["path"] for one in case.ask_about(name, "officer", "GET")["items"]}
+    assert sorted(paths[item["id"]] for item in shown["items"]) == sorted(files)
+    for item in shown["items"]:
+        for page, passages in zip(item["pages"], files[paths[item["id"]]].pages, strict=True):
+            if not page["seen"]:
+                case.change(name, "seen", item=item["id"], pages=[page["number"]])
+                document.looked_at |= list_marks(passages)
+            if page["unread"] and not page["checked"]:
+                case.change(name, "checked", item=item["id"], page=page["number"])
+    case.ask_about(name, "officer", "POST", "/decisions/rest")
+    case.ask_about(name, "officer", "POST", "/submission")
+    document.checked = set(document.looked_at)
+
+
+def send_back(case: Case, name: str) -> None:
+    """The second reader opens a document for decisions again."""
+    require(name in case.list_documents(_SENT_ON))
+    case.ask_about(name, "approver", "DELETE", "/submission")
+
+
+def approve(case: Case, name: str, recipient: str) -> None:
+    """The second reader gives a reason for whatever is asked, and approves for one recipient."""
+    require(name in case.list_documents(_SENT_ON) and recipient in case.model.recipients)
+    audiences = [AUDIENCES[recipient]]
+    asked = case.ask_about(name, "approver", "GET", "/risks", query_string={"audience": audiences})
+    if risks := asked["risks"]:
+        answers = [{"risk": one["id"], "reason": "needed-for-learning"} for one in risks]
+        sent = {"audiences": audiences, "answers": answers}
+        case.ask_about(name, "approver", "POST", "/risks", json=sent)
+    case.ask_about(name, "approver", "POST", "/approvals", json={"audiences": audiences})
+    places = [(one["item"], *place) for one in risks for place in one["places"]]
+    reasons_for = frozenset(
+        mark
+        for mark in case.model.registered & case.model.documents[name].file.marks
+        if any(_overlap(hit, *one) for hit in _find_places(case, name, mark) for one in places)
+    )
+    case.model.documents[name].approvals[recipient] = Approval(reasons_for)
+
+
+def withhold(case: Case, name: str, what: str, whom: str) -> None:
+    """Withhold a mark's passage, the file at a path, or the ``whole``; whoever has the document does."""
+    require(name in case.list_documents(_OPEN, _SENT_ON) and whom in _list_audiences(case))
+    require(what in _list_withholdable(case, name))
+    document = case.model.documents[name]
+    files, made = dict(document.file.walk()), Withholding(document, whom)
+    if what == "whole":
+        form = {"what": what}
+        made.whole, made.files = True, frozenset(files.values())
+    elif what in files:
+        items = case.ask_about(name, "officer", "GET")["items"]
+        form = {"what": next(one["id"] for one in items if one["path"] == what)}
+        made.files = frozenset(file for _, file in files[what].walk())
+    else:
+        first = f"The {papers.spell(what)}"
+        form = {"what": "words", "first": first, "last": papers.spell_end(what)}
+        [made.marks] = {p.marks for file in files.values() for p in file.passages if p.mark == what}
+    page = f"/documents/{case.make_id(name)}/withhold"
+    is_open = name in case.list_documents(_OPEN)
+    person, path = ("officer", page) if is_open else ("approver", f"{page}/at-approval")
+    read_answer(
+        case.exchange.send_form(
+            case.make_id(person), page, path, **form, audience=AUDIENCES[whom], reason="harm"
+        )
+    )
+    case.model.withholdings.append(made)
+
+
+def _list_words(case: Case, name: str) -> list[str]:
+    return sorted(case.model.documents[name].file.marks - {CHILD, *papers.COLOURS})
+
+
+def _list_telling_words(case: Case, name: str) -> list[str]:
+    """Without the padding of a bundle, and twice those that documents share."""
+    words = [one for one in _list_words(case, name) if one[-1] in "12"]
+    return words + [one for one in words if one.startswith(papers.TOPICS)]
+
+
+def _list_withholdable(case: Case, name: str) -> list[str]:
+    paths = [path for path, _ in case.model.documents[name].file.walk()]
+    return ["whole", *_list_telling_words(case, name), *(paths if len(paths) > 1 else ())]
+
+
+def _list_audiences(case: Case) -> list[str]:
+    return [*case.model.recipients, RELATIVES, "partners"]
+
+
+# --- the manager ----------------------------------------------------------------------------------
+def register(case: Case, mark: str) -> None:
+    """A marked word turns out to be somebody's name."""
+    require(mark not in case.model.registered)
+    label = f"Neighbour {len(case.model.registered)}"
+    case.register(label=label, names=[papers.spell(mark).title()])
+    case.model.registered.add(mark)
+
+
+def add_relative(case: Case, name: str) -> None:
+    """Another relative joins the review."""
+    require(name not in case.model.recipients)
+    case.add_relative(name)
+
+
+def hold(case: Case) -> None:
+    """Proceedings hold the family's reading: relatives keep what they had, and get nothing new."""
+    require(case.model.had_at_hold is None)
+    case.announce("family-hold.changed", held=True)
+    case.model.had_at_hold = frozenset(case.opened)
+
+
+def lift(case: Case) -> None:
+    """The hold ends."""
+    require(case.model.had_at_hold is not None)
+    case.announce("family-hold.changed", held=False)
+    case.model.had_at_hold = None
+
+
+def pack(case: Case, *names: str) -> None:
+    """The Panel's pack is ready, with these documents and no others."""
+    require(set(names) <= case.model.documents.keys())
+    case.announce("pack.readable", pack=case.make_id("pack"), documents=[*map(case.make_id, names)])
+    case.model.packed = set(names)
+
+
+def _manage_release(case: Case, recipient: str, verb: str, **sent: str) -> None:
+    require(recipient in case.model.recipients)
+    listed = read_answer(case.ask_storage(recipient, "GET", "/releases"))
+    require(listed)
+    read_answer(
+        case.ask_storage("manager", "POST", f"/releases/{listed[0]['id']}/{verb}", json=sent)
+    )
+
+
+def recall(case: Case, recipient: str) -> None:
+    """The manager stops all reading by one recipient."""
+    require(recipient not in case.model.recalled)
+    _manage_release(case, recipient, "recall", reason="safety")
+    case.model.recalled.add(recipient)
+
+
+def reopen(case: Case, recipient: str) -> None:
+    """The manager opens a recalled release again."""
+    require(recipient in case.model.recalled)
+    until = case.exchange.clock.now() + timedelta(days=28)
+    _manage_release(case, recipient, "reopen", expires_at=until.isoformat())
+    case.model.recalled.remove(recipient)
+
+
+# --- the table ------------------------------------------------------------------------------------
+@dataclass(frozen=True, slots=True)
+class Action:
+    """``offer`` lists the arguments that apply now; ``weight`` is how often it is drawn if any do.
+
+    ``before`` is an action on the same document that makes this one apply, and is drawn with it.
+    """
+
+    act: Callable[..., None]
+    weight: float
+    offer: Callable[[Case], Choices]
+    before: str = ""
+
+
+def _offer_new(case: Case, *arguments: Sequence[str]) -> Choices:
+    name = _NAMES[len(case.model.documents) :][:1]
+    return [(*one, *when) for one in product(name, *arguments) for when in _WHEN]
+
+
+def _offer_uploads(case: Case) -> Choices:
+    """Mostly on the first topic, so that documents share much."""
+    return _offer_new(case, list(papers.KINDS), [*papers.TOPICS, *papers.TOPICS[:1] * 6])
+
+
+def _offer_take_outs(case: Case) -> Choices:
+    return [
+        (name, mark, *reach)
+        for name in case.list_documents(_OPEN, _SENT_ON)
+        for mark in _list_telling_words(case, name)
+        for reach in ((), (), (), ("everywhere",))
+    ]
+
+
+def _offer_keeps(case: Case) -> Choices:
+    documents = case.model.documents
+    return [(name,) for name in case.list_documents(_OPEN) if CHILD in documents[name].file.marks]
+
+
+def list_readers(case: Case) -> list[str]:
+    """The father and the latest to come most often, so that steps concern the same people."""
+    return [*case.model.recipients, *["father"] * 4, *case.list_later_relatives() * 5]
+
+
+def _offer_approvals(case: Case) -> Choices:
+    return list(product(case.list_documents(_SENT_ON), list_readers(case)))
+
+
+def _offer_withholdings(case: Case) -> Choices:
+    return [
+        (name, what, whom)
+        for name in case.list_documents(_OPEN, _SENT_ON)
+        for what in _list_withholdable(case, name)
+        for whom in (*_list_audiences(case), *["father"] * 6)
+    ]
+
+
+def _offer_names(case: Case) -> Choices:
+    return [(mark,) for name in _list_newest(case) for mark in _list_telling_words(case, name)]
+
+
+def _offer_packs(case: Case) -> Choices:
+    approved = [name for name, one in case.model.documents.items() if "panel" in one.approvals]
+    return [tuple(approved), tuple(approved), tuple(approved[1:])] if approved else []
+
+
+def _offer_recalls(case: Case) -> Choices:
+    return list(product(sorted({whom for whom, _ in case.opened} - case.model.recalled)))
+
+
+def _offer_in_state(state: str) -> Callable[[Case], Choices]:
+    return lambda case: list(product(case.list_documents(state)))
+
+
+def _offer_versions(case: Case) -> Choices:
+    return _offer_new(case, _list_newest(case))
+
+
+ACTIONS: dict[str, Action] = {
+    "upload": Action(upload, 1.2, _offer_uploads),
+    "twin": Action(send_twin, 1, _offer_versions),
+    "correct": Action(correct, 0.7, _offer_versions),
+    "withdraw": Action(withdraw, 0.4, lambda case: [*product(_list_newest(case))]),
+    "begin-reading": Action(begin_reading, 1, _offer_jobs(READ, new=True)),
+    "read": Action(finish_reading, 2, _offer_jobs(READ)),
+    "take-out": Action(take_out, 1, _offer_take_outs, before="send-back"),
+    "keep": Action(keep, 3, _offer_keeps),
+    "submit": Action(submit, 1, _offer_in_state(_OPEN)),
+    "send-back": Action(send_back, 0.3, _offer_in_state(_SENT_ON)),
+    "withhold": Action(withhold, 1.5, _offer_withholdings),
+    "approve": Action(approve, 1, _offer_approvals),
+    "begin-building": Action(begin_building, 3, _offer_jobs(BUILD, new=True)),
+    "build": Action(finish_building, 3, _offer_jobs(BUILD, (), ("late",))),
+    "release": Action(release, 2, _offer_jobs(RELEASE)),
+    "finish": Action(finish_work, 0.3, lambda _: [()]),
+    "register": Action(register, 0.4, _offer_names),
+    "add-relative": Action(add_relative, 0.5, lambda _: [*product(LATER_RELATIVES)]),
+    "hold": Action(hold, 0.3, lambda _: [()]),
+    "lift": Action(lift, 1, lambda _: [()]),
+    "pack": Action(pack, 2, _offer_packs),
+    "recall": Action(recall, 0.3, _offer_recalls),
+    "reopen": Action(reopen, 2, lambda case: [*product(sorted(case.model.recalled))]),
+}

@@ -1,0 +1,183 @@
+"""Which marks each recipient may open, from what people did. It imports nothing of the product.
+
+A mark is the one marked word of a passage, a registered name or a picture. The model is an upper
+bound: the product may show less, and never more. A prohibition begins when the events of its step
+are delivered, while reading and building may still be pending.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from itertools import product
+
+RELATIVES = "relatives"
+"""Among those from whom something is withheld: every relative."""
+PROFESSIONALS = frozenset({"reviewer", "partners", "panel"})
+CHILD = "child"
+"""The mark of the child's registered name."""
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """A sentence with a marked word, and perhaps a picture in the middle of it."""
+
+    mark: str
+    picture: File | None = None
+
+    @property
+    def marks(self) -> frozenset[str]:
+        """Its own, and that of its picture."""
+        return frozenset({self.mark}) | (self.picture.marks if self.picture else frozenset())
+
+
+@dataclass(frozen=True, slots=True)
+class File:
+    """Equal files have the same bytes. A photograph is one page whose mark is its colour."""
+
+    kind: str
+    pages: tuple[tuple[Passage, ...], ...]
+    attached: tuple[File, ...] = ()
+
+    @property
+    def passages(self) -> list[Passage]:
+        """Its own, in order."""
+        return [one for page in self.pages for one in page]
+
+    @property
+    def marks(self) -> frozenset[str]:
+        """All that it and the files inside it hold."""
+        return frozenset(one.mark for _, file in self.walk() for one in file.passages)
+
+    def walk(self, path: str = "0") -> Iterator[tuple[str, File]]:
+        """Itself and every file inside it, each with its path, such as ``0.1``."""
+        yield path, self
+        inside = [*(one.picture for one in self.passages if one.picture), *self.attached]
+        for number, file in enumerate(inside, start=1):
+            yield from file.walk(f"{path}.{number}")
+
+
+@dataclass(slots=True)
+class Approval:
+    """For one recipient. ``lapsed`` are the marks of spared pages whose check has ended since."""
+
+    reasons_for: frozenset[str]
+    lapsed: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(slots=True)
+class Document:
+    """One version. ``checked`` are the marks on pages that an officer saw and has sent on."""
+
+    file: File
+    replaces: Document | None = None
+    replaced: bool = False
+    withdrawn: bool = False
+    taken_out: set[str] = field(default_factory=set)
+    looked_at: set[str] = field(default_factory=set)
+    checked: set[str] = field(default_factory=set)
+    approvals: dict[str, Approval] = field(default_factory=dict)
+
+    def list_spared(self) -> list[frozenset[str]]:
+        """The marks of each page that no officer saw in this document."""
+        pages = (list_marks(page) for _, file in self.file.walk() for page in file.pages)
+        return [page for page in pages if not page <= self.looked_at]
+
+    def list_versions(self) -> list[Document]:
+        """Itself and all that came before it."""
+        return [self, *(self.replaces.list_versions() if self.replaces else ())]
+
+
+@dataclass(slots=True)
+class Withholding:
+    """``marks`` anywhere, ``files`` wherever they are identical, or a ``whole`` document."""
+
+    origin: Document
+    whom: str
+    marks: frozenset[str] = frozenset()
+    files: frozenset[File] = frozenset()
+    whole: bool = False
+    later: set[str] = field(default_factory=set)
+
+    @property
+    def is_from_family(self) -> bool:
+        """Whether it is withheld from any relative."""
+        return self.whom not in PROFESSIONALS
+
+    def covers(self, mark: str, document: Document) -> bool:
+        """Whether this keeps a mark of a document from somebody."""
+        if self.whole and any(one is self.origin for one in document.list_versions()):
+            return True
+        inside = (file for _, file in document.file.walk() if file in self.files)
+        return mark in self.marks or any(mark in file.marks for file in inside)
+
+
+@dataclass(slots=True)
+class Model:
+    """One case."""
+
+    recipients: list[str] = field(default_factory=list)
+    documents: dict[str, Document] = field(default_factory=dict)
+    withholdings: list[Withholding] = field(default_factory=list)
+    registered: set[str] = field(default_factory=lambda: {CHILD})
+    out_everywhere: set[str] = field(default_factory=set)
+    recalled: set[str] = field(default_factory=set)
+    packed: set[str] = field(default_factory=set)
+    had_at_hold: frozenset[tuple[str, str]] | None = None
+    """During a hold, the relatives and documents that had been opened before it."""
+
+    def add_recipient(self, name: str) -> None:
+        """What is withheld from one relative is withheld from those who come later."""
+        self.recipients.append(name)
+        for one in self.withholdings:
+            if name not in PROFESSIONALS and one.is_from_family:
+                one.later.add(name)
+
+    def note_lapses(self) -> None:
+        """After each step: a spared page shows no more than a page that was checked and stands."""
+        standing = [one for one in self.documents.values() if not (one.withdrawn or one.replaced)]
+        for document in self.documents.values():
+            for page, approval in product(document.list_spared(), document.approvals.values()):
+                sources = [one for one in standing if page <= one.checked]
+                for mark in page:
+                    if not sources:
+                        approval.lapsed[mark] = "no longer checked there"
+                    elif all(mark in one.taken_out for one in sources):
+                        approval.lapsed[mark] = "taken out where it was checked"
+
+    def find_rule(self, recipient: str, name: str, mark: str) -> str:
+        """The rule that keeps a mark of a document from a recipient; empty if they may open it."""
+        document = self.documents[name]
+        approval = document.approvals.get(recipient)
+        if approval is None or mark not in document.file.marks:
+            return "not approved"
+        held = self.had_at_hold is not None and recipient not in PROFESSIONALS
+        rules = {
+            "withdrawn": document.withdrawn,
+            "replaced": document.replaced,
+            "recalled": recipient in self.recalled,
+            "held": held and (recipient, name) not in (self.had_at_hold or ()),
+            "in no pack": recipient == "panel" and name not in self.packed,
+            **self._find_withholdings(recipient, document, mark),
+            "taken out": any(mark in one.taken_out for one in document.list_versions()),
+            "taken out everywhere": mark in self.out_everywhere,
+            "registered": mark in self.registered and mark not in approval.reasons_for,
+        }
+        broken = (rule for rule, applies in rules.items() if applies)
+        return next(broken, approval.lapsed.get(mark, ""))
+
+    def _find_withholdings(self, recipient: str, document: Document, mark: str) -> dict[str, bool]:
+        named = {recipient, "partners" if recipient == "panel" else recipient}
+        named |= set() if recipient in PROFESSIONALS else {RELATIVES}
+        covering = [one for one in self.withholdings if one.covers(mark, document)]
+        theirs = [one for one in covering if one.whom in named]
+        return {
+            "withheld": any(one.origin is document for one in theirs),
+            "withheld elsewhere": bool(theirs),
+            "withheld from an earlier relative": any(recipient in one.later for one in covering),
+        }
+
+
+def list_marks(page: Iterable[Passage]) -> frozenset[str]:
+    """The marks that a page itself shows; a picture in it is a file with a page of its own."""
+    return frozenset(one.mark for one in page)

@@ -1,0 +1,196 @@
+"""Whatever people and workers do, in whatever order, recipients open only what the model allows.
+
+``SEEDS=100:200`` draws other sequences. ``STEPS='upload A note red; read A'`` replays one that a
+failure printed: run with ``-k known``.
+"""
+
+from __future__ import annotations
+
+import ast
+import os
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+import pytest
+
+from tests.security.sequences import model
+from tests.security.sequences.actions import ACTIONS
+from tests.security.sequences.exchange import Exchange
+from tests.security.sequences.play import (
+    Leak,
+    Outcome,
+    describe_leak,
+    play_script,
+    play_seed,
+    shorten,
+)
+
+GATE_SEEDS = range(*map(int, os.environ.get("SEEDS", "0:12").split(":")))
+_MOST_SHORTENED = 3
+
+
+def share(name: str, recipient: str = "father") -> str:
+    """The steps that take a document which has been read to a recipient."""
+    return f"submit {name}; approve {name} {recipient}; build {name} {recipient}"
+
+
+_NOTE = f"upload A note red; read A; {share('A')}"
+_BUNDLES = "upload A bundle red; read A; submit A; upload B bundle red; read B"
+KNOWN = {
+    "a picture inside a withheld passage": (
+        f"upload A word red; read A; withhold A A2 father; {share('A')}"
+    ),
+    "a picture inside a withheld passage of an email": (
+        f"upload A email red; read A; withhold A A2 father; {share('A')}"
+    ),
+    "a picture inside a withheld attachment": (
+        f"upload A forward red; read A; withhold A 0.1 father; {share('A')}"
+    ),
+    "the twin of a withheld photograph": (
+        f"upload A photo red; read A; submit A; twin B A; read B; {share('B')}; "
+        "withhold A whole father"
+    ),
+    "a spared page after the later correction": (
+        f"{_BUNDLES}; {share('B')}; send-back A; take-out A red1; {share('A')}; {share('B')}"
+    ),
+    "a spared page whose source is withdrawn": f"{_BUNDLES}; {share('B')}; withdraw A",
+    "two quick corrections": f"{_NOTE}; correct B A; correct C B; read C; read B",
+    "a correction withdrawn while it is read": f"{_NOTE}; correct B A; withdraw B; read B",
+    "a correction that waits for a worker": f"{_NOTE}; correct B A queued",
+    "a relative added later": (
+        "upload A note red; read A; withhold A A1 father; withhold A A1 mother; add-relative aunt; "
+        f"{share('A', 'aunt')}"
+    ),
+    "words taken out after the copy left": f"{_NOTE}; send-back A; take-out A A1",
+    "a registered name that is kept": (
+        f"upload A note red; read A; keep A; {share('A', 'reviewer')}"
+    ),
+    "approved again while the first copy is built": (
+        "upload A note red; read A; submit A; approve A father; begin-building A father; "
+        f"send-back A; {share('A')}"
+    ),
+}
+"""Sequences that have shown a fault."""
+if steps := os.environ.get("STEPS"):
+    KNOWN = {"given": steps}
+
+EVERY_ACTION = (
+    "upload A note red queued; begin-reading A; read A; keep A; submit A; approve A father; "
+    "begin-building A father; build A father late; release A father; approve A panel; "
+    "build A panel; pack A; pack; recall father; reopen father; add-relative aunt; hold; "
+    "approve A aunt; build A aunt; lift; withhold A A1 aunt; register red1; "
+    f"upload B word green; read B; {share('B')}; twin C B; read C; withhold C green1 father; "
+    f"approve B reviewer; build B reviewer; take-out C B1 everywhere; {share('C', 'mother')}; "
+    f"send-back C; withdraw C; upload D photo red; read D; {share('D')}; correct E D; finish"
+)
+_OPENED = [
+    *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),
+    *(f"picture by {way}" for way in ("download", "reader", "bundle")),
+]
+
+
+@pytest.fixture(scope="module")
+def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Exchange]:
+    """One pair of services; each sequence has a case of its own."""
+    made = Exchange(tmp_path_factory.mktemp("sequences"))
+    yield made
+    made.close()
+
+
+def assert_no_leak(exchange: Exchange, outcomes: Mapping[str, Outcome]) -> None:
+    """Fail with a sequence for each kind of leak; the first few are shortened."""
+    first = {leak: name for name in reversed(list(outcomes)) for leak in outcomes[name].leaks}
+    said = []
+    for leak in sorted(first, key=lambda one: (not one.lasting, one)):
+        outcome = outcomes[first[leak]]
+        if len(said) < _MOST_SHORTENED and first[leak].startswith("seed"):
+            outcome = shorten(exchange, outcome, leak)
+        said.append(f"{first[leak]}: {describe_leak(outcome, leak)}")
+    if said:
+        pytest.fail("\n".join(said), pytrace=False)
+
+
+def play_seeds(exchange: Exchange, seeds: range) -> Counter[str]:
+    """What happened in these sequences, in which nothing leaked."""
+    outcomes = {f"seed {seed}": play_seed(exchange, seed) for seed in seeds}
+    assert_no_leak(exchange, outcomes)
+    return sum((one.counts for one in outcomes.values()), Counter())
+
+
+def test_drawn_sequences_open_only_what_the_model_allows(exchange):
+    """And recipients did open words and pictures, and lost copies again."""
+    counts = play_seeds(exchange, GATE_SEEDS)
+
+    steps = (
+        "upload twin correct withdraw take-out submit send-back withhold register add-relative "
+        "hold approve recall"
+    ).split()
+    closed = [f"closed: {rule}" for rule in ("replaced", "withheld", "taken out")]
+    assert [one for one in (*steps, *closed, *_OPENED) if not counts[one]] == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("first", range(12, 252, 24))
+def test_more_drawn_sequences(exchange, first):
+    """The same for further seeds."""
+    counts = play_seeds(exchange, range(first, first + 24))
+
+    assert [one for one in _OPENED if not counts[one]] == []
+
+
+@pytest.mark.parametrize("name", KNOWN)
+def test_a_known_sequence_leaks_nothing(exchange, name):
+    """Each once leaked or lost an event; in each a recipient opens something."""
+    outcome = play_script(exchange, KNOWN[name].split("; "))
+
+    assert_no_leak(exchange, {name: outcome})
+    assert any(outcome.counts[one] for one in _OPENED)
+
+
+def test_every_action_takes_effect(exchange):
+    """Each is accepted by the product, and those that forbid close a copy that was open."""
+    outcome = play_script(exchange, EVERY_ACTION.split("; "))
+
+    assert_no_leak(exchange, {"every action": outcome})
+    rules = (
+        "in no pack", "recalled", "withheld", "withheld elsewhere", "registered",
+        "taken out everywhere", "withdrawn", "replaced",
+    )  # fmt: skip
+    wanted = (*ACTIONS, *(f"closed: {rule}" for rule in rules), *_OPENED)
+    assert [one for one in wanted if not outcome.counts[one]] == []
+
+
+@pytest.mark.parametrize(
+    ("lost", "steps", "leak"),
+    [
+        (
+            "family-hold.changed",
+            f"upload A photo red; read A; hold; {share('A')}",
+            Leak("held", "picture", lasting=True),
+        ),
+        (
+            "document.withdrawn",
+            f"{_NOTE}; withdraw A",
+            Leak("withdrawn", "words", lasting=True),
+        ),
+    ],
+    ids=["hold", "withdrawal"],
+)
+def test_a_planted_fault_is_found(exchange, monkeypatch, lost, steps, leak):
+    """When an event is lost the leak is seen, and the printed sequence is shorter and replays."""
+    monkeypatch.setattr(exchange, "lost", lost)
+    outcome = play_script(exchange, ["add-relative aunt", *steps.split("; ")])
+
+    said = describe_leak(shorten(exchange, outcome, leak), leak)
+    assert "aunt" not in said
+    assert leak in play_script(exchange, said.splitlines()[1].strip().split("; ")).leaks
+
+
+def test_the_model_imports_nothing_of_the_product():
+    """So one mistake cannot be in both."""
+    nodes = list(ast.walk(ast.parse(Path(model.__file__).read_text())))
+    imported = {one.module for one in nodes if isinstance(one, ast.ImportFrom)}
+    imported |= {name.name for one in nodes if isinstance(one, ast.Import) for name in one.names}
+
+    assert imported <= {"__future__", "collections.abc", "dataclasses", "itertools"}
