@@ -27,6 +27,7 @@ from services.redaction.handlers import (
     deadlines,
     decision_texts,
     editions,
+    outdated_copies,
     readings,
     registers,
     requesters,
@@ -35,6 +36,7 @@ from services.redaction.handlers import (
     secret_origins,
     secret_search,
 )
+from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.title_checker import TitleChecker
 from services.redaction.readers.host.client import read_document
 from services.redaction.web import api, chronology_api, labels_api, pages, workbench_api
@@ -47,6 +49,7 @@ from shared.crypto.receipts import sign_receipt
 from shared.domain.access_tokens import Verify
 from shared.ports.clock import Clock
 from shared.ports.releases import Releases, nothing_released
+from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
@@ -127,6 +130,11 @@ def build(
                 60.0,
                 partial(secret_origins.announce_older_secrets, units),
             ),
+            Tick(
+                "redaction.check-copies",
+                60.0,
+                partial(outdated_copies.check_older_cases, units, vault),
+            ),
         ),
         consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker),
     )
@@ -154,6 +162,10 @@ def _consumers(
             )
         finally:
             title_checker.withdraw_failing(event.case)
+
+    def read_again(event: Event) -> None:
+        rereading.read_again(event, units=units, vault=vault, detect=detect)
+        commit_with_retry(partial(reopen_twins, event.case, uow := units()), uow)
 
     def on_secrets_changed(event: Event, uow: UnitOfWork) -> None:
         try:
@@ -193,11 +205,12 @@ def _consumers(
         ),
         "services.asked": chronology_files.on_services_asked,
         "reading.chosen": case_reading.on_reading_chosen,
+        "document.replaced": reviews.on_document_replaced,
         "document.withdrawn": reviews.on_document_withdrawn,
         "document.written": authorship.on_document_written,
         "register.changed": partial(
             registers.on_register_changed,
-            documents=partial(rereading.read_again, units=units, vault=vault, detect=detect),
+            documents=read_again,
             texts=check_texts,
         ),
         "secrets.changed": on_secrets_changed,

@@ -187,6 +187,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
     settling = {
         "membership.granted": facts.on_membership_granted,
         "membership.revoked": facts.on_membership_revoked,
+        "document.replaced": facts.on_document_withdrawn,
         "document.withdrawn": facts.on_document_withdrawn,
         "edition.withdrawn": facts.on_edition_withdrawn,
         "pack.readable": on_pack_readable,

@@ -219,6 +219,7 @@ _event(
     agency=_id(),
     person=_id(),
 )
+_event("document.replaced", "intake", ("redaction.facts", "storage.facts"), document=_id())
 _event(
     "document.withdrawn",
     "intake",

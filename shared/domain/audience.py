@@ -106,5 +106,6 @@ def explain_shared_copies() -> list[str]:
         said.append(f"What you withhold from {whom} is also left out of the {owner}'s copy.")
     return [
         *said,
+        "What you withhold from one relative is withheld from any who are added later.",
         "An advocate reads the relative's copy; an agency checking facts, the partners'.",
     ]

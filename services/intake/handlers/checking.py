@@ -382,6 +382,8 @@ def _accept(
     uow.add(DocumentProgress(document.id, document.case, WorkStage.WAITING, now))
     if replaced and replaced.state is DocumentState.ACCEPTED:
         uow.save(replace(replaced, state=DocumentState.REPLACED))
+        body = {"document": replaced.id}
+        uow.emit("document.replaced", case=replaced.case, aggregate=replaced.id, body=body)
     name_document(document, uow)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)

@@ -13,7 +13,7 @@ import re
 from array import array
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cached_property
@@ -127,6 +127,22 @@ def match_pages(file: PagedWords, pages: Collection[int], other: PagedWords) -> 
             tuple(runs),
             tuple(file.find_range(*words) for words in differing),
         )
+
+
+def find_stretches(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> tuple[int, ...]:
+    """The ``stretches`` of a ``PageCopy``: runs of equal words, cut where their spacing differs."""
+    found: list[int] = []
+    for first, there, count in runs:
+        for word in range(count):
+            start, end = file.find_range(first + word, first + word + 1)
+            theirs = other.starts[there + word]
+            if found and start - theirs == found[-3] - found[-2]:
+                gap = file.reading.text[found[-3] + found[-1] : start]
+                if gap.isspace():
+                    found[-1] = end - found[-3]
+                    continue
+            found += [start, theirs, end - start]
+    return tuple(found)
 
 
 def _find_shifts(

@@ -10,12 +10,13 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import accumulate
 
 from services.redaction.domain.register import Register
+from services.redaction.domain.secret_records import Secret
 from services.redaction.domain.spans import Replacement
 from shared.domain.audience import ALSO_READ_BY, Audience, AudienceKind
 
@@ -48,6 +49,10 @@ class Passage:
     ``secret`` is the id of the passage that a person first chose, if this is another: one carried
     to a new version, or a ``repeat`` that Lockgate found. An ``implied`` repeat is word for word
     in the same document, and cannot be given back alone.
+
+    What is withheld from one relative is withheld from all but those ``shown_to``, who were on the
+    case then and were not chosen, and those for whom it was since ``lifted``, each with the
+    officer who did. ``shown_to`` is None for a passage of an earlier release, until it is checked.
     """
 
     id: str
@@ -67,11 +72,43 @@ class Passage:
     secret: str = ""
     repeat: bool = False
     implied: bool = False
+    shown_to: tuple[str, ...] | None = None
+    lifted: Mapping[str, str] | None = field(default=None, hash=False)
+
+    @property
+    def takes_file(self) -> bool:
+        """Whether it takes all of its file, or of its document."""
+        return self.whole or self.end - self.start == TO_THE_END
 
 
-def concerns(passage: Passage, audience: Audience, register: Register) -> bool:
-    """Whether a passage is left out of this audience's copy."""
-    return is_kept_from(passage.audiences, audience, register)
+def concerns(
+    passage: Passage | Secret, audience: Audience, register: Register | None = None
+) -> bool:
+    """Whether a passage is left out of this audience's copy, or a secret is kept from them.
+
+    A secret still concerns those for whom its passages were lifted: the second reader is asked.
+    """
+    if isinstance(passage, Passage) and str(audience) in (passage.lifted or ()):
+        return False
+    added_later = (
+        audience.kind is AudienceKind.FAMILY
+        and passage.shown_to is not None
+        and str(audience) not in passage.shown_to
+        and names_relative(passage.audiences)
+    )
+    return added_later or is_kept_from(passage.audiences, audience, register)
+
+
+def names_relative(audiences: Iterable[str]) -> bool:
+    """Whether any of the audiences is a relative, or every relative."""
+    return any(one.partition(":")[0] == EVERY_RELATIVE for one in audiences)
+
+
+def list_unnamed(audiences: Collection[str], relatives: Iterable[str]) -> tuple[str, ...]:
+    """The ``shown_to`` of a passage that is withheld while these relatives are on the case."""
+    if EVERY_RELATIVE in audiences or not names_relative(audiences):
+        return ()
+    return tuple(sorted(set(relatives).difference(audiences)))
 
 
 def is_kept_from(
@@ -106,7 +143,7 @@ def withheld_in(
     text, found = texts[item], []
     for passage in passages:
         mark = _mark(passage, audience)
-        if passage.whole or (passage.item == item and passage.end - passage.start == TO_THE_END):
+        if passage.whole or (passage.item == item and passage.takes_file):
             return [Replacement(0, TO_THE_END, mark)]
         if passage.item == item:
             found.append(Replacement(passage.start, min(passage.end, len(text)), mark))

@@ -15,6 +15,17 @@ _NOTE = re.compile(
     rf"| ?\[(?:{_COLOUR}(?: row)?|drawn (?:ring|box|arrow|line|shape), position not shown"
     r"|small picture|picture, part \d{1,3}|picture left out(?:: the sender covered it)?)\]"
 )
+_PICTURE = re.compile(r"\[picture, part (\d{1,3})\]")
+
+
+def find_pictures(text: str) -> Iterator[tuple[int, tuple[int, int]]]:
+    """The number of each picture that was handed out as a part, with the range of its note."""
+    return ((int(note[1]), note.span()) for note in _PICTURE.finditer(text))
+
+
+def blank_pictures(text: str) -> str:
+    """The text with spaces in place of those notes, which are alike in every document."""
+    return _PICTURE.sub(lambda note: " " * len(note[0]), text)
 
 
 def find_notes(text: str) -> Iterator[tuple[int, int]]:

@@ -89,6 +89,10 @@ class CaseRegister:
     reference: str = ""
     listed: bool | None = None
     """None until intake was told the people of a register that an earlier release kept."""
+    relatives: tuple[str, ...] | None = None
+    """``Register.relatives`` of this version; None for one that an earlier release saved."""
+    copies_checked: bool | None = None
+    """None until the copies that an earlier release made were held to today's rules."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,6 +117,8 @@ class Review:
     pages_done: int = 0
     pages_total: int = 0
     revision: int = 0
+    carried_from: str | None = None
+    """The earlier document whose decisions it took over when it was read."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -106,6 +106,15 @@ class Register:
         """The entry with this label, or None."""
         return next((entry for entry in self.entries if entry.label == label), None)
 
+    @property
+    def relatives(self) -> tuple[str, ...]:
+        """As audiences: its grown-up relatives, and the relatives whom an entry is kept for."""
+        found = {
+            Audience(AudienceKind.FAMILY, one.label) for one in self.entries if one.is_relative
+        }
+        found.update(one for entry in self.entries for one in entry.keep_for)
+        return tuple(sorted(str(one) for one in found if one.kind is AudienceKind.FAMILY))
+
 
 _TOP_KEYS = ("case", "entries", "incident", "dates")
 _ENTRY_KEYS = (

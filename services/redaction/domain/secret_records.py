@@ -46,7 +46,8 @@ class SecretPlace(NamedTuple):
 class Secret:
     """What is known of a secret without its words. ``origin`` is the decision or passage.
 
-    Words are kept from everybody, and their ``reason`` is their category.
+    Words are kept from everybody, and their ``reason`` is their category. ``shown_to`` is as in
+    a passage.
     """
 
     id: str
@@ -58,6 +59,7 @@ class Secret:
     reason: str
     added_by: str
     added_at: datetime
+    shown_to: tuple[str, ...] | None = None
 
 
 class Wording(NamedTuple):
@@ -93,12 +95,23 @@ class SecretsVersion:
 
 @dataclass(frozen=True, slots=True)
 class SecretSearch:
-    """The secrets that the file ``id`` has been searched for."""
+    """The secrets that the file ``id`` has been searched for.
+
+    ``origins`` are their passages, whose files were looked for too: a correction brings a new one.
+    """
 
     id: str
     case: str
     secrets: tuple[str, ...]
     revision: int = 0
+    origins: tuple[str, ...] | None = None
+
+    def lacks(self, secret: Secret) -> bool:
+        """Whether the file is yet to be searched for a secret, or for its files."""
+        has_files = secret.kind is not SecretKind.WORDS
+        return secret.id not in self.secrets or (
+            has_files and secret.origin not in (self.origins or ())
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,7 +27,9 @@ class PageCopy:
     """A page that stands elsewhere in its case; see ``domain.copies``. Numbers only.
 
     ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
-    after another. ``checked_by`` submitted the other file, if this page needs no look therefore.
+    after another. ``checked_by`` submitted the other file, if this page was spared a look for
+    that; ``handlers.checked_pages`` says whether it still is. ``stretches`` are threes too, of a
+    page that is the ``same``; release 0.3.0 kept none.
     """
 
     id: str
@@ -44,6 +46,12 @@ class PageCopy:
     runs: tuple[int, ...]
     differences: tuple[int, ...]
     checked_by: str = ""
+    stretches: tuple[int, ...] | None = None
+
+    def list_stretches(self) -> list[tuple[int, int, int]]:
+        """Each stretch of equal text: its first character here and in the source, its length."""
+        flat = self.stretches or ()
+        return list(zip(flat[::3], flat[1::3], flat[2::3], strict=True))
 
     def list_runs(self) -> list[tuple[int, int, int]]:
         """Each run of equal words: its first word here and in the source, and its length."""

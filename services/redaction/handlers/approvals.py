@@ -26,8 +26,10 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.second_reading import Approval, SendBack
 from services.redaction.handlers.authorship import require_approvable
+from services.redaction.handlers.checked_pages import keep_relied_on, require_still_checked
 from services.redaction.handlers.clearance import Clearance, require_clear
 from services.redaction.handlers.decision_hashes import item_decisions
+from services.redaction.handlers.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.reviews import (
     current_items,
     current_proposals,
@@ -62,10 +64,12 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
         current_spots(review, uow),
     )
     _require_main_file(review, uow)
+    keep_relied_on(review, uow)
     submitted = replace(
         review, state=ReviewState.SUBMITTED, submitted_by=person, submitted_at=clock.now()
     )
     uow.save(submitted)
+    withdraw_showing_more(review.case, [document], uow)
     for approval in uow.find(Approval, id=document, stands=True):
         uow.save(replace(approval, stands=False))
     for asked in uow.find(SendBack, id=document, answered=False):
@@ -88,7 +92,8 @@ def _require_main_file(review: Review, uow: UnitOfWork) -> None:
 def send_back(document: str, *, uow: UnitOfWork) -> None:
     """Open a submitted document for decisions again.
 
-    What was approved and is not built yet is not built any more; editions already made stay.
+    What was approved and is not built yet is not built any more; editions already made stay
+    until more is taken out.
     """
     review = uow.get(Review, document)
     if review.state is not ReviewState.SUBMITTED:
@@ -165,6 +170,7 @@ def approve(
             "register-newer",
             "The register changed after this document was read. It is being read again.",
         )
+    require_still_checked(review, uow)
     answers = require_clear(clearance, audiences, uow)
     _remember(review, audiences, uow, clock)
     made: list[str] = []

@@ -12,7 +12,6 @@ from dataclasses import replace
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.carried_decisions import DecidedFile
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Item,
@@ -27,8 +26,8 @@ from services.redaction.domain.regions import carried_regions
 from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.copies import OpenWords
+from services.redaction.handlers.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.secret_origins import announce_secrets
-from services.redaction.handlers.withholding import passages_of
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
@@ -52,31 +51,31 @@ def carry_over(copies: Sequence[PageCopy], words: OpenWords, uow: UnitOfWork) ->
     pairs: dict[tuple[str, str], list[PageCopy]] = defaultdict(list)
     for one in copies:
         pairs[one.item, one.source_item].append(one)
+    changed: dict[str, set[str]] = defaultdict(set)
     for keys, pages in pairs.items():
         item, source = (uow.get(Item, key) for key in keys)
         own, theirs = uow.get(Review, item.document), uow.get(Review, source.document)
         current = (own.version, theirs.version) == (item.version, source.version)
-        if (
-            not current
-            or own.state not in UNDER_REVIEW
-            or theirs.state is not ReviewState.SUBMITTED
+        if not current or (own.state, theirs.state) != (
+            ReviewState.PROPOSED,
+            ReviewState.SUBMITTED,
         ):
             continue
         if PARTNERSHIP in {own.agency, theirs.agency}:
             continue  # what is kept in a letter is kept for the one person whom it is to
-        is_open = own.state is ReviewState.PROPOSED
         file, other = _load_decided(item, words, uow), _load_decided(source, words, uow)
         checked: set[int] = set()
         if file and other:
-            if is_open:
-                _carry_marks(file, other, pages, uow)
-            if is_open and pages[0].identical:
+            _carry_marks(file, other, pages, uow)
+            if pages[0].identical:
                 _carry_boxes(item, source, uow)
-            checked = _list_checked(file, other, pages, theirs, uow)
+            checked = _list_checked(file, other, pages, uow)
         for one in pages:
-            by = theirs.submitted_by if is_open else one.checked_by
-            if (by := by if one.page in checked else "") != one.checked_by:
+            if (by := theirs.submitted_by if one.page in checked else "") != one.checked_by:
                 uow.save(replace(one, checked_by=by))
+        changed[own.case].add(own.id)
+    for case, documents in changed.items():
+        withdraw_showing_more(case, documents, uow)
 
 
 def _load_decided(item: Item, words: OpenWords, uow: UnitOfWork) -> DecidedFile | None:
@@ -112,30 +111,18 @@ def _carry_boxes(item: Item, source: Item, uow: UnitOfWork) -> None:
 
 
 def _list_checked(
-    file: DecidedFile,
-    source: DecidedFile,
-    pages: Sequence[PageCopy],
-    submitted: Review,
-    uow: UnitOfWork,
+    file: DecidedFile, source: DecidedFile, pages: Sequence[PageCopy], uow: UnitOfWork
 ) -> set[int]:
-    """The pages that need no look of their own."""
+    """The pages that were seen in the source and have its marks, with the same labels.
+
+    Boxes and withheld passages are compared at each use, by ``checked_pages.list_checked``.
+    """
     seen = {page for one in uow.find(PageViews, id=source.item.id) for page in one.seen}
     file = DecidedFile(file.item, file.words, uow.find(Proposal, item=file.item.id))  # as stored
-    own_boxes = _list_boxes(file.item, uow) if pages[0].identical else set()
-    barred = {box[0] for box in _list_boxes(source.item, uow) - own_boxes}
-    passages = passages_of(submitted, uow)
-    if any(one.whole or one.lost for one in passages):
-        return set()
-    withheld = Covered((one.start, one.end) for one in passages if one.item == source.item.id)
-    barred |= {one.number for one in source.words.pages if withheld.touches(one.start, one.end)}
     return {
         one.page
         for one in pages
         if one.same
-        and seen - barred >= set(one.source_pages)
+        and seen >= set(one.source_pages)
         and all(file.hides_as_much(source, run) for run in one.list_runs())
     }
-
-
-def _list_boxes(item: Item, uow: UnitOfWork) -> set[tuple[int, float, float, float, float]]:
-    return {(one.page, one.x0, one.y0, one.x1, one.y1) for one in uow.find(Region, item=item.id)}

@@ -114,7 +114,7 @@ def _list_places(
         }
     listed = []
     for file, text, place in found[:MOST_PLACES]:
-        start, end, match = place
+        start, end, match = place._replace(end=min(place.end, len(text)))
         taken = any(first <= start and end <= last for first, last in out[file.id])
         state = "Withheld" if _is_withheld(file.id, place, passages) else _DOUBTS.get(match, "")
         long = end - start > _LONGEST

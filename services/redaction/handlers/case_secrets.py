@@ -8,7 +8,8 @@ from collections.abc import Sequence
 
 from services.redaction.detectors.tables import cues
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.passages import TO_THE_END, Passage, is_kept_from
+from services.redaction.domain.passages import TO_THE_END, Passage, concerns
+from services.redaction.domain.reader_notes import blank_pictures
 from services.redaction.domain.reading_json import extract_text
 from services.redaction.domain.records import CaseRegister, Item, Proposal
 from services.redaction.domain.secret_records import (
@@ -57,7 +58,7 @@ def find_in_typed_text(
     theirs = [
         one
         for one in secrets
-        if is_kept_from(one.audiences, audience, register)
+        if concerns(one, audience, register)
         or (one.case != case and audience.kind in _OF_ANOTHER_CASE)
     ]
     within, wordings = FoldedText(text), open_wordings(theirs, units, vault)
@@ -100,7 +101,7 @@ def open_wordings(
                 if one.case == case and one.id not in rows:
                     read = _read_words if one.kind is SecretKind.WORDS else _read_passage
                     found[one.id] = read(one, units, vault)
-    return found
+    return {key: one._replace(text=blank_pictures(one.text)) for key, one in found.items()}
 
 
 def seal_wordings(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:

@@ -41,6 +41,7 @@ from services.redaction.handlers import (
 )
 from services.redaction.handlers.case_secrets import refuse_secret_labels
 from services.redaction.handlers.open_files import OpenFile
+from services.redaction.handlers.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.registers import SALT
 from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.secret_origins import announce_secrets, list_secrets
@@ -127,6 +128,8 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
             tuple(work.conflicts), (*log.entries(), *work.renamed),
         )  # fmt: skip
         uow.add(applied)
+        if touched := log.list_documents():
+            withdraw_showing_more(review.case, touched, uow)
         secrets_changed = any(row["kind"] in _SECRET_ORIGINS for row in applied.rows)
         if secrets_changed and op == "undo":
             announce_secrets(review.case, uow)
@@ -420,7 +423,7 @@ def _withhold(work: _Work, change: Change) -> int:
     return withholding.withhold(
         change["key"], work.review.id, item=change["item"], start=start, end=end,
         whole=change["whole"], audiences=change["audiences"], reason=change["reason"],
-        person=work.by.person, uow=work.uow, clock=work.by.clock,
+        person=work.by.person, uow=work.uow, clock=work.by.clock, shown_to=change.get("shown_to"),
     )  # fmt: skip
 
 

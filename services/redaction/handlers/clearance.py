@@ -12,7 +12,7 @@ says which state of the review it was made from and is refused when that has cha
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain.decisions import require_other_person
@@ -41,6 +41,7 @@ from services.redaction.domain.residual import (
     require_answered,
     residual_risks,
 )
+from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.reported_speech import reported
 from services.redaction.handlers.registers import open_register
@@ -171,7 +172,7 @@ def look(
         mine = [_decided_in(one, uow) for one in files if one.review.id == document]
         near = [
             (one, _decided_in(other, uow))
-            for one, other in _near(mine, files, _prints(review, uow))
+            for one, other in _near(mine, files, _prints(review, uow), _list_copied(review, uow))
         ]
         opposite = _opposite(mine, files, uow)
         answers = uow.find(RiskAnswer, document=document, version=review.version)
@@ -383,17 +384,29 @@ def open_note(answer: RiskAnswer, vault: Vault) -> str:
 
 
 # --- near copies ----------------------------------------------------------------------------------
+def _list_copied(review: Review, uow: UnitOfWork) -> Collection[tuple[str, ...]]:
+    """The pairs of files, this document's first, that have a page with the same words."""
+    copies = uow.find(PageCopy, document=review.id)
+    return {(one.item, one.source_item) for one in copies if not one.differences}
+
+
 def _near(
-    mine: Sequence[_File], files: Sequence[_File], prints: Mapping[str, ItemPrint]
+    mine: Sequence[_File],
+    files: Sequence[_File],
+    prints: Mapping[str, ItemPrint],
+    copied: Collection[tuple[str, ...]],
 ) -> list[tuple[_File, _File]]:
-    """Each file of the document with each other file of the case that holds the same text."""
+    """Each file of the document with each other file of the case that shares its text or a page."""
     pairs = []
     for number, one in enumerate(mine):
         later = {file.item.id for file in mine[: number + 1]}  # a pair inside a document is one
         pairs += [
             (one, other)
             for other in files
-            if other.item.id not in later and _alike(one.item.id, other.item.id, prints)
+            if other.item.id not in later
+            and (
+                (one.item.id, other.item.id) in copied or _alike(one.item.id, other.item.id, prints)
+            )
         ]
     return pairs
 

@@ -13,14 +13,16 @@ from services.redaction.domain.copies import (
     NEAR_SHARE,
     Match,
     PagedWords,
+    find_stretches,
     match_identical,
     match_pages,
     match_within,
 )
 from services.redaction.domain.likeness import PageSamples
 from services.redaction.domain.reading import PageSource, Reading
-from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review, ReviewState
+from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review
 from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.checked_pages import list_checked, list_hidden_there
 from services.redaction.handlers.reviews import open_reading
 from services.redaction.handlers.secret_search import list_files
 from shared.domain.errors import Corrupt, Invalid, Refused
@@ -111,7 +113,9 @@ class Comparison:
         for at, (file, samples) in enumerate(self._files):
             own = self.words.open(file[0])
             assert own is not None
-            self.copies += [_record(file[0], file[0], match) for match in match_within(own)]
+            self.copies += [
+                _record(file[0], file[0], match, (own, own)) for match in match_within(own)
+            ]
             self._compare_file(file, samples, [earlier for earlier, _ in self._files[:at]])
 
     def add_files(self, others: Iterable[PrintedFile]) -> None:
@@ -133,16 +137,16 @@ class Comparison:
         ]
         for twin in twins[:_MOST_SOURCES]:
             for match in match_identical(own):
-                self.copies.append(_record(item, twin, match, identical=True))
-                self.copies.append(_record(twin, item, match, identical=True))
+                self.copies.append(_record(item, twin, match, (own, own), identical=True))
+                self.copies.append(_record(twin, item, match, (own, own), identical=True))
         rest = [one for one in others if one[0] not in twins]
         for other, pages in _choose_sources(samples, rest).items():
             if (theirs := self.words.open(other)) is None:
                 continue
             found = list(match_pages(own, pages, theirs))
             back = match_pages(theirs, {page for one in found for page in one.other_pages}, own)
-            self.copies += [_record(item, other, one) for one in found]
-            self.copies += [_record(other, item, one) for one in back]
+            self.copies += [_record(item, other, one, (own, theirs)) for one in found]
+            self.copies += [_record(other, item, one, (theirs, own)) for one in back]
 
 
 def _choose_sources(samples: PageSamples, others: Sequence[PrintedFile]) -> dict[Item, list[int]]:
@@ -159,7 +163,14 @@ def _choose_sources(samples: PageSamples, others: Sequence[PrintedFile]) -> dict
     return chosen
 
 
-def _record(item: Item, source: Item, match: Match, *, identical: bool = False) -> PageCopy:
+def _record(
+    item: Item,
+    source: Item,
+    match: Match,
+    words: tuple[PagedWords, PagedWords],
+    *,
+    identical: bool = False,
+) -> PageCopy:
     return PageCopy(
         id=hashlib.sha256(f"{item.id} {match.page} {source.id}".encode()).hexdigest()[:32],
         case=item.case,
@@ -174,6 +185,7 @@ def _record(item: Item, source: Item, match: Match, *, identical: bool = False) 
         same=match.same,
         runs=tuple(chain.from_iterable(match.runs)),
         differences=tuple(chain.from_iterable(match.differences)),
+        stretches=find_stretches(*words, match.runs) if match.same else (),
     )
 
 
@@ -201,25 +213,31 @@ def describe_copies(review: Review, uow: UnitOfWork) -> dict[tuple[str, int], Co
     reviews, titles = {(one.id, one.version): one for one in live}, titles_of(sources, uow)
     names = {one.id: titles[one.id].reference or f"Document {one.number}" for one in live}
     paths = {one.id: one.path for one in uow.find(Item, document=sources)}
-    ranked = []
+    spared, ranked = {one.id for one in list_checked(review, uow)}, []
+    found = [one for one in found if (one.source_document, one.source_version) in reviews]
+    behind = list_hidden_there([one for one in found if one.id not in spared], uow)
     for one in found:
-        if source := reviews.get((one.source_document, one.source_version)):
-            checked = bool(one.checked_by) and source.state is ReviewState.SUBMITTED
-            ranked.append(((checked, one.same, sum(one.runs[2::3]), -source.number), one))
+        number = reviews[one.source_document, one.source_version].number
+        rank = (one.id in spared, one.id in behind, one.same, sum(one.runs[2::3]), -number)
+        ranked.append((rank, one))
     ranked.sort(key=lambda entry: entry[0])
     return {
         (one.item, one.page): _describe_copy(
-            one, names[one.source_document], paths[one.source_item], checked=rank[0]
+            one, names[one.source_document], paths[one.source_item], checked=rank[0], behind=rank[1]
         )
         for rank, one in ranked
     }
 
 
-def _describe_copy(copy: PageCopy, name: str, path: str, *, checked: bool) -> CopiedPage:
+def _describe_copy(
+    copy: PageCopy, name: str, path: str, *, checked: bool, behind: bool
+) -> CopiedPage:
     first, last = copy.source_pages[0], copy.source_pages[-1]
     part = "" if path == "0" else f", part {path[2:]}"
     pages = f"page {first}" if first == last else f"pages {first} to {last}"
-    if copy.same:
+    if behind:
+        opening, advice = "The same as", "More is hidden there than here. Compare the two."
+    elif copy.same:
         opening, advice = "The same as", "It was checked there." if checked else ""
     elif copy.differences:
         opening, advice = "Partly the same as", "What differs is underlined. Check the whole page."

@@ -6,9 +6,11 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from services.redaction.domain.file_titles import FileTitle, make_standard_titles
+from services.redaction.domain.passages import Passage, concerns
 from services.redaction.domain.records import Edition, Review
 from services.redaction.handlers.proposals import open_review
 from services.redaction.handlers.reviews import current_items, find_typed_titles
+from shared.domain.audience import Audience
 from shared.domain.document_names import add_reference
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -71,12 +73,21 @@ def choose_title(
     """What an edition's recipients see it called and, if that was typed, the sealed words.
 
     A typed title that fails the ``check`` gives way to the standard one, which is empty until the
-    document's reference is known.
+    document's reference is known. So does that of a file from which a passage is withheld: no
+    check can tell whether it says the same in other words.
     """
     with units() as uow:
         name = titles_of([review.id], uow)[review.id]
         standard = make_standard_titles(current_items(review, uow), name.reference, name.purpose)
-        typed = uow.find(FileTitle, id=edition.item)
+        reader, passages = (
+            Audience.parse(edition.audience),
+            uow.find(Passage, document=review.id, item=edition.item),
+        )
+        typed = (
+            []
+            if any(concerns(one, reader) for one in passages)
+            else uow.find(FileTitle, id=edition.item)
+        )
     for one in typed:
         title = vault.open_value(one.case, PURPOSE, one.sealed).decode()
         if check(edition.case, edition.audience, title):

@@ -10,21 +10,20 @@ from services.redaction.domain.decisions import accepted_spans
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import (
     Passage,
+    concerns,
     is_everything,
-    is_kept_from,
     with_withheld,
     withheld_in,
 )
 from services.redaction.domain.policy import replacements
-from services.redaction.domain.records import Edition, EditionState, Item, Proposal
+from services.redaction.domain.records import Edition, Item, Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span
 from services.redaction.handlers.reviews import open_reading
+from services.redaction.handlers.withdrawals import LIVE
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-
-LIVE = (EditionState.APPROVED, EditionState.PROVED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +53,7 @@ class SharedFile:
             theirs = [
                 one
                 for one in self.passages
-                if (one.whole or one.item == self.item.id) and is_kept_from(one.audiences, audience)
+                if (one.whole or one.item == self.item.id) and concerns(one, audience)
             ]
             withheld = withheld_in(self.item.id, theirs, audience, {self.item.id: text})
             if is_everything(withheld):

@@ -7,8 +7,9 @@ from dataclasses import replace
 
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Item, Review, ReviewState
-from services.redaction.domain.workbench_records import PageCopy, PageViews
+from services.redaction.domain.records import Item, Review
+from services.redaction.domain.workbench_records import PageViews
+from services.redaction.handlers.checked_pages import list_checked
 from services.redaction.handlers.reviews import current_items
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
@@ -52,15 +53,7 @@ def views_of(review: Review, uow: UnitOfWork) -> list[tuple[Item, PageViews]]:
 
 def list_checked_elsewhere(review: Review, uow: UnitOfWork) -> set[tuple[str, int]]:
     """Files and pages that are the same in a document which an officer checked and submitted."""
-    copies = [one for one in uow.find(PageCopy, document=review.id, same=True) if one.checked_by]
-    if not copies:
-        return set()
-    sources = tuple({one.source_document for one in copies})
-    submitted = uow.find(Review, id=sources, state=ReviewState.SUBMITTED)
-    stand = {(one.id, one.version) for one in submitted}
-    return {
-        (one.item, one.page) for one in copies if (one.source_document, one.source_version) in stand
-    }
+    return {(one.item, one.page) for one in list_checked(review, uow)}
 
 
 def unseen(review: Review, uow: UnitOfWork) -> list[tuple[Item, int]]:

@@ -30,7 +30,6 @@ from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.reading_json import to_bytes
 from services.redaction.domain.records import (
-    UNDER_REVIEW,
     CaseRegister,
     Item,
     ItemPrint,
@@ -51,13 +50,14 @@ from services.redaction.handlers import case_decisions
 from services.redaction.handlers.ambiguous_names import add_candidates
 from services.redaction.handlers.carrying_over import carry_over
 from services.redaction.handlers.case_secrets import get_version
+from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.copies import (
     Comparison,
     find_recognised_reading,
     list_printed_files,
 )
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
-from services.redaction.handlers.reviews import open_reading, reading_context, unreadable
+from services.redaction.handlers.reviews import open_reading, reading_context, supersede, unreadable
 from services.redaction.handlers.secret_origins import announce_secrets, list_secrets
 from services.redaction.handlers.secret_search import search_files
 from services.redaction.handlers.unlocked_copies import adopt_unlocked_copy
@@ -86,7 +86,6 @@ What an attempt has sealed stands for the next one. One of a version before, cut
 must not lend its files to what reads otherwise.
 """
 _PROGRESS_STEP = 10
-_SETTLED = (*UNDER_REVIEW, ReviewState.QUARANTINED, ReviewState.SUPERSEDED)
 
 
 class ReadFile(Protocol):
@@ -173,7 +172,8 @@ def on_document_accepted(
     comparison = Comparison(review, readable, secrets.salt, vault)
     comparison.add_files(others)
     due = {item: known for item, _ in texts}
-    store_secrets = search_files(event.case, due, dict(texts).__getitem__, units, vault)
+    tree = [one.item for one in found]
+    store_secrets = search_files(event.case, due, dict(texts).__getitem__, units, vault, tree)
 
     def start(decided: Sequence[Proposal]) -> list[Proposal]:
         chosen = case_decisions.selected_words(
@@ -216,7 +216,7 @@ def _begin(event: Event, units: UnitOfWorkFactory) -> Review:
         unread = bool(known) and not known[0].version  # withdrawn before it was heard of
         if known and not unread and (known[0].version >= body["version"] or _closed(known[0])):
             return known[0]
-        replaced = uow.count(Review, case=event.case, replaces=body["document"], state=_SETTLED)
+        replaced = uow.count(Review, case=event.case, replaces=body["document"])
         review = Review(
             id=body["document"],
             case=event.case,
@@ -239,6 +239,7 @@ def _begin(event: Event, units: UnitOfWorkFactory) -> Review:
             uow.save(review)
         else:
             uow.add(review)
+        _replace_earlier(review, uow)
         uow.commit()
         return uow.get(Review, review.id)
 
@@ -509,15 +510,19 @@ def _by_hand(proposal: Proposal, text: str) -> ByHand:
 
 
 def _earlier_items(review: Review, uow: UnitOfWork) -> list[Item]:
-    """The files of the version before, and of the document that this one replaces."""
-    found: list[Item] = []
-    for document in filter(None, (review.id, review.replaces)):
-        items = uow.find(Item, document=document, order_by="path")
-        versions = {item.version for item in items}
-        if document == review.id:
-            versions = {one for one in versions if one < review.version}
-        found += [item for item in items if item.version == max(versions, default=-1)]
-    return found
+    """The files of the nearest earlier version that was read, however far back that is."""
+    found = [
+        one
+        for one in uow.find(Item, document=review.id, order_by="path")
+        if one.version < review.version
+    ]
+    before, passed = review.replaces, {review.id}
+    while not found and before and before not in passed:
+        passed.add(before)
+        found = uow.find(Item, document=before, order_by="path")
+        before = next((one.replaces for one in uow.find(Review, id=before)), "")
+    newest = max((one.version for one in found), default=0)
+    return [one for one in found if one.version == newest]
 
 
 def _settle(
@@ -537,7 +542,6 @@ def _settle(
     if current.state is not ReviewState.WAITING or current.version != review.version:
         return False  # withdrawn or renewed while it was being read
     earlier = _earlier_items(review, uow)
-    _replace_earlier(review, uow)
     for entry in found:
         before = next((old for old in earlier if old.path == entry.item.path), None)
         uow.add(_with_regions(entry, before, prints, uow))
@@ -550,7 +554,8 @@ def _settle(
     uow.add_all(fresh)
     reason = unreadable([entry.item for entry in found])
     state = ReviewState.QUARANTINED if reason else ReviewState.PROPOSED
-    uow.save(replace(current, state=state, reason=reason, register_version=register_version))
+    read = replace(current, state=state, reason=reason, register_version=register_version)
+    uow.save(replace(read, carried_from=earlier[-1].document if earlier else ""))
     if uow.get(CaseRegister, review.case).version != register_version:
         # The register changed while this was read, and its event may have gone by already.
         newest = {"version": uow.get(CaseRegister, review.case).version}
@@ -633,10 +638,8 @@ def _spots(entry: ReadItem) -> list[Spot]:
 
 
 def _replace_earlier(review: Review, uow: UnitOfWork) -> None:
-    """A newer version closes what was made of the one before."""
-    if review.replaces:
-        for old in uow.find(Review, id=review.replaces):
-            if old.state is not ReviewState.WITHDRAWN:
-                uow.save(replace(old, state=ReviewState.SUPERSEDED))
-        withdraw_editions(review.replaces, "replaced", uow)
+    """A newer version closes what was made of the one before, whatever becomes of it."""
+    for old in uow.find(Review, id=review.replaces) if review.replaces else ():
+        supersede(old, uow)
     withdraw_editions(review.id, "replaced", uow)
+    reopen_twins(review.case, uow, [review.id])

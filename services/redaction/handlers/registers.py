@@ -187,6 +187,8 @@ def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
         changed_by="",
         changed_at=at,
         listed=True,
+        relatives=(),
+        copies_checked=True,
     )
 
 
@@ -258,6 +260,7 @@ def _put_in_force(
         actor,
     )
     saved = replace(record, version=version, object=sealed.object, listed=True)
+    saved = replace(saved, relatives=own_part(saved, register).relatives)
     uow.save(_making_way(saved, register, actor, uow, vault))
     _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})

@@ -22,6 +22,7 @@ from services.redaction.domain.records import (
     Spot,
 )
 from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.withdrawals import withdraw_editions
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
@@ -89,10 +90,9 @@ def current_proposals(review: Review, uow: UnitOfWork) -> list[Proposal]:
 def document_authors(review: Review, uow: UnitOfWork) -> set[str]:
     """Whose work the version under review is."""
     items = tuple(item.id for item in current_items(review, uow))
-    withheld = uow.find(
-        Passage, document=review.id, version=review.version, at_approval=False, repeat=False
-    )
-    others = {one.withheld_by for one in withheld}
+    withheld = uow.find(Passage, document=review.id, version=review.version)
+    others = {one.withheld_by for one in withheld if not one.at_approval and not one.repeat}
+    others |= {person for one in withheld for person in (one.lifted or {}).values()}
     others |= {one.typed_by for one in find_typed_titles(review, uow)}
     copies = uow.find(PageCopy, document=review.id, same=True)
     others |= {one.checked_by for one in copies if one.checked_by and one.item in items}
@@ -140,6 +140,21 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:
     for review in known:
         uow.save(replace(review, state=ReviewState.WITHDRAWN, reason=reason))
     withdraw_editions(document, "withdrawn", uow)
+    reopen_twins(event.case, uow, [document])
+
+
+def on_document_replaced(event: Event, uow: UnitOfWork) -> None:
+    """Close a document as soon as its correction is accepted, long before that may be read."""
+    for review in uow.find(Review, id=event.body["document"]):
+        supersede(review, uow)
+
+
+def supersede(review: Review, uow: UnitOfWork) -> None:
+    """Close a document that has a later version, and withdraw its editions."""
+    if review.state not in {ReviewState.WITHDRAWN, ReviewState.SUPERSEDED}:
+        uow.save(replace(review, state=ReviewState.SUPERSEDED))
+        withdraw_editions(review.id, "replaced", uow)
+        reopen_twins(review.case, uow, [review.id])
 
 
 def _never_read(document: str, reason: str, event: Event) -> Review:

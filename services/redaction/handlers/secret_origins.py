@@ -56,12 +56,21 @@ def _list_words(case: str, uow: UnitOfWork) -> Iterator[Secret]:
 
 
 def _list_passages(case: str, uow: UnitOfWork) -> Iterator[Secret]:
-    """Those of each document's last version that was read, also if it was withdrawn since."""
+    """Those of each document's last version that was read, also if it was withdrawn since.
+
+    Those of a replaced document stay until a later version has been read and has taken them over.
+    """
     passages = uow.find(Passage, case=case, repeat=False)
     if not passages:
         return
     versions = dict(sorted(uow.tally(Item, ("document", "version"), case=case)))
-    replaced = {one.id for one in uow.find(Review, case=case, state=ReviewState.SUPERSEDED)}
+    reviews = uow.tally(Review, ("id", "state", "replaces", "carried_from"), case=case)
+    replaced = {key for key, state, *_ in reviews if state == ReviewState.SUPERSEDED}
+    replaced &= {
+        before if carried is None else carried
+        for key, _, before, carried in reviews
+        if key in versions
+    }
     for one in passages:
         if one.version == versions[one.document] and one.document not in replaced:
             chosen = (
@@ -71,7 +80,7 @@ def _list_passages(case: str, uow: UnitOfWork) -> Iterator[Secret]:
             yield Secret(
                 one.secret or one.id, case, SecretKind.FILE if long else SecretKind.PASSAGE,
                 chosen.id, one.document, one.audiences, one.reason, one.withheld_by,
-                one.withheld_at,
+                one.withheld_at, one.shown_to,
             )  # fmt: skip
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from services.redaction.domain.decisions import Covered, accepted_spans
 from services.redaction.domain.overlap import resolve
-from services.redaction.domain.passages import Passage, is_kept_from
+from services.redaction.domain.passages import TO_THE_END, Passage, concerns, is_everything
 from services.redaction.domain.policy import Treatment, is_own, treatment
 from services.redaction.domain.records import Item, Proposal, ProposalState, RiskAnswer
 from services.redaction.domain.register import Register
@@ -29,6 +29,7 @@ _KINDS = {
     Match.SIMILAR: RiskKind.LIKE_WITHHELD,
     Match.MENTION: RiskKind.INFORMANT,
 }
+_WHOLE_FILE = "This file is the same as one that is withheld there, or lies inside the passage"
 _LETTER = re.compile(r"[^\W_]")
 _HOUSEHOLD = frozenset({"child", "sibling", "parent"})
 """Named on every page, so all their mentions in a file are one question."""
@@ -51,7 +52,8 @@ class FileSecrets:
         """The questions for one audience, whose copy leaves out the ranges ``withheld``."""
         for secret, wording, source in self._select(audience):
             for risk in self._ask(secret, wording, audience, withheld):
-                yield replace(risk, source=source)
+                whole = risk.places == ((0, TO_THE_END),)
+                yield replace(risk, source=f"{source}. {_WHOLE_FILE}" if whole else source)
 
     def describe_for_verifier(
         self, audience: Audience, withheld: Sequence[Replacement]
@@ -80,9 +82,7 @@ class FileSecrets:
         )
 
     def _select(self, audience: Audience) -> list[tuple[Secret, Wording, str]]:
-        return [
-            one for one in self.secrets if is_kept_from(one[0].audiences, audience, self.register)
-        ]
+        return [one for one in self.secrets if concerns(one[0], audience, self.register)]
 
     def _ask(
         self, secret: Secret, wording: Wording, audience: Audience, withheld: Sequence[Replacement]
@@ -113,7 +113,12 @@ class FileSecrets:
                 yield make_risk(item, RiskKind.INFORMANT, group)
 
     def _is_shown(self, start: int, end: int, withheld: Sequence[Replacement]) -> bool:
-        """Whether any letter of a range lies outside the withheld ranges, which are in order."""
+        """Whether any letter of a range lies outside the withheld ranges, which are in order.
+
+        A whole file is shown unless all of it is withheld: it may be a picture without letters.
+        """
+        if (start, end) == (0, TO_THE_END):
+            return not is_everything(withheld)
         for one in withheld:
             if _LETTER.search(self.text, start, min(end, one.start)):
                 return True

@@ -1,6 +1,7 @@
 """Applies a case's secrets to all its files.
 
-Words are marked, copies of passages are withheld, and editions that hold either are withdrawn.
+Words are marked, copies of passages and their files are withheld, and editions that hold any of
+them are withdrawn.
 Each file is searched once for each secret, so the work can be repeated or resumed at any point,
 and a place that an officer then decides to show is not taken out again.
 """
@@ -15,9 +16,15 @@ from dataclasses import dataclass, replace
 from functools import partial
 from weakref import WeakValueDictionary
 
+from services.redaction.domain.checked_pages import hides_from_everybody
 from services.redaction.domain.decisions import by_hand
-from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.passages import Passage, is_kept_from, is_repeated_exactly
+from services.redaction.domain.passages import (
+    Passage,
+    concerns,
+    is_repeated_exactly,
+    names_relative,
+)
+from services.redaction.domain.reader_notes import blank_pictures
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -39,11 +46,12 @@ from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.engine.secret_matching import FoldedText, SecretMatcher
 from services.redaction.handlers import case_secrets
+from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.decision_hashes import is_as_approved
-from services.redaction.handlers.outdated import LIVE
 from services.redaction.handlers.registers import CaseSecrets, open_register
+from services.redaction.handlers.secret_files import WHOLE_FILE, SecretFiles
 from services.redaction.handlers.secret_origins import list_secrets
-from services.redaction.handlers.withdrawals import withdraw_for_approval
+from services.redaction.handlers.withdrawals import LIVE, withdraw_for_approval
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt
@@ -122,13 +130,14 @@ def _search_due_files(
     case_secrets.seal_wordings(case, units, vault)
     with units() as uow:
         secrets = {one.id: one for one in list_secrets(case, uow)}
-        done = {one.id: set(one.secrets) for one in uow.find(SecretSearch, case=case)}
+        done = {one.id: one for one in uow.find(SecretSearch, case=case)}
         items = list_files(case, uow) if secrets or done else []
-    due = {
-        item: [secrets[key] for key in secrets if key not in done.get(item.id, ())]
-        for item in items
-        if document in {"", item.document} and done.get(item.id, set()) != secrets.keys()
-    }
+    due = {}
+    for item in (one for one in items if document in {"", one.document}):
+        search = done.get(item.id) or SecretSearch(item.id, case, ())
+        lacking = [one for one in secrets.values() if search.lacks(one)]
+        if lacking or set(search.secrets) != secrets.keys():
+            due[item] = lacking
     if not due:
         return
     with ThreadPoolExecutor(OPENED_AT_ONCE) as pool:
@@ -140,6 +149,7 @@ def _search_due_files(
     store = search_files(case, due, lambda item: texts[item].result(), units, vault)
     with units() as uow:
         store(uow)
+        reopen_twins(case, uow)
         uow.commit()
     for item in damaged if strict else ():
         texts[item].result()
@@ -151,21 +161,27 @@ def search_files(
     get_text: Callable[[Item], str],
     units: UnitOfWorkFactory,
     vault: Vault,
+    new: Sequence[Item] = (),
 ) -> Callable[[UnitOfWork], None]:
-    """Search files outside any transaction; return the function that stores the outcome in one."""
+    """Search files outside any transaction; return the function that stores the outcome in one.
+
+    ``new`` are all the files of a document that is not stored yet.
+    """
     secrets = list({one.id: one for wanted in due.values() for one in wanted}.values())
     wordings = case_secrets.open_wordings(secrets, units, vault)
     matchers = {one.id: SecretMatcher(one.kind, wordings[one.id]) for one in secrets}
     found: dict[str, list[_Found]] = {item.id: [] for item in due}
-    keys = None
-    for item, wanted in due.items():
-        within = FoldedText(get_text(item) if wanted else "")
+    keys, files = None, SecretFiles(units, vault, new)
+    for item, wanted in sorted(due.items(), key=lambda one: len(one[0].path)):
+        within = FoldedText(blank_pictures(get_text(item)) if wanted else "")
         for one in wanted:
             itself = one.kind is SecretKind.FILE and within.text in wordings[one.id].text
             if itself and one.document == item.document:
                 places = [SecretPlace(0, len(within.text))] if within.text else []
             else:
                 places = matchers[one.id].find_places(within)
+            if one.kind is not SecretKind.WORDS:
+                places = files.widen(one, item, within.text, places)
             if places and keys is None:
                 with units() as uow:
                     record = uow.get(CaseRegister, case)
@@ -177,7 +193,7 @@ def search_files(
 
 
 def _store(case: str, found: Mapping[str, Sequence[_Found]], uow: UnitOfWork) -> None:
-    current = {one.id for one in list_secrets(case, uow)}
+    current = {one.id: one for one in list_secrets(case, uow)}
     searches = {one.id: one for one in uow.find(SecretSearch, case=case)}
     submitted = {one.id for one in uow.find(Review, case=case, state=ReviewState.SUBMITTED)}
     changed = set()
@@ -185,28 +201,40 @@ def _store(case: str, found: Mapping[str, Sequence[_Found]], uow: UnitOfWork) ->
         if item.id not in found:
             continue
         search = searches.get(item.id, SecretSearch(item.id, case, ()))
-        done = current.intersection(search.secrets)
-        undone = tuple(set(search.secrets) - current)
+        done = current.keys() & set(search.secrets)
+        origins = {one.origin for one in current.values()}.intersection(search.origins or ())
+        undone = tuple(set(search.secrets) - current.keys())
         for hit in uow.find(SecretHit, item=item.id, secret=undone) if undone else ():
             _remove_hit(hit, uow)
             changed.add(item.document)
         for one in found[item.id]:
-            if one.secret.id in current and one.secret.id not in done:
+            if one.secret.id in current and search.lacks(one.secret):
                 done.add(one.secret.id)
-                if one.places:
-                    _add_hit(one, uow)
-                    if one.secret.kind is SecretKind.WORDS or item.document in submitted:
-                        changed.add(item.document)
+                is_words = one.secret.kind is SecretKind.WORDS
+                origins.update(() if is_words else [one.secret.origin])
+                if one.places and _add_hit(one, uow) and (is_words or item.document in submitted):
+                    changed.add(item.document)
         write = uow.save if item.id in searches else uow.add
-        write(replace(search, secrets=tuple(sorted(done))))
+        write(replace(search, secrets=tuple(sorted(done)), origins=tuple(sorted(origins))))
     for document in changed:
         uow.save(uow.get(Review, document))  # an approval from an earlier look is then refused
 
 
-def _add_hit(found: _Found, uow: UnitOfWork) -> None:
+def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
+    """Act on the places that no earlier search found, and return whether there are any."""
     secret, item = found.secret, found.item
     assert found.keys is not None
-    copies = [one for one in found.places if one.certain]
+    key = _derive_id("hit", secret.id, item.id)
+    known = uow.find(SecretHit, id=key)
+    hit = (
+        known[0]
+        if known
+        else SecretHit(key, item.case, secret.id, item.document, item.id, (), (), ())
+    )
+    new = [one for one in found.places if one not in hit.places]
+    if not new:
+        return False
+    copies = [one for one in new if one.certain]
     marks: list[str] = []
     if secret.kind is SecretKind.WORDS:
         marks = _mark_words(found, found.keys.salt, uow)
@@ -215,18 +243,20 @@ def _add_hit(found: _Found, uow: UnitOfWork) -> None:
     outdated = [
         one
         for one in (uow.find(Edition, document=item.document, state=LIVE) if copies else ())
-        if is_kept_from(secret.audiences, Audience.parse(one.audience), found.keys.register)
+        if concerns(secret, Audience.parse(one.audience), found.keys.register)
         and not is_as_approved(one, uow)
     ]
     withdraw_for_approval(outdated, uow)
     outdated += [e for e in uow.find(Edition, item=item.id) if e.withdrawn_for == secret.origin]
-    uow.add(
-        SecretHit(
-            _derive_id("hit", secret.id, item.id), item.case, secret.id, item.document, item.id,
-            tuple(".".join(map(str, one)) for one in found.places), tuple(marks),
-            tuple(sorted({one.audience for one in outdated})),
+    (uow.save if known else uow.add)(
+        replace(
+            hit,
+            found=tuple(".".join(map(str, one)) for one in found.places),
+            marks=(*hit.marks, *marks),
+            withdrawn=tuple(sorted({*hit.withdrawn, *(one.audience for one in outdated)})),
         )
-    )  # fmt: skip
+    )
+    return True
 
 
 def _remove_hit(hit: SecretHit, uow: UnitOfWork) -> None:
@@ -252,7 +282,7 @@ def _mark_words(found: _Found, salt: bytes, uow: UnitOfWork) -> list[str]:
     for start, end, *kind in uow.tally(
         Proposal, columns, item=item.id, state=ProposalState.ACCEPTED
     ):
-        if _hides(*kind):
+        if hides_from_everybody(*kind):
             hidden[start:end] = b"\1" * (end - start)
     added = []
     for mark in _copy_mark(
@@ -269,16 +299,12 @@ def _mark_words(found: _Found, salt: bytes, uow: UnitOfWork) -> list[str]:
             decided_at=secret.added_at,
         )
         for one in same:
-            hides = _hides(one.category, one.detector)
+            hides = hides_from_everybody(one.category, one.detector)
             uow.save(take_out(one if hides else replace(one, detector=BY_HAND, confidence=1.0)))
         if not same:
             uow.add(take_out(mark))
             added.append(mark.id)
     return added
-
-
-def _hides(category: str, detector: str) -> bool:
-    return detector == BY_HAND or category not in READ_BY_SOME
 
 
 def _copy_mark(
@@ -295,7 +321,9 @@ def _copy_mark(
     ):  # fmt: skip
         if first.candidates:  # who is meant was said of that one mention
             break
-        detector = first.detector if _hides(first.category, first.detector) else BY_HAND
+        detector = (
+            first.detector if hides_from_everybody(first.category, first.detector) else BY_HAND
+        )
         return [replace(m, label=first.label, entry=first.entry, detector=detector) for m in marks]
     return marks
 
@@ -306,6 +334,11 @@ def _withhold_copies(found: _Found, copies: Sequence[SecretPlace], uow: UnitOfWo
         one
         for one in uow.find(Passage, document=item.document, version=item.version, repeat=False)
         if set(secret.audiences) <= set(one.audiences)
+        and (
+            secret.shown_to is None
+            or set(one.shown_to or ()) <= {*secret.shown_to}
+            or not names_relative(secret.audiences)
+        )
     ]
     for start, end, _ in copies:
         if any(
@@ -313,15 +346,19 @@ def _withhold_copies(found: _Found, copies: Sequence[SecretPlace], uow: UnitOfWo
             for one in withheld
         ):
             continue
-        implied = secret.document == item.document and is_repeated_exactly(
-            found.words, found.text[start:end]
+        implied = (
+            secret.document == item.document
+            and end != WHOLE_FILE.end
+            and is_repeated_exactly(found.words, found.text[start:end])
         )
+        key = _derive_id("passage", secret.id, item.id, start)
+        uow.remove(Passage, key)  # the words that were found before the whole file was
         uow.add(
             Passage(
-                _derive_id("passage", secret.id, item.id, start), item.id, item.document, item.case,
-                item.version, start, end, whole=False, audiences=secret.audiences,
-                reason=secret.reason, withheld_by="", withheld_at=secret.added_at,
-                secret=secret.id, repeat=True, implied=implied,
+                key, item.id, item.document, item.case, item.version, start, end, whole=False,
+                audiences=secret.audiences, reason=secret.reason, withheld_by="",
+                withheld_at=secret.added_at, secret=secret.id, repeat=True, implied=implied,
+                shown_to=secret.shown_to,
             )
         )  # fmt: skip
 

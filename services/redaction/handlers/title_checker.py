@@ -9,9 +9,8 @@ from services.redaction.domain.records import Edition, EditionState
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.editions import Prove
 from services.redaction.handlers.file_titles import PURPOSE
-from services.redaction.handlers.outdated import LIVE
 from services.redaction.handlers.text_checker import open_checker
-from services.redaction.handlers.withdrawals import withdraw_for_approval
+from services.redaction.handlers.withdrawals import LIVE, withdraw_for_approval
 from shared.contracts.marks import Mark
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWorkFactory

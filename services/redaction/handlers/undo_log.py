@@ -70,6 +70,10 @@ class UndoLog:
                 made.append({"kind": kind.__name__, "id": key, "before": before, "after": after})
         return tuple(made)
 
+    def list_documents(self) -> set[str]:
+        """The documents in which a decision was added or changed."""
+        return {getattr(after, "document", "") for _, after in self._written.values()} - {""}
+
     def _stored(self, kind: type, key: str) -> Any:
         return self._read.get((kind, key)) or next(iter(self._uow.find(kind, id=key)), None)
 

@@ -20,15 +20,14 @@ from services.redaction.domain.spans import Category
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 
+LIVE = (EditionState.APPROVED, EditionState.PROVED)
 SHOWS_LESS = "shows-less"
 """The ``reason`` of a proved edition that hides what the register now lets its audience read."""
 
 
 def withdraw_editions(document: str, reason: str, uow: UnitOfWork) -> None:
     """Withdraw every edition of a document that was approved or proved."""
-    for edition in uow.find(
-        Edition, document=document, state=(EditionState.APPROVED, EditionState.PROVED)
-    ):
+    for edition in uow.find(Edition, document=document, state=LIVE):
         withdraw_edition(edition, reason, uow)
 
 

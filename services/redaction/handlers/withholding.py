@@ -7,7 +7,7 @@ for them, and take back only that: so nobody alone shows a recipient what anothe
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.passages import (
@@ -16,14 +16,13 @@ from services.redaction.domain.passages import (
     TO_THE_END,
     Passage,
     concerns,
-    is_kept_from,
+    list_unnamed,
     repeats,
     withheld_in,
 )
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,
-    EditionState,
     Item,
     Review,
     ReviewState,
@@ -31,9 +30,10 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import SecretKind, SecretSearch
 from services.redaction.domain.spans import Replacement
+from services.redaction.handlers.relatives import list_relatives
 from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.secret_origins import announce_secrets, list_secrets
-from services.redaction.handlers.withdrawals import withdraw_edition
+from services.redaction.handlers.withdrawals import LIVE, withdraw_edition, withdraw_for_approval
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
@@ -57,10 +57,13 @@ def withhold(
     uow: UnitOfWork,
     clock: Clock,
     at_approval: bool = False,
+    shown_to: Sequence[str] | None = None,
 ) -> int:
     """Withhold a range of a file, or the whole document; return 0 if it was done already.
 
-    Editions that these audiences have, or are about to get, are withdrawn at once.
+    Editions that these audiences have, or are about to get, are withdrawn at once. If one of them
+    is a relative, it is withheld from all relatives but those ``shown_to``: by default, the others
+    who are on the case now.
 
     Raises Conflict ``review-not-open``; Invalid ``withhold-reason``, ``withhold-audiences``,
     ``audience-unknown``, ``item-missing`` or ``passage-range``.
@@ -82,14 +85,15 @@ def withhold(
         raise Invalid("passage-range", "Choose the words to withhold.")
     if uow.count(Passage, id=passage_id):
         return 0
+    relatives = list_relatives(review.case, uow) if shown_to is None else shown_to
     passage = Passage(
         passage_id, item, document, review.case, review.version, start, end, whole,
         tuple(sorted(named)), reason, person, clock.now(), at_approval,
+        shown_to=None if relatives is None else list_unnamed(named, relatives),
     )  # fmt: skip
     uow.add(passage)
     announce_secrets(review.case, uow)
-    live = (EditionState.APPROVED, EditionState.PROVED)
-    for edition in uow.find(Edition, document=document, state=live):
+    for edition in uow.find(Edition, document=document, state=LIVE):
         if _names(passage, edition.audience):
             withdraw_edition(replace(edition, withdrawn_for=passage_id), "replaced", uow)
     return 1
@@ -120,6 +124,37 @@ def unwithhold(
     return found[0]
 
 
+def list_added_later(passage: Passage, relatives: Iterable[str]) -> list[str]:
+    """Those of the relatives from whom a passage is withheld though nobody named them."""
+    return [one for one in relatives if one not in passage.audiences and _names(passage, one)]
+
+
+def lift(document: str, passage_id: str, audience: str, *, person: str, uow: UnitOfWork) -> None:
+    """Let one relative whom nobody named read a passage, wherever it is in the case.
+
+    They read it in a document only once another person has given a reason and approved it again.
+    Raises Conflict ``review-not-open`` or ``passage-named``; Invalid ``passage-missing``.
+    """
+    review = _changeable(document, uow, at_approval=True)
+    found = uow.find(Passage, id=passage_id, document=document, version=review.version)
+    if not found:
+        raise Invalid("passage-missing", "This passage is not withheld in this document.")
+    if audience not in list_added_later(found[0], list_relatives(review.case, uow) or ()):
+        raise Conflict(
+            "passage-named",
+            "This can be lifted only for a relative who was not named when it was withheld.",
+        )
+    secret = found[0].secret or found[0].id
+    same = [one for one in uow.find(Passage, case=review.case) if secret in {one.id, one.secret}]
+    for one in same:
+        uow.save(replace(one, lifted={**(one.lifted or {}), audience: person}))
+    documents = {one.document for one in same}
+    for other in uow.find(Review, id=tuple(documents), state=UNDER_REVIEW):
+        uow.save(other)  # an approval made from an earlier look at it is refused
+    theirs = uow.find(Edition, document=tuple(documents), audience=audience, state=LIVE)
+    withdraw_for_approval(theirs, uow)
+
+
 def _changeable(document: str, uow: UnitOfWork, *, at_approval: bool) -> Review:
     review = uow.get(Review, document)
     if review.state not in (UNDER_REVIEW if at_approval else (ReviewState.PROPOSED,)):
@@ -130,7 +165,7 @@ def _changeable(document: str, uow: UnitOfWork, *, at_approval: bool) -> Review:
 
 
 def _names(passage: Passage, audience: str) -> bool:
-    return is_kept_from(passage.audiences, Audience.parse(audience))
+    return concerns(passage, Audience.parse(audience))
 
 
 def passages_of(review: Review, uow: UnitOfWork) -> list[Passage]:
@@ -146,17 +181,16 @@ def is_withheld(review: Review, audience: str, uow: UnitOfWork) -> bool:
     """
     if any(_names(one, audience) for one in passages_of(review, uow)):
         return True
-    theirs = {
-        one.id
+    theirs = [
+        one
         for one in list_secrets(review.case, uow)
-        if one.kind is not SecretKind.WORDS
-        and is_kept_from(one.audiences, Audience.parse(audience))
-    }
+        if one.kind is not SecretKind.WORDS and concerns(one, Audience.parse(audience))
+    ]
     files = (
         tuple(one.id for one in current_items(review, uow) if one.state == "read") if theirs else ()
     )
     return bool(files) and len(files) > sum(
-        theirs <= set(one.secrets) for one in uow.find(SecretSearch, id=files)
+        not any(map(one.lacks, theirs)) for one in uow.find(SecretSearch, id=files)
     )
 
 

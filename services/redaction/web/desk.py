@@ -35,6 +35,7 @@ from services.redaction.handlers import (
     page_views,
     proposals,
     registers,
+    relatives,
     requesters,
     strangers,
 )
@@ -53,13 +54,12 @@ from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Role, Target
+from shared.domain.policy import Action, Target
 from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.web.guard import identity, may
-from shared.web.projection import MembershipFact
 
 
 @dataclass(frozen=True, slots=True)
@@ -218,30 +218,15 @@ class Desk:
         """
         _, register = self.register(case)
         with self.units() as uow:
-            asking = requesters.list_requesters(case, uow)
-        found = {one for one in self._given(case) | asking if register.entry(one.label)}
-        found |= {
-            one
-            for entry in register.entries
-            for one in entry.keep_for
-            if one.kind is AudienceKind.FAMILY
-        }
-        found |= {
-            Audience(AudienceKind.FAMILY, entry.label)
-            for entry in register.entries
-            if entry.is_relative
-        }
-        return sorted(found)
+            added = relatives.list_invited(case, uow) | requesters.list_requesters(case, uow)
+        found = {one for one in added if register.entry(one.label)}
+        return sorted(found.union(map(Audience.parse, register.relatives)))
 
     def unmatched(self, case: str, register: Register) -> list[str]:
         """The labels by which family members were given a place and that no entry has."""
-        return sorted(one.label for one in self._given(case) if not register.entry(one.label))
-
-    def _given(self, case: str) -> set[Audience]:
-        """The family members who were given a place on a case."""
         with self.units() as uow:
-            members = uow.find(MembershipFact, case=case, role=str(Role.FAMILY), revoked=False)
-        return {Audience.parse(one.audience) for one in members if one.audience}
+            invited = relatives.list_invited(case, uow)
+        return sorted(one.label for one in invited if not register.entry(one.label))
 
     def _open(self, record: CaseRegister) -> registers.CaseSecrets:
         return registers.open_register(record, self.vault, Actor(identity().actor, "register"))

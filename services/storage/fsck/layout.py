@@ -7,11 +7,16 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """One table of one service and the columns that are read of it."""
+    """One table of one service and the columns that are read of it.
+
+    Data of an earlier release may lack an ``optional`` table, which is then empty, or some of its
+    columns, which are then None.
+    """
 
     service: str
     name: str
     columns: tuple[str, ...]
+    optional: bool = False
 
 
 DOCUMENT = Table(
@@ -36,6 +41,23 @@ EDITION = Table(
         "state",
     ),
 )
+
+
+def _decisions(name: str, columns: str) -> Table:
+    return Table("redaction", name, tuple(columns.split()), optional=True)
+
+
+ITEM = _decisions("item", "id document version path object")
+SUBMISSION = _decisions("review", "id agency state submitted_at")
+PASSAGE = _decisions(
+    "passage", "id case item document version start end whole audiences repeat lost"
+)
+RISK_ANSWER = _decisions("risk_answer", "id document audience kind")
+SECRET_SEARCH = _decisions("secret_search", "id origins")
+PAGE_COPY = _decisions("page_copy", "id item source_document source_item identical same stretches")
+PROPOSAL = _decisions("proposal", "id item start end state decided_by decided_at")
+DECISIONS = (ITEM, SUBMISSION, PASSAGE, RISK_ANSWER, SECRET_SEARCH, PAGE_COPY)
+"""Read after ``TABLES``; of ``PROPOSAL``, only the accepted marks of files that have a twin."""
 CASE_KEY = Table("storage", "case_key", ("id", "state"))
 OBJECT = Table(
     "storage",
@@ -132,6 +154,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "document.proved": ("notification.facts", "intake.facts"),
     "document.quarantined": ("intake.facts", "notification.work"),
     "document.refused": ("notification.work",),
+    "document.replaced": ("redaction.facts", "storage.facts"),
     "document.withdrawn": ("redaction.facts", "storage.facts", "notification.work"),
     "edition.approved": ("redaction.work",),
     "edition.blocked": ("intake.facts", "notification.work"),

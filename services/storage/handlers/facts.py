@@ -47,12 +47,11 @@ def on_membership_revoked(event: Event, uow: UnitOfWork, log: Log, clock: Clock)
 
 
 def on_document_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
-    """Take everything of the document out of every release, for good."""
+    """Take everything of a withdrawn or replaced document out of every release, for good."""
     if uow.find(DocumentFact, id=event.body["document"]):
         return
-    uow.add(
-        DocumentFact(event.body["document"], event.case, event.body["reason"], event.occurred_at)
-    )
+    reason = event.body.get("reason", "replaced")
+    uow.add(DocumentFact(event.body["document"], event.case, reason, event.occurred_at))
     settle(event.case, uow=uow, log=log, clock=clock)
 
 

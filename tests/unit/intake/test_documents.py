@@ -128,3 +128,9 @@ def test_who_saw_lists_openings_and_releases_since(room, document):
 def test_every_reason_has_words():
     """No reason is shown by its code."""
     assert all(" " in reason.called for reason in WithdrawReason)
+
+
+def test_a_correction_closes_the_version_before_by_an_event_of_its_own(room, document):
+    """The correction's own event may wait behind a backlog of files."""
+    room.document(document.request, b"new", replaces=document.id)
+    assert [one.body for one in room.events("document.replaced")] == [{"document": document.id}]

@@ -13,16 +13,17 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, TO_THE_END, Passage, repeats
-from services.redaction.domain.records import Item, Review, ReviewState
+from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
 from services.redaction.handlers import withholding
 from services.redaction.handlers.case_places import describe_reach
+from services.redaction.handlers.relatives import list_relatives
 from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.secret_questions import describe_repeats
 from services.redaction.handlers.secret_search import apply_secrets
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of
-from shared.domain.audience import explain_shared_copies, name_audiences
+from shared.domain.audience import Audience, explain_shared_copies, name_audiences
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action, Target
@@ -33,6 +34,7 @@ MOST_PLACES = 100
 MOST_TYPED = 5000
 _ENDS = 300  # characters shown of each end of a long passage
 _EVERY_RELATIVE = "Every relative"
+_LIFTED = "{} can read it in each document for which a second reader gives a reason and approves."
 _WORDS, _WHOLE = "words", "whole"
 
 
@@ -58,6 +60,9 @@ class ShownPassage:
     reason: str
     removable: bool
     source: str = ""
+    later: Sequence[Audience] = ()
+    """The relatives from whom it is withheld though nobody named them."""
+    lifted: str = ""
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -78,6 +83,19 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REDACTION_APPROVE, desk.find_target)
     def withhold_at_approval(document: str) -> Redirect | tuple[str, int]:
         return _posted(desk, document, at_approval=True)
+
+    @pages.post("/documents/<document>/withhold/lift")
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    def lift_withholding(document: str) -> Redirect | tuple[str, int]:
+        passage, audience = request.form.get("passage", ""), request.form.get("audience", "")
+        try:
+            with desk.units() as uow:
+                withholding.lift(document, passage, audience, person=identity().actor, uow=uow)
+                uow.commit()
+        except (Conflict, Invalid) as error:
+            return _page(desk, document, Form(errors={"": error.message})), 409
+        flash(_LIFTED.format(name_audiences([audience])), "success")
+        return redirect(url_for("redaction.withhold_page", document=document), 303)
 
 
 def withhold_all(desk: Desk, document: str, chosen: Sequence[Chosen], *, at_approval: bool) -> str:
@@ -118,12 +136,13 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
         passages = withholding.passages_of(review, uow)
         items = {one.id: one for one in current_items(review, uow)}
         sources = describe_repeats(review.case, passages, uow)
+        relatives = (list_relatives(review.case, uow) if passages else None) or ()
     reading = cache(lambda item: desk.reading(items[item]))
     form = _form_for(review)
     shown = []
     for one in passages:
         words, where = "", "The whole document" if one.whole else _file_called(items[one.item])
-        if not one.whole and one.end - one.start != TO_THE_END:
+        if not one.takes_file:
             words = " ".join(reading(one.item).text[one.start : one.end].split())
             page = views.page_of(reading(one.item), one.start)
             where += f", page {page}" if page else ""
@@ -136,7 +155,13 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
             bool(form) and not one.implied and (review.state is ReviewState.PROPOSED or mine)
         )
         whom, source = name_audiences(one.audiences), sources.get(one.id, "")
-        shown.append(ShownPassage(one, words, where, whom, REASONS[one.reason], removable, source))
+        later = [Audience.parse(text) for text in withholding.list_added_later(one, relatives)]
+        shown.append(
+            ShownPassage(
+                one, words, where, whom, REASONS[one.reason], removable, source, later,
+                name_audiences(sorted(one.lifted or ())),
+            )
+        )  # fmt: skip
     return shown
 
 
@@ -175,6 +200,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         recipients=_recipients(desk, review),
         reasons=REASONS,
         action=_form_for(review),
+        lifting=review.state in UNDER_REVIEW
+        and may(Action.REDACTION_DECIDE, Target(case=review.case)),
         form=form,
         errors=form.errors,
     )

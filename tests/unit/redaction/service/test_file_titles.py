@@ -178,3 +178,12 @@ def test_a_sealed_title_cannot_be_guessed_from_the_log_or_swapped_by_a_retry(roo
     assert not seal("a", STANDARD)
     sealed = [room.vault.describe(f"{one}.title") for one in "abc"]
     assert (len({one.size for one in sealed}), len({one.sha256 for one in sealed})) == (1, 3)
+
+
+def test_a_typed_title_is_not_for_a_reader_from_whom_a_passage_of_its_file_is_withheld(site: Site):
+    """It may say in other words what the passage is about."""
+    type_title(site, "Complaint by the woman next door")
+    withhold(site, "doc-1", item=site.items("doc-1")[1].id, start=4, end=9)
+    site.through("doc-1", "REVIEWER", MOTHER)
+    assert list_titles(site, MOTHER) == [STANDARD, ATTACHED]
+    assert list_titles(site)[1] == "H-02 Complaint by the woman next door"

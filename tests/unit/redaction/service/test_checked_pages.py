@@ -1,0 +1,139 @@
+"""A page that was checked in another document stays checked only while that check holds."""
+
+from dataclasses import replace
+from random import Random
+
+import pytest
+
+from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.records import EditionState, ReviewState
+from shared.domain.errors import Conflict
+from tests.unit.redaction.service.room import APPROVER, worded_pages
+from tests.unit.redaction.service.site import reading_site
+from tests.unit.redaction.service.test_copies import get_page, submit
+from tests.unit.redaction.service.test_workbench_api import _Bench
+
+PLACE = "Larch Grove"
+
+
+def make_page(seed):
+    """Ninety words that no other page has in this order."""
+    words = [f"{one}{number}" for one in ("visit", "form", "week") for number in range(99)]
+    return " ".join(Random(seed).sample(words, 90))
+
+
+LETTER = f"{make_page(0)} and her mother now lives at {PLACE} with a friend"
+
+
+def add_bundle(site, document, *pages):
+    """A typed file of several pages."""
+    reading = worded_pages(*pages)
+    typed = tuple(replace(one, source=type(one.source).TEXT) for one in reading.pages)
+    site.read.readings[document.encode()] = replace(reading, pages=typed, edition=EditionKind.TEXT)
+    site.accept(document, document.encode())
+    return _Bench(site, document)
+
+
+def take_out(bench, words):
+    """Select words in one place."""
+    start = bench.site.read.readings[bench.document.encode()].text.index(words)
+    return bench.do("select", item=bench.item, start=start, end=start + len(words))
+
+
+def send_back(bench):
+    """As the second reader."""
+    replace(bench, person=APPROVER).ask("DELETE", "/submission", 204)
+
+
+def count_copies(bench):
+    """How many proved copies the document has."""
+    return len(bench.site.editions(bench.document, EditionState.PROVED))
+
+
+@pytest.fixture
+def bundles(make_database, clock):
+    """Two bundles that share their first page; the second was spared it, and is released."""
+    site = reading_site(make_database, clock)
+    first = add_bundle(site, "doc-1", LETTER, *map(make_page, (1, 2, 3)))
+    second = add_bundle(site, "doc-2", LETTER, *map(make_page, (4, 5, 6)))
+    submit(first)
+    assert get_page(second)["seen"]
+    second.do("seen", item=second.item, pages=[2, 3, 4])
+    submit(second, look=False)
+    site.approve("doc-2")
+    site.work()
+    assert count_copies(second) == 1
+    return first, second
+
+
+def test_a_change_to_the_checked_page_reopens_its_twin_and_withdraws_its_copies(bundles):
+    """The twin says why, and takes the change once the first is submitted again."""
+    first, second = bundles
+    send_back(first)
+    take_out(first, PLACE)
+    assert (count_copies(second), first.site.review("doc-2").state) == (0, ReviewState.PROPOSED)
+    assert not get_page(second)["seen"]
+    assert "More is hidden there" in get_page(second)["repeats"]["advice"]
+    submit(first)
+    assert (second.states(PLACE), get_page(second)["seen"]) == (["accepted"], True)
+
+
+def test_a_box_on_the_checked_page_reopens_its_twin(bundles):
+    """It hides something that no mark names."""
+    first, second = bundles
+    send_back(first)
+    first.do("box", item=first.item, page=1, x0=10, y0=10, x1=90, y1=90)
+    assert count_copies(second) == 0
+
+
+def test_a_change_to_another_page_leaves_the_twin_alone(bundles):
+    """Nobody is asked again about a page that has not changed."""
+    first, second = bundles
+    send_back(first)
+    take_out(first, " ".join(make_page(2).split()[:2]))
+    submit(first)
+    assert (count_copies(second), first.site.review("doc-2").state) == (1, ReviewState.SUBMITTED)
+
+
+@pytest.mark.parametrize("how", ["withdrawn", "replaced"])
+def test_a_twin_needs_its_own_look_once_the_checked_page_is_gone(bundles, how):
+    """No officer has seen the page in any document that is in force."""
+    first, second = bundles
+    if how == "withdrawn":
+        first.site.withdraw("doc-1")
+    else:
+        first.site.accept("doc-3", b"Another note.", 2, "doc-1")
+    assert (count_copies(second), get_page(second)["seen"]) == (0, False)
+
+
+def test_a_released_page_is_reopened_when_more_is_taken_out_of_a_later_copy(bundles):
+    """Whichever of the two was checked first."""
+    first, _ = bundles
+    site = first.site
+    site.approve("doc-1")
+    site.work()
+    site.clock.forward(60)
+    take_out(add_bundle(site, "doc-3", LETTER, *map(make_page, (7, 8, 9))), PLACE)
+    assert [count_copies(one) for one in bundles] == [0, 0]
+
+
+def test_a_page_that_differs_from_its_copy_in_a_long_file_is_not_approved(bundles):
+    """One shared page of four is enough."""
+    first, second = bundles
+    send_back(first)
+    send_back(second)
+    take_out(first, PLACE)
+    first.site.clock.forward(60)
+    submit(second)
+    submit(first)
+    with pytest.raises(Conflict, match="near-copy-differs"):
+        first.site.approve("doc-1")
+
+
+def test_a_documents_own_copies_go_when_more_is_taken_out_of_it(bundles):
+    """They would stay with whoever is left out of the next approval."""
+    _, second = bundles
+    send_back(second)
+    assert count_copies(second) == 1
+    take_out(second, " ".join(make_page(5).split()[:2]))
+    assert count_copies(second) == 0

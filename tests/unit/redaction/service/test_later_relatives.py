@@ -1,0 +1,97 @@
+"""What is withheld from one relative is withheld from those who are added later."""
+
+import pytest
+
+from services.redaction.domain.records import EditionState
+from services.redaction.handlers.case_secrets import find_in_typed_text
+from shared.domain.audience import Audience
+from shared.domain.errors import Conflict, Refused
+from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
+from tests.unit.redaction.service.test_case_secrets import ELSEWHERE, copy_for
+from tests.unit.redaction.service.test_withholding import (
+    FATHER,
+    MOTHER,
+    REGISTER,
+    SECRET,
+    TEXT,
+    opened,
+    withhold,
+    words_of,
+)
+from tests.unit.redaction.service.test_workbench_api import _Bench
+
+AUNT, SIBLING = "FAMILY:Aunt", "FAMILY:Sibling 1"
+PAGE = "/documents/doc-1/withhold"
+
+
+@pytest.fixture
+def site(make_database, clock):
+    """A disclosure in two documents, withheld from the father; then an aunt is registered."""
+    site = opened(make_database, clock, TEXT)
+    withhold(site, FATHER)
+    site.accept("doc-2", ELSEWHERE)
+    aunt = {"label": "Aunt", "kind": "person", "role": "relative", "names": ["Dawn Ledwell"]}
+    site.register({**REGISTER, "entries": [*REGISTER["entries"], aunt]})
+    site.work()
+    return site
+
+
+def reads_it(site, document, audience):
+    """Whether the audience's copy holds the disclosure."""
+    return "bedroom door" in words_of(site.opened(copy_of(site, document, audience)))
+
+
+def copy_of(site, document, audience):
+    """The one proved edition."""
+    (made,) = [e for e in site.editions(document, EditionState.PROVED) if e.audience == audience]
+    return made
+
+
+@pytest.mark.parametrize("document", ["doc-1", "doc-2"])
+def test_a_relative_who_is_added_later_does_not_get_it(site, document):
+    """The mother, whom the officer could have ticked and did not, does."""
+    site.through(document, AUNT, MOTHER)
+    assert [reads_it(site, document, one) for one in (AUNT, MOTHER)] == [False, True]
+
+
+def test_somebody_who_asks_for_their_records_later_does_not_get_it(site):
+    """They were on the register, and nobody was asked about them; typed text is held too."""
+    site.hear("requester.changed", request="ask-1", audience=SIBLING, open=True)
+    site.through("doc-1", SIBLING)
+    assert "bedroom door" not in words_of(copy_for(site, "doc-1", SIBLING))
+    reader = Audience.parse(SIBLING)
+    assert find_in_typed_text(CASE, SECRET, reader, units=site.units, vault=site.vault)
+
+
+def test_undoing_its_removal_does_not_show_it_to_those_added_meanwhile(site):
+    """Nobody decided anything about the aunt."""
+    bench = _Bench(site)
+    bench.undo(bench.do("unwithhold", passage=bench.view["withheld"][0]["id"]))
+    site.through("doc-1", AUNT)
+    assert not reads_it(site, "doc-1", AUNT)
+
+
+def test_two_people_lift_it_for_one_relative(site):
+    """The officer once for the case; the second reader with a reason, for each document."""
+    for document in ("doc-1", "doc-2"):
+        site.through(document, AUNT, FATHER)
+    passage = _Bench(site).view["withheld"][0]["id"]
+    form = {"passage": passage, "audience": AUNT}
+    site.browser(APPROVER).post(PAGE, f"{PAGE}/lift", 404, **form)
+    assert "Let Aunt read it" in site.browser(OFFICER).get(PAGE)
+    site.browser(OFFICER).post(PAGE, f"{PAGE}/lift", **form)
+    for document in ("doc-1", "doc-2"):
+        with pytest.raises(Conflict, match="risks-unanswered"):
+            site.approve(document, AUNT)
+        with pytest.raises(Refused, match="own-work"):
+            site.answer(document, AUNT, person=OFFICER)
+        site.answer(document, AUNT)
+        site.approve(document, AUNT)
+        site.work()
+        assert [reads_it(site, document, one) for one in (AUNT, FATHER)] == [True, False]
+
+
+def test_it_is_not_lifted_for_somebody_from_whom_it_was_withheld_by_name(site):
+    """That takes stopping the withholding itself."""
+    passage = _Bench(site).view["withheld"][0]["id"]
+    site.browser(OFFICER).post(PAGE, f"{PAGE}/lift", 409, passage=passage, audience=FATHER)
