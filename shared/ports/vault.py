@@ -69,6 +69,8 @@ class Actor:
 Facts = Mapping[str, str | int]
 """What an entry of the log says: ids, hashes and codes only."""
 
+COPY_WITHDRAWN = "copy-withdrawn"
+"""The code with which opening a withdrawn or replaced edition, or its certificate, is Refused."""
 RELEASE_READ = "release-read"
 """The purpose with which the recipient of a release opens what was released."""
 

@@ -18,7 +18,7 @@ from services.notification.domain.records import (
 )
 from services.notification.handlers.holding import stop_deliveries
 from services.notification.handlers.links import link_secret
-from services.notification.handlers.packing import pack_context, reference_of, sendable
+from services.notification.handlers.packing import open_pack, reference_of, sendable
 from services.notification.handlers.references import open_reference
 from services.notification.handlers.sending import open_contact
 from services.notification.handlers.telling import people_with, tell_all
@@ -98,7 +98,7 @@ def refused_as_too_large(error: LockgateError) -> bool:
 def _send(pack: Pack, mailer: Mailer) -> Way:
     mail = _opening(pack, mailer)
     if fits(pack.size, mailer.mailbox.most_bytes, encrypted=bool(mail.encrypt_to)):
-        files = _attachments(pack, mailer.vault)
+        files = _attachments(pack, mailer)
         body = mail.body + panel_mail.attached([one.name for one in files])
         try:
             mailer.mail.send(replace(mail, body=body, attachments=files))
@@ -135,8 +135,9 @@ def _opening(pack: Pack, mailer: Mailer) -> Mail:
     )
 
 
-def _attachments(pack: Pack, vault: Vault) -> tuple[Attachment, ...]:
-    with zipfile.ZipFile(io.BytesIO(vault.read(pack.object, pack_context(pack), _SENDER))) as files:
+def _attachments(pack: Pack, mailer: Mailer) -> tuple[Attachment, ...]:
+    content = b"".join(open_pack(pack, mailer.units, mailer.vault, _SENDER).chunks())
+    with zipfile.ZipFile(io.BytesIO(content)) as files:
         return tuple(Attachment(one, media_type(one), files.read(one)) for one in files.namelist())
 
 

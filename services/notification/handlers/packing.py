@@ -6,6 +6,7 @@ import hashlib
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
@@ -34,14 +35,15 @@ from services.notification.handlers.references import open_reference, seal_refer
 from services.notification.handlers.telling import people_with, say_settled, tell, tell_all
 from services.notification.pack.pack_content import PackParts, build_content
 from services.notification.pack.pack_files import build_files
+from services.notification.pack.pack_parts import edition_context
 from shared.contracts.envelope import Event
-from shared.domain.errors import Conflict, Corrupt, Unavailable
+from shared.domain.errors import Conflict, Corrupt, Refused, Unavailable
 from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.panel import PanelGateway
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
+from shared.ports.vault import COPY_WITHDRAWN, Actor, LogEntry, ObjectContext, SealedObject, Vault
 
 PANEL = "PANEL"
 _PACKER = Actor("notification", "assemble-pack")
@@ -247,10 +249,7 @@ def _seal(pack: Pack, ready: tuple[Annex, ...], reference: str, packer: Packer) 
     parts = PackParts(
         open_reference(pack, packer.vault), ready, assembled.checkpoint, pack.created_at, reference
     )
-
-    def opened(name: str, place: ObjectContext) -> Source:
-        return packer.vault.open(name, place, _PACKER)
-
+    opened = partial(_open_part, packer.vault, _PACKER)
     if packer.by_mail:
         made = build_files(parts, opened, packer.files_key)
     else:
@@ -265,7 +264,7 @@ def _settle(pack: Pack, ready: tuple[Annex, ...], sealed: SealedObject, packer: 
         if current.state is not PackState.WAITING:
             return
         if _ready(current, uow) != ready:
-            raise Unavailable("pack-annexes-changed", "An annex changed meanwhile.")
+            raise _annex_changed()
         uow.save(
             replace(
                 current,
@@ -373,7 +372,7 @@ def carry_pack(
         return
     if pack.by_mail:  # not encrypted to the Panel's key
         raise Unavailable("pack-annexes-changed", "The pack is being put together again.")
-    package = vault.open(pack.object, pack_context(pack), Actor("notification", "deliver-pack"))
+    package = open_pack(pack, units, vault, Actor("notification", "deliver-pack"))
     receipt = gateway.deliver(pack.id, package)
     fields = check_receipt(receipt)
     said = (fields.get("kind"), fields.get("pack"), fields.get("sha256"))
@@ -383,6 +382,34 @@ def carry_pack(
     record_receipt(
         pack, receipt, received_at, units=units, vault=vault, clock=clock, rehearsal=rehearsal
     )
+
+
+def open_pack(pack: Pack, units: UnitOfWorkFactory, vault: Vault, actor: Actor) -> Source:
+    """A sealed pack, once the vault has said of each copy in it that it may leave now.
+
+    Raises Unavailable ``pack-annexes-changed`` if one may not.
+    """
+    with units() as uow:
+        ready = _ready(pack, uow)
+    if ready is None or pack.object != pack_object(pack, ready):
+        raise _annex_changed()
+    for annex in ready:
+        _open_part(vault, actor, annex.edition.object, edition_context(annex.edition))
+    return vault.open(pack.object, pack_context(pack), actor)
+
+
+def _open_part(vault: Vault, actor: Actor, name: str, place: ObjectContext) -> Source:
+    """Storage may hear of a withdrawal first. The pack is made again once this service has too."""
+    try:
+        return vault.open(name, place, actor)
+    except Refused as error:
+        if error.code != COPY_WITHDRAWN:
+            raise
+        raise _annex_changed() from error
+
+
+def _annex_changed() -> Unavailable:
+    return Unavailable("pack-annexes-changed", "An annex changed meanwhile.")
 
 
 def sendable(pack_id_: str, units: UnitOfWorkFactory) -> Pack:

@@ -74,13 +74,17 @@ def read_reference(pack: Pack, opened: OpenObject) -> str:
     return str(_json(_signatures(pack, opened), pack)["cover"]["sin_reference"])
 
 
-def edition_chunks(edition: PanelEdition, opened: OpenObject) -> Iterator[bytes]:
-    """An edition's bytes; at their end Corrupt ``pack-content`` unless they are those proved."""
-    context = ObjectContext(
+def edition_context(edition: PanelEdition) -> ObjectContext:
+    """What a sealed edition is bound to."""
+    return ObjectContext(
         edition.case, edition.document, edition.version, "edition", edition.audience
     )
+
+
+def edition_chunks(edition: PanelEdition, opened: OpenObject) -> Iterator[bytes]:
+    """An edition's bytes; at their end Corrupt ``pack-content`` unless they are those proved."""
     digest = hashlib.sha256()
-    for piece in opened(edition.object, context).chunks():
+    for piece in opened(edition.object, edition_context(edition)).chunks():
         digest.update(piece)
         yield piece
     if digest.hexdigest() != edition.sha256:

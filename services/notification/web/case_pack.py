@@ -165,7 +165,7 @@ class PackDesk:
         ):
             return None
         actor = Actor(_BY_LINK, "collect-pack")
-        source = desk.vault.open(pack.object, packing.pack_context(pack), actor)
+        source = desk.open_pack(pack, actor)
         with desk.units() as uow:
             reference = packing.reference_of(pack.case, uow)
 

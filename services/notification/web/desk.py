@@ -24,6 +24,7 @@ from shared.domain.ids import new_id
 from shared.domain.policy import NOWHERE, Action, Target
 from shared.ports.bus import Bus, DeadLetter
 from shared.ports.clock import Clock
+from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
 from shared.restore_holds import PAUSED, HoldKind, RestoreHold
@@ -173,7 +174,19 @@ class Desk:
             ):
                 raise Conflict("paused", PAUSED)
         actor = Actor(identity().actor, "collect-pack")
-        return self.vault.open(found.object, packing.pack_context(found), actor).chunks()
+        return self.open_pack(found, actor).chunks()
+
+    def open_pack(self, pack: Pack, actor: Actor) -> Source:
+        """A sealed pack for a person; Conflict ``pack-held`` once a copy in it is withdrawn."""
+        try:
+            return packing.open_pack(pack, self.units, self.vault, actor)
+        except Unavailable as error:
+            if error.code != "pack-annexes-changed":
+                raise
+            said = (
+                "A document in this pack has been withdrawn. Ask the partnership for the new one."
+            )
+            raise Conflict("pack-held", said) from error
 
     def collect(self, pack: str, by: str = "") -> None:
         """Record that the present person, or whoever ``by`` stands for, took the pack."""

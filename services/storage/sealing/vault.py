@@ -7,7 +7,7 @@ The order of things is what makes it safe to kill at any line:
   description is left behind and shows in ``lockgate fsck`` as unexpected.
 * Opening authenticates the header and the end of the blob, makes the log entry durable, and only
   then hands anything out. What cannot be opened is refused with one error for every cause; the
-  cause is on the log.
+  cause is on the log. A copy that may not leave is refused as that (``leaving``).
 * Discarding is on record before the blob goes, with the versions that a bucket keeps of it.
 * A sealing that a rotation overtook wraps its document key anew, and then records itself.
 """
@@ -17,7 +17,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 
 from services.storage.domain.records import CaseKey, ObjectState, StoredObject
-from services.storage.sealing import case_keys, objects
+from services.storage.sealing import case_keys, leaving, objects
 from services.storage.sealing.custody import Custody, Step, no_scrub, no_step
 from services.storage.sealing.prefetch import ahead
 from services.storage.sealing.rewrapping import rewrapped
@@ -168,7 +168,11 @@ class StorageVault(Custody):
     def _opened(
         self, object_id: str, context: ObjectContext, actor: Actor
     ) -> tuple[StoredObject, OpenedObject]:
-        record, keys = self.turns.read(lambda uow: _with_keys(uow, object_id))
+        def look(uow: UnitOfWork) -> tuple[StoredObject, CaseKey | Refused, Refused | None]:
+            found, keys = _with_keys(uow, object_id)
+            return found, keys, leaving.find_refusal(found, actor, uow)
+
+        record, keys, withdrawn = self.turns.read(look)
 
         def refuse(reason: str) -> None:
             self._together.append(objects.refusal(record, actor, reason))
@@ -185,6 +189,9 @@ class StorageVault(Custody):
             self.ring.forget(record.case)
             refuse("key-destroyed")
             raise
+        if withdrawn:
+            refuse(withdrawn.code)
+            raise withdrawn
         return record, OpenedObject(
             self.blobs,
             record.blob,

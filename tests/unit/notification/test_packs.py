@@ -502,3 +502,30 @@ def test_annexes_may_be_read_only_while_their_pack_is_ready(room: Room):
     room.turn(1)
     room.lose_annex("doc-1", "withdrawn")
     assert [one["documents"] for one in room.sent("pack.readable")] == [["doc-1"], []]
+
+
+@pytest.mark.parametrize("sealed", [False, True])
+def test_a_pack_waits_while_only_storage_knows_that_an_annex_is_withdrawn(
+    room: Room, monkeypatch, sealed
+):
+    """The vault is asked about each annex when the pack is made, and again when it leaves."""
+    room.complete("doc-1")
+    room.prove("doc-1", "ed-1")
+    room.gateway.trouble = Unavailable("panel-unreachable", "down")
+    for _ in range(2 if sealed else 0):
+        room.turn(1)
+    room.gateway.trouble, open_object = None, room.vault.open
+
+    def refuse_copies(name, place, actor):
+        if place.kind == "edition":
+            raise Refused("copy-withdrawn", "This copy has been withdrawn.")
+        return open_object(name, place, actor)
+
+    monkeypatch.setattr(room.vault, "open", refuse_copies)
+    for _ in range(3):
+        room.turn(60)
+    assert room.gateway.got == {}
+    monkeypatch.undo()
+    for _ in range(3):
+        room.turn(3600)
+    assert room.pack().state is PackState.RECEIVED

@@ -1,0 +1,39 @@
+"""The one check of whether a copy may leave now.
+
+The reader, downloads, bundles, the Panel's pack, notices, publication and answers to requests all
+get a copy's bytes from the vault, which asks here at each opening.
+"""
+
+from __future__ import annotations
+
+from services.storage.domain.records import DocumentFact, EditionFact, EditionState, StoredObject
+from shared.domain.errors import Refused
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import COPY_WITHDRAWN, Actor
+
+_COPIES = frozenset({"edition", "certificate"})
+_NOT_LEAVING = frozenset({"build-edition", "merge-chronology", "index", "export"})
+"""The purposes for which no recipient gets the bytes. An export is the partnership's own record."""
+
+
+def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused | None:
+    """Refused ``copy-withdrawn`` for a withdrawn copy, or one of a withdrawn or older version.
+
+    An edition's certificate and chronology have ids that begin with the edition's, and go with it.
+    """
+    if stored.kind not in _COPIES or actor.purpose in _NOT_LEAVING:
+        return None
+    editions = uow.find(EditionFact, document=stored.document)
+    gone = uow.count(DocumentFact, id=stored.document) or any(
+        one.version > stored.version
+        or (one.state is EditionState.WITHDRAWN and _belongs_to(stored, one))
+        for one in editions
+    )
+    if not gone:
+        return None
+    return Refused(COPY_WITHDRAWN, "This copy has been withdrawn.", document=stored.document)
+
+
+def _belongs_to(stored: StoredObject, edition: EditionFact) -> bool:
+    named = stored.id in {edition.object, edition.certificate}
+    return named or stored.id.startswith(f"{edition.id}.")
