@@ -11,6 +11,7 @@ from services.storage.fsck import layout
 from services.storage.fsck.books import Books, Class, Finding, read_books
 from services.storage.fsck.documents import check_documents, check_editions
 from services.storage.fsck.messages import check_messages
+from services.storage.fsck.open_copies import OPEN_COPY, check_open_copies
 from services.storage.fsck.sealed import check_objects, check_unspoken_blobs, check_unspoken_log
 from services.storage.fsck.sent import check_deliveries, check_packs, check_releases
 from services.storage.fsck.stores import Blobs, Receivers
@@ -56,14 +57,18 @@ class Account:
 
     @property
     def whole(self) -> bool:
-        """Whether nothing at all is lost or doubled; when strict, whether all has settled too.
+        """Whether nothing is lost or doubled, and no copy is open that should not be.
 
-        Then a step still to come, parked mail, or a blob that nothing speaks of is not whole.
+        When strict, a step still to come, parked mail, or a blob that nothing speaks of is not
+        whole either.
         """
         bad = {Class.LOST, Class.DOUBLED}
         if self.strict:
             bad |= {Class.UNEXPECTED, Class.WAITING}
-        return not any(one.found in bad for one in self.findings)
+        return not any(
+            one.found in bad or (one.found is Class.UNEXPECTED and one.reason in OPEN_COPY)
+            for one in self.findings
+        )
 
 
 def account(
@@ -128,6 +133,7 @@ def _checked(
     check_deliveries(books)
     check_packs(books)
     check_messages(books)
+    check_open_copies(books)
     return books
 
 

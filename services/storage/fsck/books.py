@@ -96,6 +96,11 @@ def read_books(
                 sealed[str(facts.get("object", ""))].append((index, facts))
         else:
             tables[table] = list(rows(table))
+    tables.update((table, list(rows(table))) for table in layout.DECISIONS)
+    twins = {row["item"] for row in tables[layout.PAGE_COPY] if row["same"]}
+    twins.update(row["source_item"] for row in tables[layout.PAGE_COPY] if row["same"])
+    marks = rows(layout.PROPOSAL) if twins else ()
+    tables[layout.PROPOSAL] = [r for r in marks if r["item"] in twins and r["state"] == "accepted"]
     destroyed = frozenset(r["id"] for r in tables[layout.CASE_KEY] if r["state"] != "active")
     objects = {row["id"]: row for row in tables[layout.OBJECT]}
     return Books(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sqlite3
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass
 from functools import cache, partial
@@ -22,6 +22,10 @@ __all__ = ["Row", "Rows", "Tables", "UnreadableError", "open_tables"]
 Row = Mapping[str, Any]
 Rows = Callable[[Table], Iterator[Row]]
 """All rows of a table in the order of its id; none if its service has no database here."""
+_COLUMNS = (
+    "SELECT attname FROM pg_attribute"
+    " WHERE attrelid = to_regclass(quote_ident(%s) || '.' || quote_ident(%s))"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,11 +73,16 @@ def _sqlite(folder: Path) -> Iterator[Rows]:
         file = folder / f"{table.service}.sqlite3"
         if not file.exists():
             return
-        columns = ", ".join(f'"{column}"' for column in table.columns)
-        query = f'SELECT {columns} FROM "{table.name}" ORDER BY "id"'  # noqa: S608 - fixed names
         try:
-            for row in connect(file).execute(query):
-                yield dict(zip(table.columns, row, strict=True))
+            names = table.columns
+            if table.optional:
+                listed = connect(file).execute(
+                    "SELECT name FROM pragma_table_info(?)", (table.name,)
+                )
+                names = _keep_present(table, listed)
+            columns = ", ".join(f'"{column}"' for column in names)
+            query = f'SELECT {columns} FROM "{table.name}" ORDER BY "id"'  # noqa: S608 - fixed names
+            yield from _name_values(table, names, connect(file).execute(query) if names else ())
         except sqlite3.Error as error:
             raise _unreadable(table) from error
 
@@ -94,21 +103,36 @@ def _postgresql(dsn: str) -> Iterator[Rows]:
         return connection
 
     def rows(table: Table) -> Iterator[Row]:
-        query = sql.SQL('SELECT {columns} FROM {table} ORDER BY "id" COLLATE "C"').format(
-            columns=sql.SQL(", ").join(map(sql.Identifier, table.columns)),
-            table=sql.Identifier(table.service, table.name),
-        )
         try:
-            if _has_schema(connect(), table.service):
+            names = table.columns if _has_schema(connect(), table.service) else ()
+            if names and table.optional:
+                names = _keep_present(
+                    table, connect().execute(_COLUMNS, (table.service, table.name))
+                )
+            if names:
+                query = sql.SQL('SELECT {columns} FROM {table} ORDER BY "id" COLLATE "C"').format(
+                    columns=sql.SQL(", ").join(map(sql.Identifier, names)),
+                    table=sql.Identifier(table.service, table.name),
+                )
                 with connect().cursor(name=f"{table.service}_{table.name}") as cursor:
-                    cursor.execute(query)
-                    for row in cursor:
-                        yield dict(zip(table.columns, row, strict=True))
+                    yield from _name_values(table, names, cursor.execute(query))
         except psycopg.Error as error:
             raise _unreadable(table) from error
 
     with ExitStack() as opened:
         yield rows
+
+
+def _keep_present(table: Table, listed: Iterable[Sequence[Any]]) -> tuple[str, ...]:
+    present = {row[0] for row in listed}
+    return tuple(one for one in table.columns if one in present)
+
+
+def _name_values(
+    table: Table, names: Sequence[str], rows: Iterable[Sequence[Any]]
+) -> Iterator[Row]:
+    absent = dict.fromkeys(table.columns)
+    return (absent | dict(zip(names, row, strict=True)) for row in rows)
 
 
 def _has_schema(connection: psycopg.Connection[Any], service: str) -> bool:
