@@ -238,5 +238,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         ),
         Tick("intake.cover-leave", CLOCK_SECONDS, lambda: team_roles.update_cover(units, desk)),
         Tick("intake.check-pool", CLOCK_SECONDS, lambda: check_pool(units, desk)),
-        Tick("intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units)),
+        Tick(
+            "intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units, desk.vault)
+        ),
     )

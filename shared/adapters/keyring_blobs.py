@@ -105,13 +105,13 @@ class BlobKeyring:
             return ()
         return tuple(sorted(key_id for _, key_id in places))
 
-    def list_restores(self) -> tuple[int, ...]:
-        """The numbers of the restores that any copy that answers has marked, in order."""
-        return tuple(sorted(self._read_names(layout.RESTORES, layout.read_restore)))
+    def find_reserved(self) -> dict[str, int]:
+        """By series, the highest number that is reserved in any copy that answers."""
+        return dict(sorted(self._read_names(layout.NUMBERS, layout.read_number)))
 
-    def mark_restore(self, number: int) -> None:
-        """Mark a restore in every copy that answers; raises Unavailable if none does."""
-        if len(self._spread_restore(number)) == len(self._stores):
+    def reserve(self, series: str, number: int) -> None:
+        """Mark a number in every copy that answers; raises Unavailable if none does."""
+        if len(self._spread_mark(series, number)) == len(self._stores):
             raise Unavailable("keyring-unavailable", "No copy of the keyring can be written to.")
 
     def reconcile(self) -> Reconciled:
@@ -128,8 +128,8 @@ class BlobKeyring:
         for case, key_id in sorted(places):
             if key_id and case not in graves:
                 mended += self._mend(case, key_id)
-        for number in self.list_restores():
-            away.update(self._spread_restore(number))
+        for series, number in self.find_reserved().items():
+            away.update(self._spread_mark(series, number))
         for name, store in self._stores.items():
             try:
                 store.erase_replaced()
@@ -224,9 +224,9 @@ class BlobKeyring:
             found += [entry] if entry else []
         return max(found, key=lambda entry: entry.generation, default=None)
 
-    def _spread_restore(self, number: int) -> list[str]:
-        """Write a restore's mark where it is missing; gives the copies that did not take it."""
-        place, away = layout.restore_place(number), []
+    def _spread_mark(self, series: str, number: int) -> list[str]:
+        """Write a number's mark where it is missing; gives the copies that did not take it."""
+        place, away = layout.number_place(series, number), []
         for name, store in self._stores.items():
             try:
                 if not _present(store, place):

@@ -12,7 +12,7 @@ from shared.crypto.framing import encode_context
 from shared.domain.errors import Corrupt, Invalid
 
 CASES = "cases/"
-RESTORES = "restores/"
+NUMBERS = "numbers/"
 TOMBSTONE = "erased"
 
 _MAGIC = b"lockgate/keyring"
@@ -83,15 +83,15 @@ def tombstone_place(case: str) -> str:
     return case_folder(case) + TOMBSTONE
 
 
-def restore_place(number: int) -> str:
-    """Where the mark of a restore lies. Its name is all that it says."""
-    return f"{RESTORES}{number}"
+def number_place(series: str, number: int) -> str:
+    """Where the mark of a reserved number lies. Its name is all that it says."""
+    return f"{NUMBERS}{_name(series)}/{number}"
 
 
-def read_restore(place: str) -> int | None:
-    """The number of a restore's mark; None for any other place."""
-    found = re.fullmatch(f"{RESTORES}([0-9]{{1,9}})", place)
-    return int(found[1]) if found else None
+def read_number(place: str) -> tuple[str, int] | None:
+    """The series and number of a mark; None for any other place."""
+    found = re.fullmatch(f"{NUMBERS}([^/]+)/([0-9]{{1,9}})", place)
+    return (series, int(found[2])) if found and (series := _text(found[1])) else None
 
 
 def read_place(place: str) -> tuple[str, str] | None:

@@ -37,6 +37,10 @@ class HttpVault:
         """Make the case's key; a second call does nothing."""
         self._json("POST", f"/cases/{_part(case)}", json={})
 
+    def reserve_references(self, case: str, highest: int) -> None:
+        """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
+        self._json("POST", "/references", json={"case": case, "highest": highest})
+
     def seal(
         self,
         object_id: str,

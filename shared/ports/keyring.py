@@ -78,14 +78,14 @@ class Keyring(Protocol):
         """The ids of a case's keys in the copies that answer, in order; none once erased."""
         ...
 
-    def list_restores(self) -> tuple[int, ...]:
-        """The numbers of the restores that any copy that answers has marked, in order."""
+    def find_reserved(self) -> dict[str, int]:
+        """By series, the highest number that is reserved in any copy that answers."""
         ...
 
-    def mark_restore(self, number: int) -> None:
-        """Mark a restore for good, by a positive number; ``reconcile`` tells copies that are away.
+    def reserve(self, series: str, number: int) -> None:
+        """Record for good that numbers up to this one may be in use, where no restore undoes it.
 
-        Raises Unavailable if no copy takes it.
+        ``reconcile`` tells the copies that are away. Raises Unavailable if no copy takes it.
         """
         ...
 

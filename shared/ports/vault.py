@@ -97,6 +97,10 @@ class Vault(Protocol):
         """Make the case's key; a second call does nothing."""
         ...
 
+    def reserve_references(self, case: str, highest: int) -> None:
+        """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
+        ...
+
     def seal(
         self,
         object_id: str,

@@ -525,23 +525,25 @@ def test_files_of_others_are_passed_over(tmp_path):
     assert keyring.reconcile().mended == 0
 
 
-def test_restores_are_marked_in_every_copy(kit):
-    """The marks are no cases, and any one copy knows them."""
-    for number in (2000, 1000):
-        kit.keyring.mark_restore(number)
-
-    assert {BlobKeyring(one).list_restores() for one in kit.copies} == {(1000, 2000)}
+def test_numbers_are_reserved_in_every_copy(kit):
+    """The highest counts, the marks are no cases, and erasing a case leaves them."""
+    for series, number in (("case-1", 1000), ("case-1", 200), ("Case 2", 300)):
+        kit.keyring.reserve(series, number)
     assert (kit.keyring.cases(), kit.keyring.graves()) == ((), frozenset())
+    kit.keyring.erase("case-1")
+
+    for one in kit.copies:
+        assert BlobKeyring(one).find_reserved() == {"case-1": 1000, "Case 2": 300}
 
 
-def test_a_copy_that_was_away_learns_of_a_restore(mirrored):
-    """A restore does not wait for it, but needs one copy."""
+def test_a_copy_that_was_away_learns_what_is_reserved(mirrored):
+    """Reserving does not wait for it, but needs one copy."""
     mirrored.copies[1].away = True
-    mirrored.keyring.mark_restore(1000)
+    mirrored.keyring.reserve("case-1", 200)
     with pytest.raises(Unavailable):
-        BlobKeyring(mirrored.copies[1]).mark_restore(2000)
+        BlobKeyring(mirrored.copies[1]).reserve("case-1", 300)
     mirrored.copies[1].away = False
 
     mirrored.keyring.reconcile()
 
-    assert BlobKeyring(mirrored.copies[1]).list_restores() == (1000,)
+    assert BlobKeyring(mirrored.copies[1]).find_reserved() == {"case-1": 200}

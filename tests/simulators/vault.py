@@ -63,6 +63,7 @@ class VaultSimulator:
     objects: dict[str, Stored] = field(default_factory=dict)
     entries: list[Logged] = field(default_factory=list)
     openings: list[tuple[str, Actor]] = field(default_factory=list)
+    reserved: dict[str, int] = field(default_factory=dict)
     broken: bool = False
     calls: int = 0
     fail_at: int = 0
@@ -96,6 +97,12 @@ class VaultSimulator:
         """Make the case's key; a second call does nothing."""
         fails = self._called()
         self.keys.setdefault(case, AESGCM.generate_key(256))
+        _fail_if(fails)
+
+    def reserve_references(self, case: str, highest: int) -> None:
+        """Keep that the case's documents may have numbers up to ``highest``."""
+        fails = self._called()
+        self.reserved[case] = max(highest, self.reserved.get(case, 0))
         _fail_if(fails)
 
     def destroy_case(self, case: str) -> None:

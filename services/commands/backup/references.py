@@ -8,30 +8,32 @@ from datetime import date, datetime, timedelta
 
 from services.intake.domain.cases import PUBLICATIONS, Case, YearCount
 from services.intake.domain.documents import DocumentName, SkippedReferences
+from services.intake.handlers.naming import find_block_end
 from services.storage.domain.key_sets import case_of
 from shared.domain.calendar import local_date, start_of_day
 from shared.domain.ids import NATIONAL, is_id, read_time
 from shared.ports.keyring import Keyring
 from shared.ports.unit_of_work import UnitOfWork
 
-SKIPPED_DOCUMENTS = 1000
-"""How far a restore moves the numbers of documents on, before rounding down to a hundred."""
+_RESTORES = "restores"
+"""The keyring's series that counts them; every other series is the documents of a case."""
 
 
 def skip_issued(keyring: Keyring, now: datetime, uow: UnitOfWork) -> None:
-    """Skip the references of documents, cases and publications, and mark that in the keyring.
+    """Skip the references of documents, cases and publications, and count this restore.
 
-    The mark is the number above which documents go on. It is durable before any of them can be
-    issued, so the next restore, of whichever backup, goes on above it in turn.
+    A document's number is in its case's first block or was reserved in the keyring before it was
+    issued. The backup's own highest number stands in for what 0.3.0 did not reserve.
     """
-    earlier = keyring.list_restores()
-    last = uow.find(DocumentName, order_by="number", descending=True, limit=1)
-    number = (max([0, *earlier, *(one.number for one in last)]) + SKIPPED_DOCUMENTS) // 100 * 100
-    keyring.mark_restore(number)
+    reserved = keyring.find_reserved()
+    restores = reserved.get(_RESTORES, 0) + 1
+    keyring.reserve(_RESTORES, restores)
     for (case,) in uow.tally(Case, ("id",)):
+        last = uow.find(DocumentName, case=case, order_by="number", descending=True, limit=1)
+        highest = max([reserved.get(case, 0), *(one.number for one in last)])
         uow.remove(SkippedReferences, case)
-        uow.add(SkippedReferences(case, number))
-    skip_references({*keyring.cases(), *keyring.graves()}, now, uow, len(earlier) + 1)
+        uow.add(SkippedReferences(case, find_block_end(highest)))
+    skip_references({*keyring.cases(), *keyring.graves()}, now, uow, restores)
 
 
 def skip_references(
@@ -42,7 +44,7 @@ def skip_references(
     A case has its key before its reference, so no reference is higher than the number of cases
     that got a key that year. Publishing leaves no trace in the keyring: those numbers go on from
     the count of all cases, once for each of the ``restores`` so far, since each case can take one
-    number between two of them. The hours since New Year cover restores that left no mark.
+    number between two of them. The hours since New Year cover restores that were not counted.
     """
     cases = {case for case in map(case_of, key_sets) if is_id(case)}
     year = local_date(now).year

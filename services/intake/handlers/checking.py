@@ -384,7 +384,7 @@ def _accept(
         uow.save(replace(replaced, state=DocumentState.REPLACED))
         body = {"document": replaced.id}
         uow.emit("document.replaced", case=replaced.case, aggregate=replaced.id, body=body)
-    name_document(document, uow)
+    name_document(document, uow, desk.vault)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)
 

@@ -9,10 +9,22 @@ from services.intake.domain.drafts import SentDraft
 from services.intake.people.records import Agency
 from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+BLOCK = 100
+"""Numbers are reserved so many at a time. Every case has its first block without asking."""
 
 
-def name_document(document: Document, uow: UnitOfWork) -> None:
-    """Give it the next reference of its letter; a new version keeps that of the one before."""
+def find_block_end(number: int) -> int:
+    """The last number of the block that this one is in."""
+    return max(1, -(-number // BLOCK)) * BLOCK
+
+
+def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = None) -> None:
+    """Give it the next reference of its letter; a new version keeps that of the one before.
+
+    The number is first reserved through ``vault``, so that no restore issues it again.
+    """
     own = uow.find(OwnDocument, id=document.id)
     purpose = own[0].purpose if own else uow.get(Agency, document.agency).kind.value
     before = uow.find(DocumentName, id=document.replaces) if document.replaces else []
@@ -32,6 +44,8 @@ def name_document(document: Document, uow: UnitOfWork) -> None:
         )
         skipped = uow.find(SkippedReferences, id=document.case)
         number = max([0, *(one.number for one in last), *(one.number for one in skipped)]) + 1
+    if vault and number > BLOCK:
+        vault.reserve_references(document.case, find_block_end(number))
     name = DocumentName(document.id, document.case, letter, number, purpose)
     uow.add(name)
     if own:
@@ -56,7 +70,7 @@ def _say_who_wrote(document: Document, own: OwnDocument, uow: UnitOfWork) -> Non
     uow.emit("document.written", case=own.case, aggregate=f"{own.id}.authors", body=body)
 
 
-def name_the_rest(units: UnitOfWorkFactory) -> None:
+def name_the_rest(units: UnitOfWorkFactory, vault: Vault | None = None) -> None:
     """Name the documents that an earlier release accepted, a case at a time."""
     with units() as uow:
         if uow.count(Document) == uow.count(DocumentName):
@@ -68,7 +82,7 @@ def name_the_rest(units: UnitOfWorkFactory) -> None:
             done = {one.id for one in uow.find(DocumentName, case=case)}
             for document in uow.find(Document, case=case, order_by="accepted_at"):
                 if document.id not in done:
-                    name_document(document, uow)
+                    name_document(document, uow, vault)
             uow.commit()
 
 

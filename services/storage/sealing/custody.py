@@ -60,6 +60,10 @@ class Custody:
         if not self.turns.read(lambda uow: uow.find(CaseKey, id=case)):
             self._make(case)
 
+    def reserve_references(self, case: str, highest: int) -> None:
+        """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
+        self.ring.keyring.reserve(case, highest)
+
     def _make(self, key_set: str) -> None:
         made, root = self.ring.make(key_set)
         self._step("create:kept")

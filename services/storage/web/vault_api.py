@@ -71,6 +71,14 @@ def _object_routes(api: Blueprint, vault: StorageVault) -> None:
         vault.create_case(case)
         return json_answer({})
 
+    @api.post("/references")
+    @guarded(Action.SERVICE_CALL)
+    @answering
+    def reserve_references() -> Response:
+        sent = _sent()
+        vault.reserve_references(_text(sent, "case"), _number(sent, "highest"))
+        return json_answer({})
+
     @api.post("/objects/<object_id>/seal")
     @guarded(Action.SERVICE_CALL, max_body=MOST_BYTES, streamed=True)
     @answering

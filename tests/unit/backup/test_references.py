@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime
 from unittest.mock import patch
@@ -12,17 +12,19 @@ from unittest.mock import patch
 import pytest
 
 from services.hosting.composition import open_records
-from services.intake.domain.documents import Document, DocumentName
+from services.intake.domain.documents import Document, DocumentName, SkippedReferences
 from services.intake.domain.publication import Outcome, Publication
 from services.intake.handlers.naming import name_document
 from services.intake.review.handlers.publication import _find_next_number
 from shared.adapters.clock_system import SystemClock
 from shared.domain.calendar import local_date
+from shared.domain.errors import Unavailable
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.runtime.compose import open_database
 from tests.unit.backup.kit import Installation
 from tests.unit.export import kit
+from tests.unit.intake.room import Room
 
 pytestmark = pytest.mark.slow
 
@@ -53,11 +55,11 @@ def open_intake(place: Installation) -> Iterator[UnitOfWork]:
 
 def name_next(place: Installation, **changes: str) -> str:
     """The reference of a further document like the first."""
-    with open_intake(place) as uow:
+    with place.vault() as vault, open_intake(place) as uow:
         like = uow.find(Document, order_by="accepted_at")[0]
         document = replace(like, id=new_id("doc"), **changes)
         with patch.object(type(uow), "emit"):  # only the service can sign its events
-            name_document(document, uow)
+            name_document(document, uow, vault)
         return uow.get(DocumentName, document.id).reference
 
 
@@ -103,7 +105,7 @@ def test_no_reference_is_issued_twice_over_three_lost_machines(first, story):
         ]
         place = lose_and_restore(place, name, backups) if name else place
     assert documents == [
-        "E-03", "E-04", "E-1001", "E-1002", "E-2001", "E-2002", "E-3001", "E-3002",
+        "E-03", "E-04", "E-101", "E-102", "E-201", "E-202", "E-301", "E-302",
     ]  # fmt: skip
     assert len(set(reviews)) == len(reviews)
 
@@ -112,13 +114,44 @@ def test_only_new_documents_of_restored_cases_skip(first, story):
     """A correction keeps its reference, and a letter that the backup lacks skips too."""
     place = lose_and_restore(first, "second")
     assert name_next(place, replaces=story.returns[0]) == "E-01"
-    assert name_next(place, case=story.markers.words["second id"]) == "E-1001"
+    assert name_next(place, case=story.markers.words["second id"]) == "E-101"
     assert name_next(place, case=new_id("case")) == "E-01"
 
 
-def test_a_long_series_in_the_backup_keeps_its_margin(first, story):
-    """The skip counts from the highest number in the backup."""
+def test_any_number_of_documents_may_be_lost(first, story):
+    """The keyring knows how far the case got, and other cases do not skip as far."""
     with open_intake(first) as uow:
-        uow.add(DocumentName("doc-last", story.first.id, "E", 990, "education"))
+        uow.add(DocumentName("doc-last", story.first.id, "E", 1200, "education"))
+    assert name_next(first) == "E-1201"
+    place = lose_and_restore(first, "second")
+    assert name_next(place) == "E-1301"
+    assert name_next(place, case=story.markers.words["second id"]) == "E-101"
+
+
+def test_numbers_that_0_3_0_did_not_reserve_count_from_the_backup(first, story):
+    """To the end of their block."""
+    with open_intake(first) as uow:
+        uow.add(DocumentName("doc-last", story.first.id, "E", 140, "education"))
     assert first.run("backup", "make", first.folder.with_name("later")).exit_code == 0
-    assert name_next(lose_and_restore(first, "second", "later")) == "E-1901"
+    assert name_next(lose_and_restore(first, "second", "later")) == "E-201"
+
+
+def test_an_upload_is_accepted_only_once_its_number_is_reserved(tmp_path, monkeypatch):
+    """While the keyring is away it stays to be checked again."""
+
+    def refuse(*_):
+        raise Unavailable("keyring-unavailable", "Try again.")
+
+    with closing(Room(tmp_path)) as room:
+        case = room.open_case()
+        with room.unit() as uow:
+            uow.add(SkippedReferences(case, 100))
+        upload = room.send(room.ask(case)[0], b"%PDF text")
+        with monkeypatch.context() as away:
+            away.setattr(room.vault, "reserve_references", refuse)
+            with pytest.raises(Unavailable):
+                room.check(upload)
+        assert room.find(DocumentName) == []
+        room.check(upload)
+        assert [one.number for one in room.find(DocumentName)] == [101]
+        assert room.vault.reserved == {case: 200}

@@ -311,3 +311,11 @@ def test_every_cut_and_every_flip_of_framed_bytes_is_noticed():
 def test_an_answer_that_is_no_error_is_unavailable(data: bytes):
     """A proxy's page or a broken answer is worth a retry."""
     assert error_from_json(data).code == "vault-answer"
+
+
+def test_references_are_reserved_in_the_keyring(room: Room, vault: HttpVault):
+    """A lower number changes nothing."""
+    for highest in (300, 200):
+        vault.reserve_references("case-1", highest)
+
+    assert room.keyring.find_reserved() == {"case-1": 300}
