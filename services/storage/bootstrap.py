@@ -12,7 +12,7 @@ from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.handlers import advocates, facts, guest_contacts, released, viewings
-from services.storage.handlers.family_holds import on_family_hold_changed
+from services.storage.handlers.family_holds import on_family_hold_changed, on_health_hold_changed
 from services.storage.handlers.packs import on_pack_readable
 from services.storage.handlers.publications import on_review_published
 from services.storage.handlers.restore_holds import on_hold_decided
@@ -192,6 +192,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "edition.withdrawn": facts.on_edition_withdrawn,
         "pack.readable": on_pack_readable,
         "family-hold.changed": on_family_hold_changed,
+        "health-hold.changed": on_health_hold_changed,
     }
     return {
         **projection.consumers(),

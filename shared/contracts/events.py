@@ -340,6 +340,18 @@ _event("guest.resealed", "intake", ("notification.work",), person=_id(), revisio
 _event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
 _event("request-hold.changed", "intake", ("storage.facts",), held=_flag())
 _event(
+    "health-hold.changed",
+    "intake",
+    ("storage.facts",),
+    request=_id(),
+    audience=_audience(),
+    since=_instant(),
+    open=_flag(),
+    waiting=fields.List(_id(), required=True),
+    harmful=fields.List(_id(), required=True),
+    cleared=fields.Dict(_id(), _day(), required=True),
+)
+_event(
     "requester.changed",
     "intake",
     ("redaction.facts",),

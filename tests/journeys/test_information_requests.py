@@ -97,3 +97,29 @@ def test_requests_stop_destruction_and_are_answered_after_the_sources_are_gone(s
     story.answer(FATHER_A)
     story.add_record("information-closure", to=story.to)
     assert story.manager.get(story.page).text.count("done on time") == 2
+
+
+def test_a_health_record_reaches_a_requester_only_after_the_professionals_opinion(tmp_path):
+    """He has a release already, and keeps reading the school's records meanwhile."""
+    with open_site(tmp_path) as site:
+        story = Requests(site)
+        for step in (story.open_first_case, story.ask_agencies, story.share_returns):
+            step()
+
+        def read_library():
+            father = story.people["father-a"]
+            father.renew_access()
+            page = father.get("/library/")
+            return (father.get(page.location) if page.location else page).text
+
+        story.receive("subject-access-request", audience=FATHER_A)
+        record = story._upload_file(story.first, "hospital", "txt", "He was seen in the clinic.")
+        story.approve(story.first, record, FATHER_A)
+        assert "from a school" in read_library()
+        assert "from the health service" not in read_library()
+        assert "health professional" in story.manager.get(story.page).text
+        given = {"to": story.to, "documents": [record]}
+        opinion = story.add_record("information-opinion", **given, opinion="no-serious-harm")
+        assert "from the health service" in read_library()
+        story.add_record("information-opinion", **given, opinion="serious-harm", replaces=opinion)
+        assert "from the health service" not in read_library()

@@ -96,6 +96,22 @@ class FamilyHold:
 
 
 @dataclass(frozen=True, slots=True)
+class HealthHold:
+    """The ``HealthRule`` of the subject access request ``id``, with ``cleared`` as two lists."""
+
+    id: str
+    case: str
+    audience: str
+    since: datetime
+    open: bool
+    waiting: tuple[str, ...]
+    harmful: tuple[str, ...]
+    cleared: tuple[str, ...]
+    cleared_until: tuple[str, ...]
+    sequence: int
+
+
+@dataclass(frozen=True, slots=True)
 class AdvocateFact:
     """The guest ``id`` helps ``relative``, whose release limits theirs."""
 
@@ -106,6 +122,7 @@ class AdvocateFact:
 RECORDS: tuple[Record, ...] = (
     Record(AdvocateFact, "advocate_fact"),
     Record(FamilyHold, "family_hold"),
+    Record(HealthHold, "health_hold", indexed=(("case",),)),
     Record(SearchIndex, "search_index", indexed=(("state",),)),
     Record(IndexSegment, "index_segment", indexed=(("edition",),)),
     Record(ReaderNote, "reader_note", indexed=(("release",),)),

@@ -56,7 +56,11 @@ RISK_ANSWER = _decisions("risk_answer", "id document audience kind")
 SECRET_SEARCH = _decisions("secret_search", "id origins")
 PAGE_COPY = _decisions("page_copy", "id item source_document source_item identical same stretches")
 PROPOSAL = _decisions("proposal", "id item start end state decided_by decided_at")
-DECISIONS = (ITEM, SUBMISSION, PASSAGE, RISK_ANSWER, SECRET_SEARCH, PAGE_COPY)
+HEALTH_HOLD = Table(
+    "storage", "health_hold", ("id", "case", "audience", "waiting", "harmful"), optional=True
+)
+TITLE = Table("storage", "document_title", ("id", "reference"), optional=True)
+DECISIONS = (ITEM, SUBMISSION, PASSAGE, RISK_ANSWER, SECRET_SEARCH, PAGE_COPY, HEALTH_HOLD, TITLE)
 """Read after ``TABLES``; of ``PROPOSAL``, only the accepted marks of files that have a twin."""
 CASE_KEY = Table("storage", "case_key", ("id", "state"))
 OBJECT = Table(
@@ -161,6 +165,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "edition.proved": ("storage.work", "notification.facts", "intake.facts"),
     "edition.withdrawn": ("storage.facts", "notification.facts", "intake.facts"),
     "family-hold.changed": ("storage.facts",),
+    "health-hold.changed": ("storage.facts",),
     "membership.granted": ("redaction.facts", "storage.facts", "notification.facts"),
     "membership.revoked": ("redaction.facts", "storage.facts", "notification.facts"),
     "nil-return.signed": ("notification.work",),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 
@@ -16,7 +17,8 @@ def check_releases(books: Books) -> None:
     documents = {row["id"]: row for row in books.tables[layout.DOCUMENT]}
     items = groups(books.tables[layout.RELEASE_ITEM], "release")
     due: dict[tuple[str, str], list[Row]] = defaultdict(list)
-    for edition in editions.values():
+    may_wait = _find_health_records(books)
+    for edition in (one for one in editions.values() if one["id"] not in may_wait):
         if edition["state"] == "proved" and _is_current(documents.get(edition["document"])):
             due[edition["case"], edition["audience"]].append(edition)
     for release in books.tables[layout.RELEASE]:
@@ -31,6 +33,20 @@ def check_releases(books: Books) -> None:
                 if edition["id"] not in counted:
                     books.say(books.late, "release", release["id"], "edition-not-released",
                               release["case"], edition["document"])  # fmt: skip
+
+
+def _find_health_records(books: Books) -> set[str]:
+    """The editions for a subject access requester that a hold on health records may keep back."""
+    holds = groups(books.tables[layout.HEALTH_HOLD], "case", "audience")
+    references = {row["id"]: row["reference"] for row in books.tables[layout.TITLE]}
+    found = set()
+    for edition in books.tables[layout.EDITION]:
+        reference = references.get(edition["document"], "")
+        for hold in holds[edition["case"], edition["audience"]]:
+            listed = json.loads(hold["waiting"]) + json.loads(hold["harmful"])
+            if reference.startswith("H-") or reference in listed:
+                found.add(edition["id"])
+    return found
 
 
 def _item(

@@ -35,6 +35,7 @@ from services.storage.domain.releases import (
     releasable,
 )
 from services.storage.handlers import advocates, search_index
+from services.storage.handlers.health_holds import leave_out_health_records
 from services.storage.sealing import case_keys
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release, recall_one
@@ -67,7 +68,7 @@ def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock, only: str = ""
     wanted = {one: _wanted(case, one, uow) for one in {audience for _, audience in recipients}}
     for person, audience in sorted(recipients):
         own = releases.get((person, audience))
-        allowed = _unless_held(case, audience, own, wanted[audience], uow)
+        allowed = _unless_held(case, audience, own, wanted[audience], uow, clock.now())
         _settle_one(case, person, audience, own, allowed, uow, log, clock)
 
 
@@ -77,12 +78,21 @@ def is_family(audience: str) -> bool:
 
 
 def _unless_held(
-    case: str, audience: str, release: Release | None, wanted: list[EditionFact], uow: UnitOfWork
+    case: str,
+    audience: str,
+    release: Release | None,
+    wanted: list[EditionFact],
+    uow: UnitOfWork,
+    now: datetime,
 ) -> list[EditionFact]:
-    """While the family's reading is held, a relative keeps what they had and gets nothing new."""
-    if not is_family(audience) or not uow.count(FamilyHold, id=case, held=True):
+    """What no hold keeps from a relative. Under a hold on the family, they keep what they have."""
+    if not is_family(audience):
         return wanted
-    had = {item.edition for item in uow.find(ReleaseItem, release=release.id)} if release else set()
+    items = uow.find(ReleaseItem, release=release.id, state=ItemState.ACTIVE) if release else []
+    wanted = leave_out_health_records(case, audience, wanted, items, uow, now)
+    if not uow.count(FamilyHold, id=case, held=True):
+        return wanted
+    had = {item.edition for item in items}
     return [one for one in wanted if one.id in had]
 
 
@@ -180,13 +190,14 @@ def _set_items(
     """Give a release these editions and no others; whether any joined."""
     items = uow.find(ReleaseItem, release=release.id)
     kept = {edition.id for edition in wanted}
-    packed = release.audience == AudienceKind.PANEL  # what left with one pack may be in the next
+    # What left with one pack may be in the next, and a hold on a health record can be lifted.
+    may_return = release.audience == AudienceKind.PANEL or is_family(release.audience)
     for item in items:
         if item.state is ItemState.ACTIVE and item.edition not in kept:
             uow.save(replace(item, state=ItemState.WITHDRAWN))
             _log_item(release, item, "release.item-removed", uow, log)
             search_index.forget(item.edition, uow)
-        elif item.state is not ItemState.ACTIVE and item.edition in kept and packed:
+        elif item.state is not ItemState.ACTIVE and item.edition in kept and may_return:
             uow.save(replace(item, state=ItemState.ACTIVE))
             _log_item(release, item, "release.item-added", uow, log)
             search_index.queue(item.edition, item.case, uow)
@@ -270,7 +281,7 @@ def reopen(
     if not _is_recipient(release, uow):
         raise Conflict("recipient-gone", "The recipient no longer has this place in the case.")
     case, audience = release.case, release.audience
-    wanted = _unless_held(case, audience, release, _wanted(case, audience, uow), uow)
+    wanted = _unless_held(case, audience, release, _wanted(case, audience, uow), uow, clock.now())
     _open(_again(release, expires_at, uow), wanted, actor, uow, log, clock)
 
 

@@ -44,6 +44,7 @@ KINDS = {
     "request-hold.set": "Kept for an information request",
     "request-hold.lifted": "Every information request is closed",
     "family-hold.set": "New documents held back from the family",
+    "health-hold.changed": "Hold on a requester's health records changed",
     "family-hold.lifted": "Hold on the family's documents lifted",
     "release.recalled": "Release recalled",
     "reopened-after-restore": "Reopened after a restore",

@@ -465,6 +465,8 @@ class Story:
             self.add_record(kind, **more)
             to = self.manager.call("GET", f"{self.first.api}/{kind}")[-1]["about"]
             self.add_record("information-extension", to=to)
+            if more:
+                self.add_record("information-opinion", to=to, documents=self.returns[:1])
             self.add_record("information-answer", to=to)
             self.add_record("information-closure", to=to, state="withdrawn")
 

@@ -60,3 +60,13 @@ def test_an_answer_can_say_that_the_partnership_is_not_a_public_authority(at):
     assert at.press(file="answer.pdf").status_code == 200
     at.receive(HER)
     assert "only for freedom" in at.refused("information-answer", answer | {"to": at.to})
+
+
+def test_the_letter_says_in_which_ways_each_copy_differs(at):
+    """A copy from which nothing was taken says so."""
+    at.send_schedule(at.edition, taken_out=[])
+    at.write_answer()
+    assert "nothing is withheld" in at.read_page()
+    ways = [f"{at.document}.words", f"{at.document}.passages"]
+    at.send_schedule(at.edition, partly_withheld=[at.document], taken_out=ways)
+    assert "part of it is withheld: passages withheld; words removed" in at.read_page()

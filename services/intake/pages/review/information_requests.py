@@ -13,6 +13,7 @@ from services.intake.handlers.naming import names_of
 from services.intake.review.handlers import information_answers as answers
 from services.intake.review.handlers.board import ShownClock
 from services.intake.review.handlers.information_requests import InformationRequest, list_requests
+from services.intake.review.kinds.health_opinions import HEALTH_OPINION, list_shown_fields
 from services.intake.review.kinds.information_requests import KINDS
 from services.intake.views.own_documents import shown
 from shared.domain.errors import Conflict, Invalid
@@ -62,6 +63,7 @@ def _render_page(front: Front, case: str, errors: dict[str, str]) -> str:
             reference=open_case_record(case, uow).reference,
             cards=[_describe_request(one, at) for one in reversed(list_requests(at))],
             kinds=[(one, one.fields_for(at)) for one in KINDS],
+            opinion=(HEALTH_OPINION, list_shown_fields(at)),
             errors=errors,
             back=f"/cases/{case}",
         )
@@ -75,7 +77,7 @@ def _describe_request(asked: InformationRequest, at: Recording) -> dict[str, Any
         "clock": ShownClock(asked.clock),
         "step": answers.find_next_step(asked, letter, at),
         "held": answers.find_answer_hold(asked, at),
-        "barred": answers.find_bar(asked),
+        "barred": answers.find_bar(asked, at),
         "schedule": answers.describe_schedule(schedule, at) if schedule else [],
         "left_out": sorted(one.called for one in left_out.values()),
         "letter": letter,

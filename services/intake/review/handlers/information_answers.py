@@ -11,7 +11,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.documents import OwnDocument, ReleaseNote
+from services.intake.domain.documents import EditionNote, EditionState, OwnDocument, ReleaseNote
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.naming import names_of
 from services.intake.review.handlers.downloads import Download, logged
@@ -44,6 +44,7 @@ from services.intake.review.handlers.refusal_notices import (
 from services.intake.review.handlers.word_files import Passage, fingerprint_of
 from shared.domain.document_names import REQUEST_ANSWER, describe_document
 from shared.domain.errors import Conflict
+from shared.domain.taken_out import describe_taken_out
 
 NOT_HELD, NEITHER = "not-held", "neither-confirm-nor-deny"
 NOT_AUTHORITY = "not-a-public-authority"
@@ -116,9 +117,28 @@ def _find_gap(asked: InformationRequest) -> str:
     return ""
 
 
-def find_bar(asked: InformationRequest) -> str:
+def find_bar(asked: InformationRequest, at: Recording) -> str:
     """What the law requires before the letter goes, even if it is approved; empty if nothing."""
-    return find_missing_reasons(asked)
+    return find_missing_reasons(asked) or _find_missing_opinions(asked, at)
+
+
+def _find_missing_opinions(asked: InformationRequest, at: Recording) -> str:
+    if not (asked.health and asked.may_get_documents):
+        return ""
+    copies = (
+        asked.schedule.editions
+        if asked.schedule
+        else at.uow.find(
+            EditionNote, case=at.case, audience=asked.audience, state=EditionState.PROVED
+        )
+    )
+    given = {one.document for one in copies}
+    waiting = ", ".join(one.reference for one in asked.health.waiting if one.id in given)
+    return waiting and (
+        f"Ask the appropriate health professional whether {waiting} would cause serious harm, and "
+        "record their opinion. It must be under six months old. Or record that the requester knows "
+        "the information already."
+    )
 
 
 def find_answer_hold(asked: InformationRequest, at: Recording) -> str:
@@ -139,25 +159,34 @@ def _write_letter(asked: InformationRequest, at: Recording) -> list[Passage]:
     law = "freedom of information" if asked.is_foi else "subject access"
     found = [Passage(f"Your {law} request", f"{ANSWERS[asked.answer]}\n{answer['words']}".strip())]
     if asked.answer == GIVEN and asked.schedule:
-        notes = _LABELS if asked.is_foi else f"{_LABELS}\n{_WHY}"
+        notes = [_LABELS] if asked.schedule.taken_out is None else []
+        notes += [] if asked.is_foi else [_WHY]
         table = (("Document", "What is withheld"), *describe_schedule(asked.schedule, at))
-        found.append(Passage("Schedule", notes, table))
+        found.append(Passage("Schedule", "\n".join(notes), table))
     return found + (write_notice(asked) if asked.is_foi else [Passage("Your rights", _OWN_RIGHTS)])
 
 
 def describe_schedule(schedule: Schedule, at: Recording) -> list[tuple[str, str]]:
     """For each document that is given, its standard title and how much is withheld."""
-    extent = dict.fromkeys(schedule.partly_withheld, "Part of it")
-    extent |= dict.fromkeys(schedule.wholly_withheld, "All of it")
     return sorted(
-        (f"{one.reference} {describe_document(one.purpose)}", extent.get(one.id, "No passage"))
+        (f"{one.reference} {describe_document(one.purpose)}", _describe_extent(one.id, schedule))
         for one in names_of({one.document for one in schedule.editions}, at.uow).values()
     )
 
 
+def _describe_extent(document: str, schedule: Schedule) -> str:
+    if document in schedule.wholly_withheld:
+        return "All of it"
+    if document not in schedule.partly_withheld:
+        return "No passage" if schedule.taken_out is None else "Nothing"
+    pairs = (one.rpartition(".") for one in schedule.taken_out or ())
+    ways = describe_taken_out(way for owner, _, way in pairs if owner == document)
+    return f"Part of it: {ways}" if ways else "Part of it"
+
+
 def find_next_step(asked: InformationRequest, letter: Letter, at: Recording) -> str:
     """What must happen before the request counts as answered; empty if nothing."""
-    if lacking := find_bar(asked) or _find_gap(asked):
+    if lacking := find_bar(asked, at) or _find_gap(asked):
         return lacking
     if not letter.sent:
         return "Read the letter, and send it for redaction."
@@ -176,7 +205,7 @@ def send_answer(asked: InformationRequest, at: Recording) -> None:
 
     Raises Conflict ``answer-incomplete``, and what ``send_text`` raises.
     """
-    if gap := find_bar(asked) or _find_gap(asked):
+    if gap := find_bar(asked, at) or _find_gap(asked):
         raise Conflict("answer-incomplete", gap)
     letter = load_letter(asked, at)
     versions = at.uow.find(CaseRecord, case=at.case, record_kind=ANSWER, about=asked.id)
@@ -193,7 +222,7 @@ def list_files(
 
     There are none while a hold or ``find_bar`` stops the answer.
     """
-    if find_bar(asked) or find_answer_hold(asked, at):
+    if find_bar(asked, at) or find_answer_hold(asked, at):
         return {}
     own = standing(at.uow, document=letter.sent.upload.document) if letter.sent else []
     files = {"answer.pdf": own[0]} if own else {}

@@ -17,6 +17,7 @@ from services.intake.domain.facts import ClockFact, FactKind
 from services.intake.domain.information_clocks import reckon_requests
 from services.intake.handlers.case_records import Kind, Recording, add_record, holding, values_of
 from services.intake.handlers.desk import Desk
+from services.intake.review.handlers.health_opinions import HealthRecords, load_health_records
 from services.intake.review.handlers.public_reviews import PUBLIC
 from shared.contracts.envelope import Event
 from shared.domain.policy import Action
@@ -40,12 +41,17 @@ _KINDS = (SUBJECT_ACCESS, FOI, CLARIFICATION, EXTENSION, ANSWER, CLOSURE, _SCHED
 
 @dataclass(frozen=True, slots=True)
 class Schedule:
-    """The copies that answer a request; and, by id, the documents withheld or left out."""
+    """The copies that answer a request; and, by id, the documents withheld or left out.
+
+    ``taken_out`` has ``document.way`` for each way in which a copy differs from its original. It is
+    None in a schedule of release 0.3.0.
+    """
 
     editions: list[EditionNote]
     partly_withheld: list[str]
     wholly_withheld: list[str]
     left_out: list[str]
+    taken_out: list[str] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +59,7 @@ class InformationRequest:
     """One request. ``records`` has the id, and ``values`` the answers, of each kind of record.
 
     ``schedule`` is None until redaction sends one, and again once a copy in it is withdrawn.
+    Only subject access by somebody on the register has ``health``.
     """
 
     id: str
@@ -61,6 +68,7 @@ class InformationRequest:
     records: Mapping[str, str]
     values: Mapping[str, Values]
     schedule: Schedule | None = None
+    health: HealthRecords | None = None
 
     @property
     def is_foi(self) -> bool:
@@ -111,9 +119,23 @@ def list_requests(at: Recording) -> list[InformationRequest]:
     found = []
     for number, key in enumerate(dict.fromkeys(r.about for r in every if r.about in clocks), 1):
         ids = {one.record_kind: one.id for one in records if one.about == key}
-        asked = InformationRequest(key, number, clocks[key], ids, values[key])
-        found.append(replace(asked, schedule=_load_schedule(asked, at.uow)))
-    return found
+        found.append(InformationRequest(key, number, clocks[key], ids, values[key]))
+    found = [replace(one, health=_load_health(one, found, every, at)) for one in found]
+    return [replace(one, schedule=_load_schedule(one, at.uow)) for one in found]
+
+
+def _load_health(
+    asked: InformationRequest,
+    requests: list[InformationRequest],
+    records: list[CaseRecord],
+    at: Recording,
+) -> HealthRecords | None:
+    if asked.audience == PUBLIC:
+        return None
+    own = [one for one in records if one.about == asked.id]
+    closure = next((one for one in own if one.id == asked.records.get(CLOSURE)), None)
+    theirs = [one.id for one in requests if one.audience == asked.audience]
+    return load_health_records(own[0], closure if asked.clock.stopped_on else None, theirs, at)
 
 
 def _load_schedule(asked: InformationRequest, uow: UnitOfWork) -> Schedule | None:
@@ -126,7 +148,14 @@ def _load_schedule(asked: InformationRequest, uow: UnitOfWork) -> Schedule | Non
     if len(notes) < len(sent["editions"]) or in_force < len(documents):
         return None
     notes.sort(key=lambda one: sent["editions"].index(one.id))
-    return Schedule(notes, sent["partly_withheld"], sent["wholly_withheld"], sent["left_out"])
+    harmful = {one.id for one in asked.health.harmful} if asked.health else set()
+    return Schedule(
+        [one for one in notes if one.document not in harmful],
+        sent["partly_withheld"],
+        sent["wholly_withheld"],
+        sorted(harmful.intersection(documents).union(sent["left_out"])),
+        sent.get("taken_out"),
+    )
 
 
 def on_schedule_prepared(event: Event, uow: UnitOfWork, desk: Desk) -> None:
@@ -139,7 +168,8 @@ def on_schedule_prepared(event: Event, uow: UnitOfWork, desk: Desk) -> None:
         return
     lists = (
         Field(name, name, FieldType.CHOICES, options=[(one, one) for one in body[name]])
-        for name in ("editions", "partly_withheld", "wholly_withheld", "left_out")
+        for name in ("editions", "partly_withheld", "wholly_withheld", "left_out", "taken_out")
+        if name in body
     )
     add_record(
         replace(_SCHEDULE, fields=(*_SCHEDULE.fields, *lists)),

@@ -21,7 +21,7 @@ from services.intake.review.handlers.information_answers import (
     find_next_step,
     load_letter,
 )
-from services.intake.review.handlers.information_requesters import announce_request
+from services.intake.review.handlers.information_requesters import announce_case
 from services.intake.review.handlers.information_requests import (
     ANSWER,
     CLARIFICATION,
@@ -97,7 +97,8 @@ def _update_clock(record: CaseRecord, values: Values, at: Recording) -> None:
         at.uow.emit(
             "request-hold.changed", case=at.case, aggregate=f"{at.case}.request-hold", body=body
         )
-        announce_request(record.about, at)
+    if record.record_kind in {SUBJECT_ACCESS, CLOSURE}:
+        announce_case(at)
 
 
 def _require_in_time(values: Values, fact: FactKind, at: Recording) -> None:
