@@ -6,7 +6,8 @@ from services.intake.domain.dispatch import UNSENT, Dispatch
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.dispatch import dispatch
 from shared.domain.bodies import Body
-from shared.domain.errors import Conflict
+from shared.domain.errors import Conflict, Refused
+from shared.ports.vault import COPY_WITHDRAWN
 from shared.restore_holds import HoldKind, RestoreHold
 from tests.unit.intake.publication_kit import BLOG, FIRST
 from tests.unit.intake.request_kit import TRIAL, Answering
@@ -83,3 +84,16 @@ def test_a_hold_for_the_family_alone_stops_nothing_for_the_public(at):
     assert at.press(file="R-01-1.pdf").data == FIRST
     assert at.listed()
     assert at.find(Dispatch, state=UNSENT)
+
+
+def test_the_public_download_ends_within_a_minute_of_the_vaults_refusal(at, monkeypatch):
+    """Even if intake has not heard of the withdrawal, the file is then not there."""
+    address = "/public/reviews/2027-1/download"
+    assert at.public.get(address).data == FIRST
+
+    def refuse(*_):
+        raise Refused(COPY_WITHDRAWN, "This copy has been withdrawn.")
+
+    monkeypatch.setattr(at.vault, "read", refuse)
+    at.clock.move(minutes=1)
+    assert at.public.get(address).status_code == 404

@@ -21,6 +21,7 @@ from services.intake.review.handlers.public_reviews import (
 from services.intake.review.handlers.publication_state import state_of
 from shared.domain.errors import Refused
 from shared.domain.policy import Action, Target
+from shared.ports.vault import COPY_WITHDRAWN
 from shared.restore_holds import HoldKind, find_held
 from shared.web.guard import guarded, may
 from shared.web.headers import allow_indexing
@@ -68,9 +69,9 @@ def _add_public(pages: Blueprint, front: Front) -> None:
         return found[0]
 
     @lru_cache(_FILES_IN_MEMORY)
-    def checked_bytes(edition: PublicEdition, _hour: str) -> bytes:
+    def checked_bytes(edition: PublicEdition, _minute: str) -> bytes:
         """Each opening is a durable entry on the log, which strangers must not be able to fill."""
-        return content(edition, front.desk.vault)
+        return _read_unless_withdrawn(edition, front)
 
     @pages.get("/public/reviews")
     @guarded(Action.PUBLIC)
@@ -98,9 +99,18 @@ def _add_public(pages: Blueprint, front: Front) -> None:
     @allow_indexing
     def public_download(number: str) -> Response:
         found = one(number)
-        data = checked_bytes(found.edition, f"{front.desk.clock.now():%F %H}")
+        data = checked_bytes(found.edition, f"{front.desk.clock.now():%F %R}")
         name = f'attachment; filename="review-{found.publication.number}.pdf"'
         return Response(data, mimetype="application/pdf", headers={"Content-Disposition": name})
+
+
+def _read_unless_withdrawn(edition: PublicEdition, front: Front) -> bytes:
+    try:
+        return content(edition, front.desk.vault)
+    except Refused as error:
+        if error.code != COPY_WITHDRAWN:
+            raise
+        raise Refused("not-found", "There is nothing here.", hidden=True) from error
 
 
 def _is_paused(front: Front) -> bool:
