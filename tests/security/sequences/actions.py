@@ -28,6 +28,7 @@ from tests.security.sequences.model import (
 )
 
 Choices = Sequence[tuple[str, ...]]
+_REPLACED = "document.replaced"
 _NAMES = "ABCDEF"
 _WHEN = ((), (), (), ("queued",))
 _OPEN, _SENT_ON = "proposed", "submitted"
@@ -48,10 +49,9 @@ def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "
     case.announce(
         "document.named", document=key, reference=f"H-{first:02d}", purpose="health", audience=""
     )
-    for one in specs():  # release 0.3.0 has no such event
-        if replaces and one.type == "document.replaced":
-            body = dict.fromkeys(one.schema.fields, key) | {"document": case.make_id(replaces)}
-            case.announce(one.type, **body)
+    # Release 0.3.0 has no such event, and the sequences also run on it.
+    if replaces and not versions[1].withdrawn and _REPLACED in {one.type for one in specs()}:
+        case.announce(_REPLACED, document=case.make_id(replaces))
     case.announce(
         READ, document=key, version=len(versions), object=sealed.object, sha256=sealed.sha256,
         file_type=file.kind, agency=f"agency-{first}", request=f"request-{first}",
@@ -361,12 +361,28 @@ def _offer_uploads(case: Case) -> Choices:
 
 
 def _offer_take_outs(case: Case) -> Choices:
+    """Most often on a page that has spared another document a look."""
+    documents = case.model.documents
+    spared = {
+        m for one in documents.values() if one.approvals for p in one.list_spared() for m in p
+    }
     return [
         (name, mark, *reach)
         for name in case.list_documents(_OPEN, _SENT_ON)
         for mark in _list_telling_words(case, name)
-        for reach in ((), (), (), ("everywhere",))
+        for reach in (
+            ("everywhere",),
+            *[()] * (20 if mark in spared & documents[name].checked else 3),
+        )
     ]
+
+
+def _offer_corrections(case: Case) -> Choices:
+    """Most often of a document that somebody has opened, in this version or an earlier one."""
+    documents = case.model.documents
+    newest = _list_newest(case)
+    shared = [name for name in newest if any(v.approvals for v in documents[name].list_versions())]
+    return _offer_new(case, newest + shared * 3)
 
 
 def _offer_keeps(case: Case) -> Choices:
@@ -409,14 +425,10 @@ def _offer_in_state(state: str) -> Callable[[Case], Choices]:
     return lambda case: list(product(case.list_documents(state)))
 
 
-def _offer_versions(case: Case) -> Choices:
-    return _offer_new(case, _list_newest(case))
-
-
 ACTIONS: dict[str, Action] = {
     "upload": Action(upload, 1.2, _offer_uploads),
-    "twin": Action(send_twin, 1, _offer_versions),
-    "correct": Action(correct, 0.7, _offer_versions),
+    "twin": Action(send_twin, 1, lambda case: _offer_new(case, _list_newest(case))),
+    "correct": Action(correct, 0.7, _offer_corrections),
     "withdraw": Action(withdraw, 0.4, lambda case: [*product(_list_newest(case))]),
     "begin-reading": Action(begin_reading, 1, _offer_jobs(READ, new=True)),
     "read": Action(finish_reading, 2, _offer_jobs(READ)),

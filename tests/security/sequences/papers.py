@@ -26,7 +26,7 @@ _NOUNS = (
     "doorway cupboard staircase towel lamp shelf fence bottle jacket bicycle pencil folder table "
     "oven sofa hallway ceiling radiator wardrobe cushion plate spoon gate path hedge shed porch "
     "slipper scarf glove puzzle crayon rattle biscuit apple carrot sandwich teapot napkin tray "
-    "broom sponge mattress doormat envelope calendar clock torch battery umbrella suitcase"
+    "button sponge mattress doormat envelope calendar clock torch battery umbrella suitcase"
 ).split()
 _PICTURE = (
     "<w:r><w:drawing><wp:inline><a:graphic><a:graphicData><a:blip r:embed='rId1'/>"
