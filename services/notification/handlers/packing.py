@@ -47,6 +47,7 @@ from shared.ports.vault import COPY_WITHDRAWN, Actor, LogEntry, ObjectContext, S
 
 PANEL = "PANEL"
 _PACKER = Actor("notification", "assemble-pack")
+_CHECKER = Actor("notification", "check-annex")
 _PREFIX = {DeliveryKind.PACK_ASSEMBLY: "make", DeliveryKind.PANEL_PACK: "send"}
 _FOR_ANNEXES = frozenset({"pack-annexes-changed", "pack-annexes-missing"})
 _OVER = frozenset({DeliveryState.DELIVERED, DeliveryState.STOPPED})
@@ -394,7 +395,7 @@ def open_pack(pack: Pack, units: UnitOfWorkFactory, vault: Vault, actor: Actor) 
     if ready is None or pack.object != pack_object(pack, ready):
         raise _annex_changed()
     for annex in ready:
-        _open_part(vault, actor, annex.edition.object, edition_context(annex.edition))
+        _open_part(vault, _CHECKER, annex.edition.object, edition_context(annex.edition))
     return vault.open(pack.object, pack_context(pack), actor)
 
 
