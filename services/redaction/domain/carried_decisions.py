@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
 
@@ -16,20 +16,32 @@ _CONTEXT = 3  # equal words on each side of what was kept
 _GIVEN = "label entry candidates reason detector confidence state decided_by decided_at".split()
 
 
+class MarkIndex:
+    """A file's proposals, quick to search by place."""
+
+    def __init__(self, proposals: Iterable[Proposal]) -> None:
+        self._in_order = sorted(proposals, key=lambda one: one.start)
+        self._reach = list(accumulate((one.end for one in self._in_order), max))
+
+    def list_touching(self, start: int, end: int) -> list[Proposal]:
+        """Those that touch a range of the text, by their start."""
+        after = bisect_left(self._in_order, end, key=lambda one: one.start)
+        near = self._in_order[bisect_right(self._reach, start) : after]
+        return [one for one in near if one.end > start]
+
+
 class DecidedFile:
     """A file's words with its proposals."""
 
     def __init__(self, item: Item, words: PagedWords, proposals: Sequence[Proposal]) -> None:
         self.item, self.words = item, words
-        self._in_order = sorted(proposals, key=lambda one: one.start)
-        self._reach = list(accumulate((one.end for one in self._in_order), max))
+        self._marks = MarkIndex(proposals)
         self._by_place = {(one.start, one.end, one.category): one for one in proposals}
 
     def list_decided(self, start: int, end: int) -> list[Proposal]:
         """The decided proposals that touch a range of the text."""
-        after = bisect_left(self._in_order, end, key=lambda one: one.start)
-        near = self._in_order[bisect_right(self._reach, start) : after]
-        return [one for one in near if one.end > start and one.state is not ProposalState.OPEN]
+        near = self._marks.list_touching(start, end)
+        return [one for one in near if one.state is not ProposalState.OPEN]
 
     def take_decisions(self, source: DecidedFile, run: Run) -> Iterator[tuple[Proposal, bool]]:
         """Decide a run of words as in ``source``; yields each change, and whether it is new.

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from services.redaction.domain.carried_decisions import MarkIndex
 from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.records import Proposal, Region
@@ -17,9 +18,9 @@ Range = tuple[int, int]
 
 @dataclass(frozen=True, slots=True)
 class Hidden:
-    """What is hidden in one file: accepted marks by their start, boxes and withheld passages."""
+    """What is hidden in one file: accepted marks, boxes and withheld passages."""
 
-    marks: Sequence[Proposal]
+    marks: MarkIndex
     boxes: Collection[Region]
     passages: Collection[Passage]
 
@@ -29,11 +30,11 @@ def list_unmatched(copy: PageCopy, source: Hidden, own: Hidden) -> Iterator[date
 
     Of a copy whose ``stretches`` are not known, only the boxes and whole files are compared.
     """
-    stretches = copy.list_stretches()
-    for mark in source.marks:
-        places = list(_move_range(mark.start, mark.end, stretches))
-        if not all(_is_covered(place, mark, own.marks) for place in places):
-            yield mark.decided_at if mark.decided_by else None
+    for here, there, length in copy.list_stretches():
+        for mark in source.marks.list_touching(there, there + length):
+            [place] = _move_range(mark.start, mark.end, [(here, there, length)])
+            if not _is_covered(place, mark, own.marks):
+                yield mark.decided_at if mark.decided_by else None
     drawn = {_locate_box(one) for one in own.boxes} if copy.identical else set()
     for box in source.boxes:
         if box.page in copy.source_pages and _locate_box(box) not in drawn:
@@ -60,10 +61,10 @@ def _move_range(start: int, end: int, stretches: Sequence[tuple[int, int, int]])
             yield here + max(0, start - there), here + min(length, end - there)
 
 
-def _is_covered(place: Range, theirs: Proposal, marks: Sequence[Proposal]) -> bool:
+def _is_covered(place: Range, theirs: Proposal, marks: MarkIndex) -> bool:
     at, end = place
-    for own in marks:
-        if own.start > at + 1 or at >= end:  # a space may lie between two marks
+    for own in marks.list_touching(at, end):
+        if own.start > at + 1:  # a space may lie between two marks
             break
         if own.end > at and _hides_as_well(own, theirs):
             at = own.end

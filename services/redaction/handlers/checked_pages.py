@@ -13,6 +13,7 @@ from functools import cache
 from typing import Any
 
 from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.carried_decisions import MarkIndex
 from services.redaction.domain.checked_pages import Hidden, has_passage, list_unmatched
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import (
@@ -174,7 +175,7 @@ def _make_loader(uow: UnitOfWork) -> Callable[[str], Hidden]:
         item = uow.get(Item, key)
         passages = uow.find(Passage, document=item.document, version=item.version)
         return Hidden(
-            uow.find(Proposal, item=key, state=ProposalState.ACCEPTED, order_by="start"),
+            MarkIndex(uow.find(Proposal, item=key, state=ProposalState.ACCEPTED)),
             uow.find(Region, item=key),
             [one for one in passages if one.whole or one.item == key],
         )
