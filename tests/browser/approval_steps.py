@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from playwright.sync_api import Locator, Page
 
 REASONS = (
-    "main input[type=radio][name^=reason]:is([value=needed-for-learning], [value=stays-withheld])"
+    "main input[type=radio][name^=reason]:is([value=needed-for-learning], [value=stays-withheld],"
+    " [name^=reason-all][value=reasonable-to-disclose])"
 )
 _MOST_TABS = 200
 

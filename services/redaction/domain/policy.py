@@ -8,6 +8,7 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
 * what a person took out by hand gets the label that they gave it, for everybody;
 * dates follow ``DATE_STYLES``: as they are, counted from the incident, month and year, or season;
   a register may ask for coarser ones, never for finer ones;
+* a subject access requester reads more than a relative: ``engine.subject_access`` says what;
 * never kept in a family bundle: another adult's address, numbers or contacts, or anything about
   another father.
 

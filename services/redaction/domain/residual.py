@@ -14,7 +14,7 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from services.redaction.domain.dates import parse_date
@@ -48,6 +48,9 @@ class RiskKind(StrEnum):
     LIKE_WITHHELD = "like-withheld"
     INFORMANT = "informant-named"
     HIDDEN_BY_SENDER = "hidden-by-sender"
+    ABOUT_ANOTHER = "about-another"
+    ABOUT_BOTH = "about-both"
+    PROFESSIONAL = "professional-named"
 
 
 class Answer(StrEnum):
@@ -58,6 +61,9 @@ class Answer(StrEnum):
     PUBLISHED = "already-public"
     NOBODY = "identifies-nobody"
     WITHHELD = "stays-withheld"
+    REASONABLE = "reasonable-to-disclose"
+    CONSENT = "consent-given"
+    THEIRS = "about-the-requester"
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,25 +160,30 @@ def residual_risks(
     reported: Mapping[tuple[int, int], Collection[str]] | None = None,
     withheld: Sequence[tuple[int, int]] = (),
     registered: Sequence[tuple[int, int]] = (),
+    own: Collection[tuple[int, int]] = (),
 ) -> list[Risk]:
     """What the approver must answer for one file before this audience may have it, in order.
 
     ``reported`` are passages that report speech, each with the labels of who may have spoken.
     Nothing is asked about what is ``withheld`` from this audience. ``registered`` are kept
-    registered values, which have a question of their own.
+    registered values, which have a question of their own. ``own`` is what a subject access
+    requester reads as written: it is asked about only where it gives something else away.
     """
     wanted = _ASKED[audience.kind]
     if not wanted:
         return []
     gone = Covered(withheld)
     proposals = [one for one in proposals if not gone.touches(one.start, one.end)]
-    visible = list(_visible(proposals, audience, register))
+    visible = [
+        replace(one, whole=True) if (one.start, one.end) in own else one
+        for one in _visible(proposals, audience, register)
+    ]
     shown = _shown(text, proposals, visible)
     for start, end in withheld:
         shown = shown[:start] + "\0" * len(shown[start:end]) + shown[end:]
     style = date_style(audience, register)
     siblings, press = _places(_SIBLINGS, shown), _places(_PRESS, shown)
-    apart = Covered(registered)
+    apart = Covered([*registered, *own])
     unasked = [one for one in visible if not apart.touches(one.start, one.end)]
     found = [
         *_kept(item, unasked),

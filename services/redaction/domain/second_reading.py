@@ -90,7 +90,17 @@ class Requester:
     sequence: int
 
 
+@dataclass(frozen=True, slots=True)
+class EditionSummary:
+    """The ways, each a ``TakenOut``, in which the edition ``id`` differs from its original."""
+
+    id: str
+    case: str
+    taken_out: tuple[str, ...]
+
+
 RECORDS = (
+    Record(EditionSummary, "edition_summary", indexed=(("case",),)),
     Record(Approval, "approval", indexed=(("case",),)),
     Record(SendBack, "send_back", indexed=(("case",),)),
     Record(Look, "last_look", indexed=(("case",),)),

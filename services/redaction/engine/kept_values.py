@@ -66,11 +66,17 @@ def find_kept_values(
 def select_registered(text: str, marks: Sequence[Proposal], register: Register) -> set[str]:
     """The ids of those marks of a text that hold a registered value, whoever may read it."""
     others = [one for one in marks if not matches_register(one) and one.detector != BY_SENDER]
-    words = sorted({text[one.start : one.end] for one in others})
-    spelt = _select_holding(_make_matcher(register, None), words) if words else ()
+    spelt = select_hidden({text[one.start : one.end] for one in others}, register, None)
     return {one.id for one in marks if matches_register(one)} | {
         one.id for one in others if text[one.start : one.end] in spelt
     }
+
+
+def select_hidden(
+    texts: set[str], register: Register, audience: Audience | None
+) -> Collection[str]:
+    """The texts that the verifier would stop for an audience; without one, for anybody."""
+    return _select_holding(_make_matcher(register, audience), sorted(texts)) if texts else ()
 
 
 def _may_read(mark: Proposal, audience: Audience, register: Register) -> bool:

@@ -32,7 +32,7 @@ _ATTRIBUTED = re.compile(
 # A verb with a thing as its object, or one that gives a name: "answered the door", "a dog called".
 _NO_SPEECH = re.compile(r"(?i)(?:answered|added)\s+(?:the|an?)\s+\w+\s*(?:[.,;]|and\b|to\b|$)")
 _NAMING = re.compile(r"(?i)\b(?:is|was|an?(?:\s+[\w-]+){1,3})\s+called\Z")
-_SOMEBODY = re.compile(rf"(?i)\b({cues.any_of(cues.RELATIONS | KIN_WORDS)})s?\b")
+SOMEBODY = re.compile(rf"(?i)\b({cues.any_of(cues.RELATIONS | KIN_WORDS)})s?\b")
 _PRONOUN = re.compile(r"(?i)\b(?:he|she|they)\b")
 _STOP = re.compile(r"(?:\b(\w+))?[.!?]{1,3}[\"'\u201d\u2019)]*(?=\s+[\"'\u201c\u2018(]?[A-Z0-9])")
 _QUOTED = re.compile(r"\u201c[^\u201c\u201d]{1,600}\u201d|\"[^\"]{1,600}\"")
@@ -51,8 +51,9 @@ def reported(
         return [who for _, who in people[bisect_left(starts, first) : bisect_left(starts, last)]]
 
     found = {}
-    for block in reading.blocks:
-        for start, end in _sentences(text, block.start, block.end):
+    signs = (_SPEECH, _ATTRIBUTED)
+    for block in (b for b in reading.blocks if any(c.search(text, b.start, b.end) for c in signs)):
+        for start, end in split_sentences(text, block.start, block.end):
             speakers: list[str | None] = []
             for verb in _SPEECH.finditer(text, start, end):
                 naming = _NAMING.search(text, start, verb.end())
@@ -82,7 +83,7 @@ def _people(
     """Where people are mentioned, in order, each with their label; None for a professional."""
     entries = {entry.label: entry for entry in register.entries}
     found: dict[int, str | None] = {}
-    for word in _SOMEBODY.finditer(text):
+    for word in SOMEBODY.finditer(text):
         found[word.start()] = word[0] if word[0] in entries else ""  # "her mother" is not Mother
     for one in proposals:
         entry = entries.get(one.entry)
@@ -104,10 +105,8 @@ def _is_shortened(word: str) -> bool:
     return word.lower() in cues.FORMAL_TITLES or (len(word) == 1 and word.isupper())
 
 
-def _sentences(text: str, start: int, end: int) -> Iterator[Range]:
+def split_sentences(text: str, start: int, end: int) -> Iterator[Range]:
     """The sentences of a block; none ends after a title or an initial, or inside a quotation."""
-    if not _SPEECH.search(text, start, end) and not _ATTRIBUTED.search(text, start, end):
-        return
     quoted = [found.span() for found in _QUOTED.finditer(text, start, end)]
     stops = [
         stop.end()

@@ -61,7 +61,7 @@ def _copy(edition: Edition, workshop: Workshop) -> ChronologyCopy:
     reading = open_reading(item, vault, MERGER)
     # Before and after, so that what is read in between is what was approved.
     approved = _is_as_approved(edition, workshop)
-    wanted = wanted_for(item, reading, audience, units, vault, MERGER)
+    wanted = wanted_for(item, reading, audience, units, vault, MERGER, as_relative=True)
     if not approved or not _is_as_approved(edition, workshop):
         return ChronologyCopy(edition.id, edition.case, "", CHANGED)
     labeller = reserved_labels(edition.case, reading, wanted, units, vault)

@@ -45,6 +45,7 @@ from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.reported_speech import reported
 from services.redaction.handlers.registers import open_register
+from services.redaction.handlers.requesters import list_requesters
 from services.redaction.handlers.reviews import (
     current_items,
     document_authors,
@@ -53,6 +54,7 @@ from services.redaction.handlers.reviews import (
 from services.redaction.handlers.secret_origins import list_secrets
 from services.redaction.handlers.secret_questions import load_file_secrets
 from services.redaction.handlers.secret_search import apply_secrets, list_files_with_reviews
+from services.redaction.handlers.subject_access import load_requesters_copy
 from services.redaction.handlers.withholding import passages_of, withheld_from
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience, AudienceKind
@@ -123,6 +125,7 @@ class Clearance:
     risks: tuple[AskedRisk, ...]
     clashes: tuple[Clash, ...]
     two_ways: tuple[TwoWays, ...]
+    requesters: frozenset[Audience] = frozenset()
 
     def risks_for(self, audience: str) -> list[str]:
         """The ids of the risks that one audience's edition carries."""
@@ -179,6 +182,7 @@ def look(
         record = uow.get(CaseRegister, review.case)
         passages = passages_of(review, uow)
         items = {one.id: one for one in current_items(review, uow)}
+        requesters = frozenset(list_requesters(case, uow))
         has_secrets = bool(list_secrets(case, uow))
     shelf = _Shelf(vault, actor, {})
     risks: tuple[AskedRisk, ...] = ()
@@ -194,6 +198,7 @@ def look(
         risks,
         tuple(clashes),
         _two_ways(mine, opposite, shelf),
+        requesters,
     )
 
 
@@ -238,11 +243,17 @@ def _risks(
             covered = {one.places for one in about_secrets.values()}
             withheld = [(one.start, one.end) for one in gone]
             kept = find_kept_values(reading.text, file.proposals, audience, register, gone)
+            hers = load_requesters_copy(file.item, reading, audience, register, units, shelf.vault)
             others = residual_risks(
                 item, reading.text, file.proposals, audience, register,
                 reported={place: who for place, who in said.items() if (place,) not in covered},
                 withheld=withheld, registered=kept,
+                own={one[:2] for one in hers.shown} if hers else (),
             )  # fmt: skip
+            if hers:
+                covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}
+                sentences = hers.list_risks(item, reading.text, withheld)
+                others += [one for one in sentences if one.places not in covered]
             others += make_kept_risks(item, reading.text, kept)
             others += find_unhidden_risks(item, file.proposals, audience, withheld)
             for risk in (*about_secrets.values(), *others):
@@ -352,7 +363,8 @@ def require_clear(
     while a near copy shows what is taken out here, and ``risks-unanswered``.
     """
     review = as_looked_at(clearance, uow)
-    if not set(map(str, audiences)) <= set(clearance.audiences):
+    newly_asking = list_requesters(review.case, uow).intersection(audiences) - clearance.requesters
+    if newly_asking or not set(map(str, audiences)) <= set(clearance.audiences):
         raise Conflict("review-changed", "Look at the document for each recipient first.")
     if clearance.clashes:
         raise Conflict(

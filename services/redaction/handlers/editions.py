@@ -30,6 +30,7 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import BY_SENDER, Replacement
 from services.redaction.editions.kept import KeptMention
 from services.redaction.editions.page_edition import Region as Box
@@ -41,12 +42,14 @@ from services.redaction.handlers.approvals import retire_earlier
 from services.redaction.handlers.authorship import addressee_of
 from services.redaction.handlers.case_secrets import get_version
 from services.redaction.handlers.decision_hashes import item_decisions
+from services.redaction.handlers.edition_summaries import summarise_edition
 from services.redaction.handlers.file_titles import CheckTitle, choose_title
 from services.redaction.handlers.labels import open_labels, reserving
 from services.redaction.handlers.registers import linked_part, open_register
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.secret_origins import announce_secrets
 from services.redaction.handlers.secret_questions import load_file_secrets
+from services.redaction.handlers.subject_access import open_to_requester
 from services.redaction.handlers.unlocked_copies import UNLOCKED
 from services.redaction.handlers.withdrawals import announce_end
 from services.redaction.handlers.withholding import passages_of, withheld_from
@@ -121,6 +124,7 @@ class _Job:
     wanted: pipeline.Wanted
     reading: Reading
     linked: Register | None = None
+    summary: EditionSummary | None = None
 
     @property
     def file_type(self) -> str:
@@ -217,7 +221,8 @@ def _job(edition: Edition, workshop: Workshop) -> _Job:
     audience = Audience.parse(edition.audience)
     wanted = wanted_for(item, reading, audience, workshop.units, workshop.vault, _BUILDER)
     linked = linked_part(record, wanted.register, audience)
-    return _Job(edition, review, item, wanted, reading, linked)
+    summary = summarise_edition(edition, item, reading, wanted, workshop.units)
+    return _Job(edition, review, item, wanted, reading, linked, summary)
 
 
 def written_for(
@@ -273,8 +278,12 @@ def wanted_for(
     actor: Actor,
     *,
     open_too: bool = False,
+    as_relative: bool = False,
 ) -> pipeline.Wanted:
-    """All that decides one edition; with ``open_too``, what is undecided counts as taken out."""
+    """All that decides one edition; with ``open_too``, what is undecided counts as taken out.
+
+    With ``as_relative``, a subject access requester reads no more than any relative.
+    """
     with units() as uow:
         review = uow.get(Review, item.document)
         record = uow.get(CaseRegister, item.case)
@@ -297,7 +306,7 @@ def wanted_for(
     spans = sorted([*accepted_spans(proposals), *undecided])
     if (named.purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
         spans = drop_action_dates(spans, reading, review, register, units, vault)
-    return pipeline.Wanted(
+    wanted = pipeline.Wanted(
         audience=audience,
         register=register,
         spans=spans,
@@ -314,6 +323,7 @@ def wanted_for(
         held_back=[one.path[2:] for one in files.values() if one.state == "quarantined"],
         secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
     )
+    return wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
 
 
 def reserved_labels(
@@ -468,6 +478,8 @@ def _announce(
         sealed_title=sealed_title,
     )
     uow.save(proved)
+    if job.summary:
+        uow.add(job.summary)
     retire_earlier(proved, uow)
     uow.emit(
         "edition.proved",

@@ -27,7 +27,12 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, Detect, Span
-from services.redaction.handlers.decision_hashes import is_as_approved, item_decisions
+from services.redaction.handlers.decision_hashes import (
+    hash_decisions,
+    is_as_approved,
+    is_requesters_copy,
+    mark_for_requester,
+)
 from services.redaction.handlers.kept_values import shows_unexplained_value
 from services.redaction.handlers.labels import open_labels
 from services.redaction.handlers.outdated import SharedFile, shared_files
@@ -131,6 +136,7 @@ def _propose_again(
         return
     files = shared_files(uow, document=review.id)
     as_decided = {one.id for file in files for one in file.editions if is_as_approved(one, uow)}
+    requested = {one.id for file in files for one in file.editions if is_requesters_copy(one, uow)}
     for item in changed:
         uow.save(item)
     known = current_proposals(review, uow)
@@ -149,14 +155,15 @@ def _propose_again(
     outdated: list[Edition] = []
     for file in files:
         now = [one for one in merged.values() if one.item == file.item.id]
-        gone = file.editions if changed else _outdated(file, now, as_decided, found, uow, vault)
+        comparable = as_decided - requested
+        gone = file.editions if changed else _outdated(file, now, comparable, found, uow, vault)
         for edition in file.editions:
             if edition in gone or shows_unexplained_value(
                 edition, uow, vault, READER, found.register
             ):
                 outdated.append(edition)
             elif edition.id in as_decided:
-                _carry(edition, file.item, current, uow)
+                _carry(edition, file.item, current, uow, requested=edition.id in requested)
     withdraw_for_approval(outdated, uow)
     if new and open_again:
         uow.emit(
@@ -227,14 +234,15 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
 def _outdated(
     file: SharedFile,
     now: Iterable[Proposal],
-    as_decided: set[str],
+    comparable: set[str],
     found: _Found,
     uow: UnitOfWork,
     vault: Vault,
 ) -> list[Edition]:
     """The editions of a file that its proposals outdate; what is open counts as taken out.
 
-    Of one that was made by earlier decisions the text is not known: any change outdates it.
+    Any change outdates one that is not ``comparable``: the text of one that was made by earlier
+    decisions, or for a subject access requester, is not known here.
     """
     spans = _out(now)
     if file.item.id not in found.texts:
@@ -244,7 +252,7 @@ def _outdated(
     labels = open_labels(uow.get(CaseRegister, file.item.case), vault)
     text = found.texts[file.item.id]
     differ = list(file.written_otherwise(text, found.register, labels, spans=spans))
-    return [one for one in file.editions if one in differ or one.id not in as_decided]
+    return [one for one in file.editions if one in differ or one.id not in comparable]
 
 
 def _out(proposals: Iterable[Proposal]) -> list[Span]:
@@ -255,12 +263,15 @@ def _without_doubt(spans: Iterable[Span]) -> list[Span]:
     return [span._replace(confidence=1.0) for span in spans]
 
 
-def _carry(edition: Edition, item: Item, review: Review, uow: UnitOfWork) -> None:
+def _carry(
+    edition: Edition, item: Item, review: Review, uow: UnitOfWork, *, requested: bool
+) -> None:
     """Let an edition that the change left as it is stand for the decisions as they are now.
 
     Approving the document again then builds it no second time. Its certificate and the log keep
     the hash and the register's version that it was approved and proved with.
     """
     if edition.state is EditionState.PROVED and edition.reason != SHOWS_LESS:
-        decisions = item_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+        plain = hash_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+        decisions = mark_for_requester(plain) if requested else plain
         uow.save(replace(edition, decisions=decisions, register_version=review.register_version))

@@ -73,8 +73,11 @@ function choose(event) {
   refresh(event.submitter);
 }
 
+// Of a requester's questions, the answer for them all is asked for while any of them has none.
 function unanswered() {
-  return [...form.querySelectorAll(REASONS)].find((one) => !form.querySelector(`[name="${one.name}"]:checked`));
+  const isOpen = (one) => !form.querySelector(`[name="${one.name}"]:checked`);
+  const waits = (group) => !group || [...group.querySelectorAll(`[data-single] ${REASONS}`)].some(isOpen) || group.querySelector("[data-unlisted]");
+  return [...form.querySelectorAll(REASONS)].find((one) => !one.closest("[data-single]") && isOpen(one) && waits(one.closest("[data-group]")));
 }
 
 function goToDecision() {

@@ -2,13 +2,15 @@
 
 The page shows each residual risk with the words around it and asks for a reason to let it stand.
 A passage that reports what somebody said, or resembles a secret, can be withheld from here.
+A subject access requester's questions can also be answered for the whole document at once.
 Once every one is answered and no copy differs, the document can be approved from here.
 """
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any
 
@@ -60,7 +62,23 @@ RISKS = {
     RiskKind.LIKE_WITHHELD: "This is like a withheld passage",
     RiskKind.INFORMANT: "This mentions somebody whom an informant's passage names",
     RiskKind.HIDDEN_BY_SENDER: "The sender hid this, and the officer kept it",
+    RiskKind.ABOUT_ANOTHER: "This is about somebody else",
+    RiskKind.ABOUT_BOTH: "This may be about the requester and somebody else",
+    RiskKind.PROFESSIONAL: "A professional is named",
 }
+_GROUPS = {
+    RiskKind.ABOUT_ANOTHER: "Sentences about other people",
+    RiskKind.ABOUT_BOTH: "Sentences that may be about the requester and somebody else",
+    RiskKind.PROFESSIONAL: "Professionals who are named",
+}
+"""A requester's questions that can be answered together, with their heading."""
+_WITHHOLD = "withhold"
+_DISCLOSURES = (
+    (str(Answer.REASONABLE), "It is reasonable to disclose it"),
+    (str(Answer.KNOWN), "The recipient knows it already"),
+    (str(Answer.CONSENT), "That person has agreed"),
+    (str(Answer.THEIRS), "It is about nobody else"),
+)
 _CONFIRMATIONS = ((str(Answer.WITHHELD), "Yes, withhold it here too"),)
 ANSWERS = (
     ("", "Choose a reason"),
@@ -69,6 +87,7 @@ ANSWERS = (
     (str(Answer.PUBLISHED), "It is public already"),
     (str(Answer.NOBODY), "It identifies nobody here"),
 )
+_IN_WORDS = dict(ANSWERS + _CONFIRMATIONS + _DISCLOSURES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +104,18 @@ class ShownRisk:
     audiences: tuple[str, ...]
     note: str
     readings: tuple[tuple[str, _Places], ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class ShownGroup:
+    """One requester's questions of one kind; ``waiting`` counts all that have no answer."""
+
+    id: str
+    kind: RiskKind
+    title: str
+    whom: str
+    waiting: int
+    risks: Sequence[ShownRisk]
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -125,10 +156,16 @@ def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Fo
     errors: dict[str, str] = {}
     chosen, given = [], []
     for one in looked.risks:
+        if one.risk.kind in _GROUPS:
+            continue
         whom = typed[f"withhold-{one.risk.id}"] = request.form.getlist(f"withhold-{one.risk.id}")
         chosen += _to_withhold(one, typed, errors)
         if set(one.audiences) - set(whom):
             given += _answer(one, typed, errors)
+    for key, risks in _group_risks(looked).items():
+        withheld, answers = _answer_group(key, risks, typed, errors)
+        chosen += _join_places(desk, withheld)
+        given += answers
     if errors:
         return Form(typed=typed, errors=errors)
     try:
@@ -141,6 +178,49 @@ def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Fo
     except (Conflict, Invalid) as error:
         return Form(typed=typed, errors={"": error.message})
     return Form(typed=typed)
+
+
+def _group_risks(looked: Clearance) -> dict[str, list[AskedRisk]]:
+    """Requesters' questions by kind and requester, under the id of the answer for them all."""
+    groups: dict[str, list[AskedRisk]] = {}
+    for one in looked.risks:
+        if one.risk.kind in _GROUPS:
+            whom = hashlib.sha256(one.audiences[0].encode()).hexdigest()[:12]
+            groups.setdefault(f"all-{one.risk.kind}-{whom}", []).append(one)
+    return groups
+
+
+def _answer_group(
+    key: str, risks: Sequence[AskedRisk], typed: Mapping[str, Any], errors: dict[str, str]
+) -> tuple[list[AskedRisk], list[Answered]]:
+    """Those to withhold and those answered. The answer for all holds where there is no other."""
+    withheld, given = [], []
+    for one in risks:
+        own = one.risk.id if typed.get(f"reason-{one.risk.id}") or not one.open_for else key
+        reason, note = typed.get(f"reason-{own}", ""), typed.get(f"note-{own}", "")
+        if reason == _WITHHOLD:
+            withheld.append(one)
+        elif len(note) > MAX_NOTE:
+            errors[f"note-{own}"] = f"A note may have up to {MAX_NOTE} characters"
+        elif reason in dict(_DISCLOSURES):
+            given.append(Answered(one.risk.id, reason, note))
+        elif own == key and key in request.form.getlist("asked"):
+            errors[f"reason-{key}"] = (
+                f"Choose a reason or withhold: {_GROUPS[one.risk.kind].lower()}"
+            )
+    return withheld, given
+
+
+def _join_places(desk: Desk, risks: Sequence[AskedRisk]) -> list[Chosen]:
+    """Their places as third-party information, neighbouring sentences as one passage."""
+    read = cache(lambda item: desk.reading(desk.item(item)).text)
+    joined: list[Chosen] = []
+    for item, start, end in sorted((r.risk.item, *at) for r in risks for at in r.risk.places):
+        if joined and joined[-1].item == item and not read(item)[joined[-1].end : start].strip():
+            joined[-1] = replace(joined[-1], end=end)
+        else:
+            joined.append(Chosen(list(risks[0].audiences), "third-party", item, start, end))
+    return joined
 
 
 def _to_withhold(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) -> list[Chosen]:
@@ -171,19 +251,34 @@ def _answer(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) ->
 def questions(desk: Desk, looked: Clearance, form: Form) -> dict[str, Any]:
     """The context of ``redaction/_questions.html``, besides ``review`` and ``approving``."""
     shown = shown_risks(desk, looked)
+    single = [one for one in shown if one.asked.risk.kind not in _GROUPS]
     return {
-        "said": [one for one in shown if _is_passage(one)],
-        "risks": [one for one in shown if not _is_passage(one)],
+        "said": [one for one in single if _is_passage(one)],
+        "risks": [one for one in single if not _is_passage(one)],
+        "groups": [_show_group(key, risks, shown) for key, risks in _group_risks(looked).items()],
+        "disclosures": (*_DISCLOSURES, (_WITHHOLD, "Withhold it")),
         "hidden": len(looked.risks) - len(shown),
         "unanswered": sum(1 for one in looked.risks if one.open_for),
         "withheld": shown_passages(desk, looked.document),
         "answers": ANSWERS,
-        "answer_words": dict(ANSWERS + _CONFIRMATIONS),
+        "answer_words": _IN_WORDS,
         "confirmations": _CONFIRMATIONS,
         "whys": [("", "Choose a reason"), *REASONS.items()],
         "typed": form.typed or _given(shown),
         "errors": form.errors,
     }
+
+
+def _show_group(key: str, risks: Sequence[AskedRisk], shown: Sequence[ShownRisk]) -> ShownGroup:
+    ids = {one.risk.id for one in risks}
+    return ShownGroup(
+        key,
+        risks[0].risk.kind,
+        _GROUPS[risks[0].risk.kind],
+        whom=name_audiences(risks[0].audiences),
+        waiting=sum(1 for one in risks if one.open_for),
+        risks=[one for one in shown if one.asked.risk.id in ids],
+    )
 
 
 def _is_passage(one: ShownRisk) -> bool:
