@@ -1,7 +1,7 @@
 """The documents for a subject access or freedom of information request, and their schedule.
 
 No document is opened, so this works after the sources are destroyed. Reasons for withholding stay
-in this service: the schedule says no more than the requester's copies show.
+in this service: the schedule says in which ways each copy differs, and no more than it shows.
 """
 
 from __future__ import annotations
@@ -19,11 +19,16 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.handlers.authorship import addressee_of
+from services.redaction.handlers.decision_hashes import is_requesters_copy
+from services.redaction.handlers.edition_summaries import find_taken_out
+from services.redaction.handlers.requesters import is_requester
 from services.redaction.handlers.reviews import current_items, current_proposals
 from services.redaction.handlers.second_reading import copies_of
 from services.redaction.handlers.withholding import passages_of
 from shared.domain.audience import Audience
 from shared.domain.document_names import REQUEST_ANSWER
+from shared.domain.taken_out import TakenOut
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.titles import titles_of
 
@@ -34,6 +39,8 @@ class ScheduleRow:
 
     ``editions`` is empty until all of it is approved and proved for them. ``reasons`` counts the
     passages withheld from them. ``unread`` says that some file in it could not be searched.
+    ``taken_out`` has the ways in which those editions differ from the original, none if they give
+    nothing of it. ``blurred`` says that a requester's were made for them as a relative.
     """
 
     review: Review
@@ -42,6 +49,8 @@ class ScheduleRow:
     reasons: Counter[str]
     wholly_withheld: bool
     editions: tuple[str, ...]
+    taken_out: tuple[str, ...] = ()
+    blurred: bool = False
 
 
 def list_rows(
@@ -73,6 +82,12 @@ def _make_row(
         state=EditionState.PROVED,
         order_by="item",
     )
+    editions = editions if released else []
+    each = [find_taken_out(one, register, uow) for one in editions]
+    nothing_given = bool(each) and all(TakenOut.FILES in one for one in each)
+    ways = {way for one in each for way in one}
+    if editions and any(one.state == "quarantined" for one in files):
+        ways.add(TakenOut.FILES)
     return ScheduleRow(
         review,
         mentions=sum(
@@ -80,8 +95,12 @@ def _make_row(
         ),
         unread=not files or any(one.state == "quarantined" for one in files),
         reasons=Counter(one.reason for one in passages),
-        wholly_withheld=any(one.whole for one in passages),
-        editions=tuple(one.id for one in editions if released),
+        wholly_withheld=nothing_given or any(one.whole for one in passages),
+        editions=tuple(one.id for one in editions),
+        taken_out=() if nothing_given else tuple(str(way) for way in TakenOut if way in ways),
+        blurred=is_requester(review.case, audience, uow)
+        and not addressee_of(review.id, uow)
+        and not all(is_requesters_copy(one, uow) for one in editions),
     )
 
 
@@ -101,8 +120,9 @@ def send_schedule(
         "audience": str(audience),
         "person": person,
         "editions": [edition for one in given for edition in one.editions],
-        "partly_withheld": [one.review.id for one in given if one.reasons or one.unread],
+        "partly_withheld": [one.review.id for one in given if one.taken_out or one.wholly_withheld],
         "wholly_withheld": [one.review.id for one in given if one.wholly_withheld],
         "left_out": [one.review.id for one in left_out],
+        "taken_out": [f"{one.review.id}.{way}" for one in given for way in one.taken_out],
     }
     uow.emit("schedule.prepared", case=case, aggregate=f"{request}.schedule", body=body)

@@ -14,6 +14,7 @@ from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named
 from shared.domain.audience import Audience
 from shared.domain.policy import Action, Target
+from shared.domain.taken_out import describe_taken_out
 from shared.web.forms import Form
 from shared.web.guard import get_case_target, guarded, identity, may
 
@@ -62,6 +63,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             left_out=left_out,
             names=documents_named(desk, case),
             reasons=REASONS,
+            describe_taken_out=describe_taken_out,
             approves=may(Action.REDACTION_APPROVE, Target(case=case)),
             form=Form(typed=request.form.to_dict(flat=False), errors=errors),
             errors=errors,

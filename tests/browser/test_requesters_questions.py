@@ -1,0 +1,56 @@
+"""The second reader answers a subject access requester's questions, in a browser."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.redaction.domain.records import RiskAnswer
+from tests.browser import approval_steps
+from tests.browser.test_workbench import opened, rows, sign_in, site
+from tests.unit.redaction.service.site import APPROVER
+from tests.unit.redaction.service.test_schedules import locate_page
+from tests.unit.redaction.service.test_subject_access import (
+    HER,
+    PATH,
+    RECORD,
+    make_register,
+    read_copy,
+    set_request,
+)
+
+pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+__all__ = ["opened", "site"]
+
+
+def test_one_key_answers_for_a_whole_document(site, opened):
+    """One sentence has an answer of its own, and the schedule then lists what was taken out."""
+    site.register(make_register())
+    set_request(site, is_open=True)
+    site.hear("deadline.changed", clock="ask-1.C13", code="C13", due_on="2027-01-29")
+    reader = opened(RECORD.encode())
+    reader.page.goto("about:blank")
+    site.decide_all("doc-1")
+    site.submit("doc-1")
+    sign_in(reader, site, APPROVER)
+    page = reader.page
+    page.goto(f"{PATH}/approval")
+    approval_steps.settle(page)
+    approval_steps.tick(page, [HER])
+    second = page.locator("[data-single]").nth(1)
+    second.get_by_text("Answer this one by itself").click()
+    second.get_by_label("The recipient knows it already").check()
+    reader.look("a requester's questions")
+    page.locator("#workbench-pages").focus()
+    for key in ("d", "5", "1"):
+        page.keyboard.press(key)
+    page.locator("#approve:focus").wait_for()
+    with page.expect_navigation():
+        page.keyboard.press("Enter")
+    reader.reads("was approved")
+    site.work()
+    assert "[Withheld] He saw" in read_copy(site)
+    answers = sorted(one.answer for one in rows(site, RiskAnswer))
+    assert answers == ["known-to-recipient", *["reasonable-to-disclose"] * 2]
+    page.goto(locate_page(HER))
+    reader.reads("Passages withheld; names or other details replaced by labels; dates or ages")
+    reader.look("schedule")
