@@ -1,14 +1,15 @@
 """What a service's broker user may really do, tried on the broker and without any effect.
 
-Tried with an event that no part takes and on the queues that never hold a message: sending one's
-own types, sending a type that nobody has, and listening where each service's workers are counted.
+Tried are sending each type, sending a type that nobody has, and listening where each service's
+workers are counted, on queues that never hold a message. What is sent is in a transaction that is
+rolled back: the broker checks the right at once and routes nothing, whatever queues are bound.
 """
 
 from __future__ import annotations
 
 from typing import Any
 
-from pika.exceptions import ChannelClosedByBroker, NackError, UnroutableError
+from pika.exceptions import ChannelClosedByBroker
 
 from shared.adapters import rabbit_topology as topology
 from shared.adapters.rabbit_nodes import Nodes
@@ -43,14 +44,12 @@ def excess_and_lack(nodes: Nodes, service: str) -> tuple[list[str], list[str]]:
 
 
 def _sends(connection: Any, key: str) -> bool:
-    """Whether an event under this key, which no part takes, would be accepted."""
+    """Whether an event under this key would be accepted; none is delivered."""
     channel = connection.channel()
-    channel.confirm_delivery()
+    channel.tx_select()
     try:
-        channel.basic_publish(topology.EXCHANGE, key, b"", mandatory=True)
-    except (UnroutableError, NackError):
-        channel.close()
-        return True
+        channel.basic_publish(topology.EXCHANGE, key, b"")
+        channel.tx_rollback()
     except ChannelClosedByBroker as error:
         if error.reply_code != _REFUSED:
             raise

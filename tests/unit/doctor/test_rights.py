@@ -7,14 +7,17 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
+import pika
 import pytest
 from sqlalchemy import create_engine, make_url, text
 
 from services.commands import doctor
 from services.commands.prepare import broker, database
 from services.commands.prepare.database import OPERATOR
+from shared.adapters import rabbit_topology as topology
+from shared.adapters.clock_system import SystemClock
 from shared.adapters.migrate import migrate
-from shared.contracts.events import SERVICES
+from shared.contracts.events import QUEUES, SERVICES
 from shared.runtime import compose
 from shared.settings import Settings, load_settings
 from tests.installations import keep_password
@@ -150,3 +153,20 @@ def test_a_user_of_its_own_queues_is_fine_and_any_other_is_found(
     said = found(users["reader"], "storage", "bus rights of storage")
     assert said.verdict == doctor.BROKEN
     assert said.finding.startswith("the user may not send")
+
+
+def test_trying_the_rights_leaves_no_message(users: dict[str, Settings]) -> None:
+    """Not in a queue of today, and not in one that is bound to every routing key."""
+    address = users["greedy"].bus_url.replace("greedy@", "greedy:secret-of-greedy@")
+    with pika.BlockingConnection(pika.URLParameters(address)) as connection:
+        channel = connection.channel()
+        everything = channel.queue_declare("", exclusive=True).method.queue
+        channel.queue_bind(everything, topology.EXCHANGE, "#")
+
+        for name in SERVICES:
+            assert compose.bus_rights(users[name], name) == ([], []), name
+        assert compose.bus_rights(users["greedy"], "intake") != ([], [])
+
+        assert channel.queue_declare(everything, passive=True).method.message_count == 0
+    bus = compose.open_bus(users["greedy"], SystemClock())
+    assert sum(bus.depth(queue) + bus.dead_count(queue) for queue in QUEUES) == 0
