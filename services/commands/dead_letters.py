@@ -1,24 +1,28 @@
-"""``lockgate dead-letters``: messages that were given up, listed and put back by command.
+"""``lockgate dead-letters``: messages that were given up, listed, put back or discarded.
 
 For an installation's operator, as the page **Dead letters** is for its administrator. Works whether
-Lockgate runs or not. Putting one back is on the transparency log, as it is from the page.
+Lockgate runs or not. Putting one back is on the transparency log, as it is from the page, and so is
+discarding one.
 """
 
 from __future__ import annotations
 
+import hashlib
+import re
 import sys
 
 import click
 
 from shared.contracts.events import QUEUES
-from shared.ports.bus import Bus
+from shared.ports.bus import Bus, DeadLetter, DiscardingBus
 
 _ACTOR = "command-line"
+_CODE = re.compile(r"[a-z0-9-]{1,60}")
 
 
 @click.group(name="dead-letters")
 def dead_letters() -> None:
-    """Messages between services that were given up: list them, put them back."""
+    """Messages between services that were given up: list, put back or discard them."""
 
 
 @dead_letters.command(name="list")
@@ -27,9 +31,7 @@ def list_letters() -> None:
     bus = _bus()
     letters = [letter for queue in QUEUES for letter in bus.dead_letters(queue)]
     for one in sorted(letters, key=lambda letter: letter.died_at):
-        died = one.died_at.isoformat(timespec="seconds")
-        what = f"{one.queue} {one.message.id} {one.message.type}"
-        click.echo(f"{died} {what} {one.reason} after {one.attempts}")
+        click.echo(_describe_letter(one))
     click.echo(f"{len(letters)} dead letters")
     sys.exit(1 if letters else 0)
 
@@ -45,11 +47,7 @@ def replay(queue: str, reason: str, message: str) -> None:
     from shared.ports.vault import LogEntry
 
     bus = _bus()
-    chosen = [
-        one.message.id
-        for one in bus.dead_letters(queue)
-        if reason in ("", one.reason) and message in ("", one.message.id)
-    ]
+    chosen = [one.message.id for one in _choose_letters(bus, queue, reason, message)]
     with open_vault() as (vault, _jobs):
         back = [one for one in chosen if bus.replay(queue, one)]
         for one in back:
@@ -58,6 +56,63 @@ def replay(queue: str, reason: str, message: str) -> None:
             vault.log(LogEntry(entry, "dead-letter-replayed", "", facts))
     click.echo(f"{len(back)} put back on {queue}")
     sys.exit(0 if back else 1)
+
+
+@dead_letters.command()
+@click.option("--reason", default="", help="Those that were given up for this reason.")
+@click.option("--message", default="", help="The one with this id.")
+@click.option("--yes", is_flag=True, help="Do not ask.")
+@click.argument("queue", type=click.Choice(QUEUES))
+def discard(queue: str, reason: str, message: str, *, yes: bool) -> None:
+    """Remove dead letters of QUEUE for good. What a genuine one asked for is then never done."""
+    from services.commands.key_operations import open_vault
+    from shared.domain.ids import new_id
+    from shared.ports.vault import LogEntry
+
+    if not (reason or message):
+        raise click.UsageError("Say which, with --reason or --message. 'list' shows both.")
+    bus, gone = _bus(), 0
+    if not isinstance(bus, DiscardingBus):
+        raise click.ClickException("This bus cannot discard dead letters.")
+    chosen = _choose_letters(bus, queue, reason, message)
+    for one in chosen:
+        click.echo(_describe_letter(one))
+    if chosen and not yes:
+        click.confirm(f"Discard these {len(chosen)}? They cannot be replayed later.", abort=True)
+    with open_vault() as (vault, _jobs):
+        for one in chosen:
+            # Logged first: a death in between leaves the letter, never a removal without a record.
+            vault.log(LogEntry(new_id("drop"), "dead-letter-discarded", "", _list_facts(one)))
+            gone += bus.discard(one)
+    click.echo(f"{gone} of {len(chosen)} discarded from {queue}")
+    sys.exit(0 if chosen and gone == len(chosen) else 1)
+
+
+def _choose_letters(bus: Bus, queue: str, reason: str, message: str) -> list[DeadLetter]:
+    return [
+        one
+        for one in bus.dead_letters(queue)
+        if reason in ("", one.reason) and message in ("", one.message.id)
+    ]
+
+
+def _describe_letter(letter: DeadLetter) -> str:
+    died = letter.died_at.isoformat(timespec="seconds")
+    what = f"{letter.queue} {letter.message.id} {letter.message.type}"
+    return f"{died} {what} {letter.reason} after {letter.attempts}"
+
+
+def _list_facts(letter: DeadLetter) -> dict[str, str | int]:
+    """What the log keeps of a letter. Its sender wrote its labels, so only ids and codes pass."""
+    from shared.domain.ids import is_id
+
+    return {
+        "by": _ACTOR,
+        "queue": letter.queue,
+        "message": letter.message.id if is_id(letter.message.id) else "",
+        "reason": letter.reason if _CODE.fullmatch(letter.reason) else "",
+        "sha256": hashlib.sha256(letter.message.payload).hexdigest(),
+    }
 
 
 def _bus() -> Bus:

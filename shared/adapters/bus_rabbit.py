@@ -1,7 +1,9 @@
-"""The bus on RabbitMQ: durable quorum queues, confirmed publishing, one message in hand.
+"""The bus on RabbitMQ: durable quorum queues, confirmed publishing.
 
 Each queue of the routing table is divided into parts by case (``rabbit_topology``), and a part is
-one worker's at a time: messages of a case come one after another however many work.
+one worker's at a time: messages of a case come one after another however many work. Slow work
+that keeps no order has a consumer and a thread of its own beside that of the ordered parts: the
+broker hands those to one worker even while it is busy, so a long scan there would hold them all up.
 
 The consuming thread keeps the connection alive while the work runs in another. Deliveries that end
 without a verdict (a crash, an exception) are counted by the broker and in a header, so that neither
@@ -25,26 +27,34 @@ import time
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from dataclasses import replace
 from datetime import UTC
+from functools import partial
 from typing import Any
 
 from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import ChannelClosedByBroker, ConnectionClosedByBroker
 
 from shared.adapters import rabbit_topology as topology
+from shared.adapters.crash_isolation import Isolation
 from shared.adapters.rabbit_consumer import Consumption, Lines, Work
-from shared.adapters.rabbit_message import Delivery, copy_of, dead_letter, outgoing
+from shared.adapters.rabbit_message import Delivery, copy_of, copy_unbegun, dead_letter, outgoing
 from shared.adapters.rabbit_nodes import Limits, Nodes
 from shared.adapters.rabbit_publisher import Outgoing, Publisher
 from shared.adapters.routes import routing_table
 from shared.contracts.events import UNORDERED
 from shared.domain.errors import Invalid, Unavailable
+from shared.observe.log import logger
 from shared.ports.bus import DeadLetter, Handle, Message, Outcome, Together, Verdict
 from shared.ports.clock import Clock
 
 __all__ = ["Limits", "RabbitBus"]
 
 _LOOK_AGAIN = 0.02  # seconds between looks at whether the broker has taken messages back
+_FIRST_PAUSE, _LONGEST_PAUSE = 0.1, 5.0  # seconds before a consumer connects again
+_WATCH = 0.1  # seconds between looks at the stop event while other threads consume
+_DEFER = 5  # seconds that a suspect waits on the broker while another has its turn
 _REFUSED, _NOT_FOUND, _LOCKED, _INTERNAL_ERROR = 403, 404, 405, 541
 
 # A healthy part answers every readiness check with this refusal (``_knock``), and pika warns of it.
@@ -80,6 +90,7 @@ class RabbitBus:
             self._routes, self._limits.deliveries, exchange=exchange, parts=parts
         )
         self._publisher = Publisher(self._nodes, self.declare, self._limits.answer)
+        self._isolation = Isolation(self._limits.deliveries)
         self._in_hand: Counter[str] = Counter()
         self._lock = threading.Lock()
 
@@ -182,6 +193,8 @@ class RabbitBus:
     ) -> None:
         """Hand over messages one at a time, in a backlog several together, until ``stop`` is set.
 
+        Without ``together``, one that keeps no order may be in hand beside one that does.
+
         A lost connection is made again with growing pauses, to another node when there is one, and
         everything is declared again; raises Unavailable when that fails for longer than the
         patience.
@@ -190,27 +203,66 @@ class RabbitBus:
         parts = tuple(topology.part_queues(queue, self._parts))
         unordered = tuple(self._list_unordered(queue))
         lines = Lines(queue, parts, topology.workers_queue(queue), self._limits.share, unordered)
-        work = Work(lambda received: self._work(received, handle), together)
-        pause, last_good = 0.1, time.monotonic()
-        with ThreadPoolExecutor(1, thread_name_prefix=queue) as worker:
+        isolation = Isolation() if together else self._isolation.choose_for(queue)
+        work = Work(lambda received: self._work(received, handle), together, self._defer, isolation)
+        if together or not unordered:
+            self._consume(lines, work, stop)
+        else:
+            self._consume_apart(
+                [replace(lines, unordered=()), replace(lines, parts=())], work, stop
+            )
+
+    def _consume_apart(self, each: Sequence[Lines], work: Work, stop: threading.Event) -> None:
+        """Consume each in its own thread. One that fails ends the others; its error is raised."""
+        ended, errors = threading.Event(), list[Exception]()
+
+        def consume_lines(lines: Lines) -> None:
+            try:
+                self._consume(lines, work, ended)
+            except Exception as error:  # noqa: BLE001 - raised in the caller's thread
+                errors.append(error)
+            finally:
+                ended.set()
+
+        threads = [
+            threading.Thread(target=consume_lines, args=(one,), name=one.names[0], daemon=True)
+            for one in each
+        ]
+        try:
+            for thread in threads:
+                thread.start()
+            while not (stop.wait(_WATCH) or ended.is_set()):
+                continue
+        finally:
+            ended.set()
+        for thread in threads:
+            thread.join()
+        if errors:
+            raise errors[0]
+
+    def _consume(self, lines: Lines, work: Work, stop: threading.Event) -> None:
+        pause, last_good = _FIRST_PAUSE, time.monotonic()
+        count = partial(self._holding, lines.queue)
+        with ThreadPoolExecutor(1, thread_name_prefix=lines.queue) as worker, ExitStack() as start:
+            work.isolation.add_starter(worker)  # until it has subscribed, or failed to once
+            start.callback(work.isolation.release, worker)
             while not stop.is_set():
+                tried_at = time.monotonic()
                 try:
                     self.declare()
                     with self._nodes.connection() as connection:
-                        pause, last_good = 0.1, time.monotonic()
-                        Consumption(
-                            connection,
-                            lines,
-                            work,
-                            worker,
-                            lambda more: self._holding(queue, more),
-                        ).run(stop)
                         last_good = time.monotonic()
-                except Unavailable:
+                        Consumption(connection, lines, work, worker, count).run(stop)
+                        last_good = time.monotonic()
+                except Unavailable as error:
+                    start.close()
                     if time.monotonic() - last_good > self._limits.patience:
                         raise
+                    logger().warning("consumer-reconnects", queue=lines.queue, reason=error.code)
+                    if time.monotonic() - tried_at > _LONGEST_PAUSE:
+                        pause = _FIRST_PAUSE
                     stop.wait(pause)
-                    pause = min(5.0, pause * 2)
+                    pause = min(_LONGEST_PAUSE, pause * 2)
 
     def _work(self, received: Delivery, handle: Handle) -> None:
         """Run the handler and carry out its verdict, up to the acknowledgement."""
@@ -236,21 +288,29 @@ class RabbitBus:
     def _delay(self, received: Delivery, outcome: Outcome) -> None:
         queue, message = received.received.queue, received.received.message
         seconds = topology.rounded_delay(outcome.delay)
-        exchange, key = self._back(queue, message)
-        if seconds:
-            exchange = topology.retry_exchange(queue)
-            key = f"{queue}.{seconds}.{self._part(message)}"
+        exchange, key = self._back(queue, message, seconds)
         failures = received.received.defects + 1 if outcome.defect else 0
         self._send(copy_of(received, exchange, key, failures=failures))
 
-    def _back(self, queue: str, message: Message) -> tuple[str, str]:
-        """Exchange and routing key that lead to the message's part of a queue, and nowhere else."""
+    def _defer(self, unbegun: Delivery) -> None:
+        way = self._back(unbegun.received.queue, unbegun.received.message, _DEFER)
+        self._send(copy_unbegun(unbegun, *way))
+
+    def _back(self, queue: str, message: Message, seconds: int = 0) -> tuple[str, str]:
+        """Exchange and routing key that lead to the message's part of a queue, and nowhere else.
+
+        ``seconds`` is 0, or one of the topology's delays.
+        """
+        if seconds:
+            return topology.retry_exchange(queue), f"{queue}.{seconds}.{self._part(message)}"
         return queue, f"again.{self._part(message)}"
 
     def _bury(self, received: Delivery, reason: str) -> None:
         queue, died_at = received.received.queue, self._clock.now().astimezone(UTC)
         exchange = topology.dead_exchange(queue)
         self._send(copy_of(received, exchange, queue, reason=reason, died_at=died_at))
+        event_id = received.received.message.id[:80]
+        logger().warning("event-given-up", queue=queue, event_id=event_id, reason=reason)
 
     def _send(self, message: Outgoing) -> None:
         self._publisher.publish([message])
@@ -309,6 +369,20 @@ class RabbitBus:
             left = len(held) - len(found)
             _give_back(channel, topology.dead_queue(queue), left, self._limits.answer)
         return bool(found)
+
+    def discard(self, letter: DeadLetter) -> bool:
+        """Remove one dead letter with this message and reason for good; False when not found."""
+        self._known(letter.queue)
+        name, found = topology.dead_queue(letter.queue), False
+        with self._nodes.channel() as channel:
+            count = _count(channel, name)
+            for tag, properties, body in _browse(channel, name):
+                other = dead_letter(letter.queue, properties, body, letter.died_at)
+                if found := (other.message, other.reason) == (letter.message, letter.reason):
+                    channel.basic_ack(tag)
+                    break
+            _give_back(channel, name, count - found, self._limits.answer)
+        return found
 
     def _known(self, queue: str) -> None:
         if not any(queue in queues for queues in self._routes.values()):

@@ -6,6 +6,7 @@ end without a verdict are counted, and the one that would exceed the limit becom
 instead. While one message of a case is in hand on a queue, no other of that case is handed out
 there; the types of ``UNORDERED`` do not count. Of those a case gets a second consumer only when
 nothing else waits, so that its backlog holds up neither other cases nor its own withdrawals.
+A message whose consumers keep dying is claimed only when it is alone (``crash_isolation``).
 """
 
 from __future__ import annotations
@@ -39,6 +40,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects import postgresql, sqlite
 
 from shared.adapters.columns import TEXT
+from shared.adapters.crash_isolation import Isolation
 from shared.adapters.db import (
     create_all,
     glancing,
@@ -53,6 +55,7 @@ from shared.adapters.routes import DELIVERY_LIMIT, routing_table
 from shared.adapters.tables import NAMING, POSITION
 from shared.contracts.events import UNORDERED
 from shared.domain.errors import Invalid
+from shared.observe.log import logger
 from shared.ports.bus import DeadLetter, Handle, Message, Outcome, Received, Together, Verdict
 from shared.ports.clock import Clock
 
@@ -147,6 +150,13 @@ class _Claim:
     failures: int
 
 
+@dataclass(frozen=True, slots=True)
+class _Suspect:
+    """The next message, left unclaimed because it must be worked on alone."""
+
+    id: str
+
+
 class SqlBus:
     """A bus in one database that all consumers share.
 
@@ -169,6 +179,7 @@ class SqlBus:
         self._clock = clock
         self._routes = dict(routes) if routes is not None else routing_table()
         self._limit = delivery_limit
+        self._isolation = Isolation(delivery_limit)
         self._lease = timedelta(seconds=lease_seconds)
         self._poll = poll_seconds
         self._news = threading.Condition()
@@ -251,14 +262,33 @@ class SqlBus:
         self, queue: str, handle: Handle, stop: threading.Event, _together: Together | None = None
     ) -> None:
         """Hand over messages one at a time until ``stop`` is set, never several together."""
+        isolation, holder = self._isolation.choose_for(queue), object()
         while not stop.is_set():
             seen = self._changes
-            claim = self._claim(queue)
-            if claim is None:
-                self._wait(queue, seen, stop)
-                continue
-            outcome = self._handle(claim, handle)
-            self._settle(claim, outcome)
+            try:
+                found = self._claim(queue) if isolation.admit(holder) else None
+                if isinstance(found, _Suspect):
+                    alone = self._await_isolation(queue, found, holder, stop)
+                    found = self._claim(queue, found) if alone else None
+                if isinstance(found, _Claim):
+                    self._settle(found, self._handle(found, handle))
+                    continue
+            finally:
+                isolation.release(holder)
+            self._wait(queue, seen, stop)
+
+    def _await_isolation(
+        self, queue: str, suspect: _Suspect, holder: object, stop: threading.Event
+    ) -> bool:
+        """Wait until other slow work has ended; False when stopped, or another suspect is first."""
+        self._isolation.release(holder)
+        self._isolation.add_suspect(holder, queue, suspect.id)
+        if self._isolation.must_give_way(holder):
+            return False
+        while not self._isolation.admit(holder):
+            if stop.wait(self._poll):
+                return False
+        return True
 
     def _wait(self, queue: str, seen: int, stop: threading.Event) -> None:
         """Return when there may be something; an empty queue is looked at, not locked."""
@@ -281,22 +311,29 @@ class SqlBus:
             self._changes += 1
             self._news.notify_all()
 
-    def _claim(self, queue: str) -> _Claim | None:
+    def _claim(self, queue: str, suspect: _Suspect | None = None) -> _Claim | _Suspect | None:
+        """Take the next message unless it is a suspect; given a suspect, that one or none."""
+        isolation = self._isolation.choose_for(queue)
+        wanted = _NEXT.where(MESSAGES.c.id == suspect.id) if suspect else _NEXT
         with writing(self._quick) as connection:
             wait_turn(connection, queue)  # a lease that is not committed yet cannot be seen
             while True:
                 now = self._now()
                 instants = {"now": now, "sane": now + 2 * self._lease, "far": now + _LONGEST}
                 asked = {"which": queue, **instants}
-                row = connection.execute(_NEXT, asked).mappings().first()
+                row = connection.execute(wanted, asked).mappings().first()
                 if row is None:
                     return None
-                if row["type"] in UNORDERED:
+                if row["type"] in UNORDERED and not suspect:
                     others = connection.execute(_PASSING, {**asked, "busy": row["case_id"]})
                     row = others.mappings().first() or row
                 if row["failures"] < self._limit:
-                    return self._take(connection, row)
+                    break
                 self._bury(connection, row["position"], "delivery-limit")
+            abandoned = bool(row["lease"])  # a consumer that lives clears its lease
+            if not suspect and abandoned and isolation.is_suspicious(row["failures"]):
+                return _Suspect(row["id"])
+            return self._take(connection, row)
 
     def _take(self, connection: Connection, row: Mapping[Any, Any]) -> _Claim:
         token = lease_token()
@@ -359,11 +396,14 @@ class SqlBus:
 
     def _bury(self, connection: Connection, position: int, reason: str, token: str = "") -> None:
         mine = and_(MESSAGES.c.position == position, MESSAGES.c.lease == token)
-        connection.execute(
+        buried = connection.execute(
             update(MESSAGES)
             .where(mine if token else MESSAGES.c.position == position)
             .values(lease="", leased_until=None, reason=reason, died_at=self._now())
+            .returning(MESSAGES.c.queue, MESSAGES.c.id)
         )
+        for queue, event_id in buried.all():
+            logger().warning("event-given-up", queue=queue, event_id=event_id[:80], reason=reason)
 
     def _mine(self, claim: _Claim) -> Any:
         return and_(MESSAGES.c.position == claim.position, MESSAGES.c.lease == claim.token)
@@ -409,6 +449,17 @@ class SqlBus:
                 .values(attempts=0, failures=0, reason="", died_at=None, available_at=_AT_ONCE)
             ).rowcount
         self._announce()
+        return found == 1
+
+    def discard(self, letter: DeadLetter) -> bool:
+        """Remove one dead letter with this message and reason for good; False when not found."""
+        self._known(letter.queue)
+        with writing(self._engine) as connection:
+            found = connection.execute(
+                delete(MESSAGES)
+                .where(MESSAGES.c.queue == letter.queue, MESSAGES.c.id == letter.message.id)
+                .where(MESSAGES.c.died_at.is_not(None), MESSAGES.c.reason == letter.reason)
+            ).rowcount
         return found == 1
 
     def _known(self, queue: str) -> None:

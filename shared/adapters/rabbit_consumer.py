@@ -1,4 +1,4 @@
-"""One worker on one queue of the routing table: all its parts, one message in hand at a time.
+"""One worker on some parts of a queue of the routing table, one message in hand at a time.
 
 The broker lets one worker at a time have a part, through a channel of its own. Measured on 3.10:
 when a worker leaves, the next in line is handed the following message before what the former had
@@ -10,7 +10,8 @@ worker's at once, so a worker that is busy with one of its messages is handed no
 
 After a crash every message that was in hand comes again, counted as failed, whether it was the
 cause or not. So that only the cause is given up, those that failed least are begun first, and
-among equals another part goes first each time.
+among equals another part goes first each time. Slow work that keeps coming back is worked on alone
+in its process (``crash_isolation``); other suspects go back to the broker meanwhile, uncounted.
 
 Messages that may be worked on together are, as long as all goes well. In a backlog a worker is then
 handed several of a part at once, for which it has to leave the line and come back: so nobody else
@@ -37,6 +38,7 @@ import pika
 from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import AMQPError
 
+from shared.adapters.crash_isolation import Isolation
 from shared.adapters.rabbit_message import Delivery, counted, delivery
 from shared.domain.errors import Unavailable
 from shared.ports.bus import Together
@@ -67,13 +69,18 @@ class Lines:
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    """What is done with one message, and where it can be, with several that never failed."""
+    """What is done with one message, and where it can be, with several that never failed.
+
+    ``defer`` has the broker keep a suspect while ``isolation`` gives another its turn.
+    """
 
     alone: Callable[[Delivery], None]
     together: Together | None
+    defer: Callable[[Delivery], None] | None = None
+    isolation: Isolation = field(default_factory=Isolation)
 
 
-@dataclass(slots=True)
+@dataclass(slots=True, eq=False)
 class _Part:
     """A place in the line for a part, and what was handed over there, in its order.
 
@@ -121,6 +128,7 @@ class Consumption:
         self._connection = connection
         self._lines = lines
         self._work = work
+        self._isolation = work.isolation  # a part stands there for the message held of it
         self._worker = worker
         self._count = count
         self._parts: dict[int, _Part] = {}
@@ -135,17 +143,19 @@ class Consumption:
         """Work until ``stop`` is set; raises Unavailable when a queue went away."""
         with self._ending():
             self._workers = self._present()
-            self._crowd = self._workers_now()
+            self._crowd = self._workers_now() if self._lines.parts else 1
             self._take_rest()
-            shared_at = time.monotonic()
+            started_at = shared_at = time.monotonic()
             while not self._left():
                 self._connection.process_data_events(time_limit=_TURN)
                 if self._cancelled:
                     break
                 self._settle()
+                if time.monotonic() - started_at > _COLLECT:  # what waited for it has come
+                    self._isolation.release(self._worker)
                 if stop.is_set():
                     self._leave()
-                elif time.monotonic() - shared_at > self._lines.share_seconds:
+                elif self._lines.parts and time.monotonic() - shared_at > self._lines.share_seconds:
                     self._share()
                     shared_at = time.monotonic()
                 self._give_up_idle()
@@ -163,13 +173,16 @@ class Consumption:
         finally:
             if self._under_way is not None:
                 self._under_way.exception()
+            for part in self._parts.values():
+                self._isolation.release(part)
             waiting = sum(len(part.waiting) for part in self._parts.values())
             self._count(-waiting - len(self._begun))
 
     def _present(self) -> BlockingChannel:
         channel: BlockingChannel = self._connection.channel()
         channel.add_on_cancel_callback(self._on_cancel)
-        channel.basic_consume(self._lines.workers, lambda *_: None)
+        if self._lines.parts:  # who takes no part that keeps an order has no share of them
+            channel.basic_consume(self._lines.workers, lambda *_: None)
         return channel
 
     # --- parts --------------------------------------------------------------------------------
@@ -211,6 +224,8 @@ class Consumption:
         due = now + _COLLECT if doubtful else now
         part.waiting.append(_Held(part, method.delivery_tag, received, early, now, due))
         part.had = True
+        if self._isolation.is_suspicious(received.returns):
+            self._isolation.add_suspect(part, self._lines.queue, received.received.message.id)
         self._count(1)
 
     def _share(self) -> None:
@@ -278,6 +293,7 @@ class Consumption:
             part.channel.basic_cancel(part.channel.consumer_tags[0])
             part.channel.basic_ack(part.done, multiple=True)
         part.channel.close()
+        self._isolation.release(part)
         self._count(-len(part.waiting))
         del self._parts[part.number]
         if self._leave_by == math.inf:
@@ -292,18 +308,26 @@ class Consumption:
         heads = [part.waiting[0] for part in self._parts.values() if part.waiting]
         if self._begun or not heads or time.monotonic() > self._leave_by:
             return
-        held = min(heads, key=self._turn)
+        for held in heads:
+            if self._work.defer and self._isolation.must_give_way(held.part):
+                self._submit([held], partial(self._defer, self._work.defer))
+                return
+        suspects = [held for held in heads if self._isolation.has_turn(held.part)]
+        held = min(suspects or heads, key=self._turn)
         if time.monotonic() < held.due:
             return
         if held.early:
             held.part.waiting.popleft()
             self._count(-1)
             self._hand_back(held)
-            return
-        self._begun, self._begun_at = self._several(held), time.monotonic()
-        for one in self._begun:
+        elif self._isolation.admit(held.part):
+            self._submit(self._several(held), self._do)
+
+    def _submit(self, begun: Sequence[_Held], do: Callable[[Sequence[_Held]], bool]) -> None:
+        self._begun, self._begun_at = begun, time.monotonic()
+        for one in begun:
             one.part.waiting.popleft()
-        self._under_way = self._worker.submit(self._do, self._begun)
+        self._under_way = self._worker.submit(do, begun)
         self._under_way.add_done_callback(self._wake)
 
     def _turn(self, held: _Held) -> tuple[bool, int, float, float]:
@@ -325,6 +349,10 @@ class Consumption:
         self._work.alone(begun[0].delivery)
         return True
 
+    def _defer(self, defer: Callable[[Delivery], None], begun: Sequence[_Held]) -> bool:
+        defer(begun[0].delivery)
+        return True
+
     def _wake(self, _work: Future[bool]) -> None:
         try:
             self._connection.add_callback_threadsafe(lambda: None)
@@ -336,6 +364,8 @@ class Consumption:
             return
         begun, work = self._begun, self._under_way
         self._begun, self._under_way = (), None
+        for held in begun:
+            self._isolation.release(held.part)
         done = work.exception() is None and work.result()
         if not done and len(begun) > 1:  # nothing was: each by itself, in its order
             for held in reversed(begun):
@@ -375,8 +405,8 @@ class Consumption:
             self._count(1)
         elif part.leaves:
             self._release(part)
-        else:
-            part.channel.basic_nack(held.tag, requeue=True)
+        else:  # not a nack: RabbitMQ documents that from 4.3 only a reject is counted
+            part.channel.basic_reject(held.tag, requeue=True)
             part.done = part.told = held.tag
 
 

@@ -18,6 +18,7 @@ from shared.ports.bus import DeadLetter, Message, Received
 CASE = "lockgate-case"
 ATTEMPTS = "lockgate-attempts"
 FAILURES = "lockgate-failures"
+RETURNS = "lockgate-returns"
 REASON = "lockgate-reason"
 DIED_AT = "lockgate-died-at"
 
@@ -28,6 +29,11 @@ class Delivery:
 
     received: Received
     failures: int
+
+    @property
+    def returns(self) -> int:
+        """How many of the failures were a return to the broker, as when a worker dies."""
+        return self.failures - self.received.defects
 
 
 def outgoing(message: Message, exchange: str, routing_key: str, **headers: str | int) -> Outgoing:
@@ -58,10 +64,17 @@ def copy_of(
     return outgoing(delivery.received.message, exchange, routing_key, **headers)
 
 
+def copy_unbegun(unbegun: Delivery, exchange: str, routing_key: str) -> Outgoing:
+    """A delivery's message, to come again with the same counts: this delivery is not counted."""
+    received, returns = unbegun.received, unbegun.returns
+    counts = {ATTEMPTS: received.attempt - 1 - returns, FAILURES: received.defects}
+    return outgoing(received.message, exchange, routing_key, **counts, **{RETURNS: returns})
+
+
 def delivery(queue: str, properties: pika.BasicProperties, body: bytes) -> Delivery:
     """A delivery read from its properties."""
     headers = properties.headers or {}
-    returned = _count(headers.get("x-delivery-count"))
+    returned = _count(headers.get("x-delivery-count")) + _count(headers.get(RETURNS))
     attempt, failures = _count(headers.get(ATTEMPTS)) + returned + 1, _count(headers.get(FAILURES))
     # What the broker counts is no defect: a worker that leaves hands back what it had not begun.
     received = Received(_message(properties, body), queue, attempt, defects=failures)

@@ -1,4 +1,4 @@
-"""What stands on RabbitMQ, by name and argument, as data. Works on 3.10 and on 4.x.
+"""What stands on RabbitMQ, by name and argument, as data. Tested on 3.10.8 and 4.2.5.
 
     lockgate.events        topic exchange; an event goes in as TYPE.PART
     <queue>                topic exchange of one queue of the routing table, bound by the types it
@@ -40,7 +40,7 @@ UNORDERED_PART = 0
 DELAYS = (1, 5, 30, 300)
 """Seconds that a message can wait; a wish in between is rounded up."""
 
-_UNLIMITED = 1_000_000_000  # 4.x drops after 20 returns unless told otherwise; 3.10 knows no -1
+_UNLIMITED = 1_000_000_000  # from 4.0 the default is 20 returns; 3.10 knows no -1
 _QUORUM = {"x-queue-type": "quorum"}
 _AT_LEAST_ONCE = {"x-dead-letter-strategy": "at-least-once", "x-overflow": "reject-publish"}
 

@@ -1,7 +1,7 @@
 """The bus port: at-least-once messages between services, as rude as a real broker.
 
 A consumer may see a message twice, late, or out of order; the inbox makes that harmless. A message
-that keeps failing ends as a dead letter that a person can see and replay.
+that keeps failing ends as a dead letter that a person can see, and replay or discard.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +111,11 @@ class Bus(Protocol):
         """Hand over messages one at a time until ``stop`` is set.
 
         ``handle`` runs to its end before the next message; if it raises, or the process dies, the
-        message comes again. After the delivery limit it becomes a dead letter.
+        message comes again. After the delivery limit it becomes a dead letter. Before that, slow
+        work that was in hand at several deaths is the only slow work of this bus's consumers.
+
+        A bus may hand over one message of the types that keep no order beside one of the others,
+        from another thread.
 
         A bus may hand several that never failed to ``together`` first; what that does not do is
         handed to ``handle``, one at a time.
@@ -132,4 +136,13 @@ class Bus(Protocol):
 
     def replay(self, queue: str, message_id: str) -> bool:
         """Put a dead letter back on its queue with a fresh count; False when not found."""
+        ...
+
+
+@runtime_checkable
+class DiscardingBus(Bus, Protocol):
+    """A bus that can also remove a dead letter. Only the operator's command needs one."""
+
+    def discard(self, letter: DeadLetter) -> bool:
+        """Remove one dead letter with this message and reason for good; False when not found."""
         ...

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from dataclasses import replace
 from itertools import count
 
 import pytest
@@ -25,8 +26,14 @@ _WAITING = """
 """
 
 
+@pytest.fixture
+def deliveries() -> int:
+    """How many deliveries without a verdict make a dead letter."""
+    return 3
+
+
 @pytest.fixture(params=["sqlite", "postgresql", "rabbitmq"])
-def kit(request, tmp_path) -> Iterator[BusKit]:
+def kit(request, tmp_path, deliveries) -> Iterator[BusKit]:
     """Two fresh queues on each kind of bus."""
     if request.param == "sqlite":
         url = f"sqlite:///{tmp_path / 'databases'}"
@@ -34,7 +41,7 @@ def kit(request, tmp_path) -> Iterator[BusKit]:
         url = request.getfixturevalue(
             "postgres_url" if request.param == "postgresql" else "amqp_url"
         )
-    kit = BusKit(request.param, url)
+    kit = BusKit(request.param, url, deliveries=deliveries)
     kit.bus().declare()
     yield kit
     kit.close()
@@ -185,6 +192,35 @@ def test_long_work_on_one_file_holds_up_no_other_of_its_case(bus, kit):
 
     assert set(heard.ids) == {f"evt-{number}" for number in range(2, 8)}
     assert eventually(lambda: bus.depth(kit.work) == 0)
+
+
+@pytest.mark.parametrize(
+    ("long", "other"),
+    [("edition.approved", "upload.received"), ("upload.received", "edition.approved")],
+)
+def test_long_work_holds_up_none_of_the_other_kind_while_a_worker_is_idle(bus, kit, long, other):
+    """Ordered work of every case passes a scan of the worker that came first, and the reverse."""
+    begun, over, heard = threading.Event(), threading.Event(), Heard()
+
+    def handle(received: Received) -> Outcome:
+        if received.message.id != "evt-0":
+            return heard(received)
+        begun.set()
+        over.wait()
+        return DONE
+
+    bus.publish([msg(0, event_type=long)])
+    with ExitStack() as workers:
+        workers.enter_context(consuming(bus, kit.work, handle))
+        try:
+            assert begun.wait(PATIENCE)
+            workers.enter_context(consuming(kit.bus(), kit.work, handle))
+            bus.publish([msg(n, event_type=other, case=f"case-{n}") for n in range(1, 9)])
+            heard.wait(8)
+        finally:
+            over.set()
+
+    assert set(heard.ids) == {f"evt-{number}" for number in range(1, 9)}
 
 
 @pytest.mark.parametrize("kit", ["sqlite", "postgresql"], indirect=True)
@@ -384,6 +420,25 @@ def test_replay_of_what_is_not_there_says_so(bus, kit):
     assert bus.depth(kit.work) == 1
 
 
+def test_discarded_dead_letter_is_gone_and_the_others_stay(bus, kit):
+    """Only that one goes, once; a message that waits is never taken for it."""
+    bus.publish([msg(number) for number in (1, 2, 3)])
+    with consuming(bus, kit.work, Heard(*[Outcome(Verdict.DEAD, "no")] * 3)):
+        assert eventually(lambda: bus.dead_count(kit.work) == 3)
+    first, second, third = bus.dead_letters(kit.work)
+    bus.publish([msg(4)])
+
+    assert not bus.discard(replace(second, reason="another"))
+    assert not bus.discard(replace(second, message=msg(4), reason=""))
+    assert bus.discard(second)
+    assert not bus.discard(second)
+
+    assert {letter.message for letter in bus.dead_letters(kit.work)} == {
+        first.message, third.message,
+    }  # fmt: skip
+    assert bus.depth(kit.work) == 1
+
+
 def test_competing_consumers_share_without_doubling(bus, kit):
     """Every message is handled by one of two consumers, and both get work."""
     both = threading.Barrier(2, timeout=PATIENCE)
@@ -546,6 +601,57 @@ def test_poison_that_kills_its_consumers_harms_no_other(bus, kit):
     [letter] = bus.dead_letters(kit.work)
     assert (letter.message.id, letter.reason) == ("evt-1", "delivery-limit")
     assert [*handled, *heard.ids] == ["evt-2"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("deliveries", [6])
+def test_a_file_that_kills_its_process_takes_no_other_with_it(bus, kit, tmp_path):
+    """Three consumers of a process die together again and again: only the cause is given up."""
+    done = tmp_path / "done"
+    done.mkdir()
+    bus.publish([*(msg(n, event_type="edition.approved", case=f"c{n}") for n in (1, 2)), msg(3)])
+
+    def is_over() -> bool:
+        return bus.dead_count(kit.work) + len(list(done.iterdir())) >= 3
+
+    while not is_over():
+        with kit.start_crowded_process(done) as worker:
+            ended = eventually(lambda: worker.poll() is not None or is_over())
+            worker.kill()
+        assert ended
+        kit.let_pass(120)
+
+    assert [letter.message.id for letter in bus.dead_letters(kit.work)] == ["evt-1"]
+    assert sorted(path.name for path in done.iterdir()) == ["evt-2", "evt-3"]
+
+
+def test_facts_pass_a_message_that_runs_alone_and_slow_work_waits(bus, kit):
+    """A withdrawal must reach the facts even then; other files are begun when it has ended."""
+    begun, over, work, facts = threading.Event(), threading.Event(), Heard(), Heard()
+    bus.publish([msg(1, event_type="edition.approved")])
+    for _ in range(2):
+        with kit.consumer_process() as victim:
+            assert victim.stdout.readline().strip() == "evt-1"
+            victim.kill()
+        kit.let_pass(120)
+
+    def handle(received: Received) -> Outcome:
+        if received.message.id == "evt-1":
+            begun.set()
+            assert over.wait(PATIENCE)
+        return work(received)
+
+    with consuming(bus, kit.work, handle), consuming(bus, kit.work, handle):
+        assert begun.wait(PATIENCE)
+        bus.publish(
+            [msg(2, event_type="edition.approved"), msg(3, event_type="document.withdrawn")]
+        )
+        with consuming(bus, kit.facts, facts):
+            facts.wait(1)
+        over.set()
+        work.wait(3)
+
+    assert work.ids[0] == "evt-1"
 
 
 def test_unknown_queue_is_refused(bus):

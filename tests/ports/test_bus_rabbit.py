@@ -225,6 +225,91 @@ def test_odd_properties_do_no_harm(bus, kit, operator, headers):
     assert received.attempt in (1, 2)
 
 
+def test_dead_letters_without_an_id_are_discarded_one_by_one(bus, kit, operator):
+    """Empty messages that are all alike, as the doctor of release 0.3.0 left them."""
+    for _ in range(3):
+        operator.basic_publish(f"{kit.service}.events", "edition.approved.0", b"")
+    with consuming(bus, kit.work, Heard(*[Outcome(Verdict.DEAD, "event-malformed")] * 3)):
+        assert eventually(lambda: bus.dead_count(kit.work) == 3)
+
+    for left, letter in zip((2, 1, 0), bus.dead_letters(kit.work), strict=True):
+        assert bus.discard(letter)
+        assert bus.dead_count(kit.work) == left
+
+
+def send_suspect(operator, number, part):
+    """Put a message on a part that was in hand at two deaths: one more makes it a dead letter."""
+    headers = {"lockgate-returns": 2, "lockgate-attempts": 4, "lockgate-case": "case-1"}
+    properties = pika.BasicProperties(headers=headers, message_id=f"evt-{number}")
+    operator.basic_publish("", part, b"x", properties)
+
+
+def test_after_a_restart_a_suspect_goes_before_fresh_work(bus, kit, operator, monkeypatch):
+    """Also when its consumer connects last: held beside other work, it would count their deaths."""
+    heard, turns, plain_run, plain_begin = Heard(), [], Consumption.run, Consumption._begin
+
+    def run_ordered_late(one, stop):
+        assert not one._lines.parts or eventually(lambda: len(turns) > 5)
+        plain_run(one, stop)
+
+    def count_turns(one):
+        turns.append(one)
+        plain_begin(one)
+
+    monkeypatch.setattr(Consumption, "run", run_ordered_late)
+    monkeypatch.setattr(Consumption, "_begin", count_turns)
+    send_suspect(operator, 1, topology.part_queue(kit.work, 2))
+    operator.basic_publish("", topology.part_queue(kit.work, 1), b"x")
+    bus.publish([msg(2, event_type="edition.approved")])
+    assert eventually(lambda: bus.depth(kit.work) == 3)
+
+    with consuming(bus, kit.work, heard):
+        heard.wait(3)
+
+    assert heard.ids[0] == "evt-1"
+
+
+def test_suspects_take_turns_and_waiting_is_not_counted(bus, kit, operator):
+    """One that gives way comes again with the counts it had, and never runs beside the other."""
+    begun, over, heard = threading.Event(), threading.Event(), Heard()
+
+    def handle(received):
+        if received.message.id == "evt-1":
+            begun.set()
+            assert over.wait(PATIENCE)
+        return heard(received)
+
+    def count_deferred():
+        waiting = operator.queue_declare(topology.delay_queue(kit.work, 5), passive=True)
+        return waiting.method.message_count
+
+    send_suspect(operator, 1, topology.part_queue(kit.work, topology.UNORDERED_PART))
+    with consuming(bus, kit.work, handle):
+        assert begun.wait(PATIENCE)
+        send_suspect(operator, 2, part_of_case_1(kit))
+        assert eventually(count_deferred)
+        over.set()
+        heard.wait(2)
+
+    assert [(one.message.id, one.attempt, one.defects) for one in heard.seen] == [
+        ("evt-1", 7, 0), ("evt-2", 7, 0),
+    ]  # fmt: skip
+
+
+def test_a_consumer_that_fails_ends_the_one_beside_it(bus, kit, monkeypatch):
+    """Whoever watches the worker learns of it: half a worker never goes on unnoticed."""
+    plain = Consumption.run
+
+    def run_ordered_only(one, stop):
+        if not one._lines.parts:
+            raise RuntimeError("boom")
+        plain(one, stop)
+
+    monkeypatch.setattr(Consumption, "run", run_ordered_only)
+    with pytest.raises(RuntimeError, match="boom"):
+        bus.consume(kit.work, Heard(), threading.Event())
+
+
 def test_forged_failure_count_can_only_bury(bus, kit, operator):
     """A forged count puts the message aside unhandled; it never gets past a check."""
     headers = {"lockgate-failures": 99}

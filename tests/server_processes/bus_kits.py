@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import json
+import os
 import secrets
+import signal
 import subprocess
 import sys
 import threading
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import Any
 
 import pika
@@ -85,7 +88,10 @@ class BusKit:
                 ),
             )
         engine = open_engine(self.url, "bus")
-        return SqlBus(engine, self.clock, routes=self.routes, delivery_limit=3, poll_seconds=0.02)
+        return SqlBus(
+            engine, self.clock, routes=self.routes, delivery_limit=self.deliveries,
+            poll_seconds=0.02,
+        )  # fmt: skip
 
     def let_pass(self, seconds: float) -> None:
         """Let time pass where it can be told to; a broker keeps its own."""
@@ -110,13 +116,24 @@ class BusKit:
         It writes the id of each message on a line; ids of facts that it is handed together share
         one.
         """
+        return self._start_process(facts=facts)
+
+    def start_crowded_process(self, done: Path) -> subprocess.Popen[str]:
+        """A process with three consumers, which ``evt-1`` kills; other messages are slow.
+
+        Each that it finishes becomes a file in the folder ``done``.
+        """
+        return self._start_process(done=str(done))
+
+    def _start_process(self, **role: object) -> subprocess.Popen[str]:
         settings = json.dumps(
             {
                 "kind": self.kind,
                 "url": self.url,
                 "service": self.service,
+                "deliveries": self.deliveries,
                 "now": self.clock.now().isoformat(),
-                "facts": facts,
+                **role,
             }
         )
         return subprocess.Popen(
@@ -128,9 +145,11 @@ class BusKit:
 
 def _consume_for_ever(settings: str) -> None:
     given = json.loads(settings)
-    facts = given.pop("facts")
+    facts, done = given.pop("facts", False), given.pop("done", None)
     clock = FakeClock(datetime.fromisoformat(given.pop("now")))
     kit = BusKit(**given, clock=clock)
+    if done:
+        _consume_in_a_crowd(kit, Path(done))
 
     def hold(received: Any) -> Any:
         hold_all([received])
@@ -145,6 +164,23 @@ def _consume_for_ever(settings: str) -> None:
 
     queue, together = (kit.facts, hold_all) if facts else (kit.work, None)
     kit.bus().consume(queue, hold, threading.Event(), together)
+
+
+def _consume_in_a_crowd(kit: BusKit, done: Path) -> None:
+    bus, never, slow_begun = kit.bus(), threading.Event(), threading.Event()
+
+    def handle(received: Any) -> Any:
+        if received.message.id == "evt-1":
+            slow_begun.wait(2)  # it kills as soon as it can take another message with it
+            os.kill(os.getpid(), signal.SIGKILL)
+        slow_begun.set()
+        never.wait(2)  # real time: what is simulated is a long scan
+        (done / received.message.id).touch()
+        return Outcome(Verdict.DONE)
+
+    for _ in range(3):
+        threading.Thread(target=bus.consume, args=(kit.work, handle, never)).start()
+    never.wait()
 
 
 if __name__ == "__main__":

@@ -1,4 +1,8 @@
-"""Private RabbitMQ nodes with an epmd of their own: one, or a cluster of three."""
+"""Private RabbitMQ nodes with an epmd of their own: one, or a cluster of three.
+
+They are Debian's, or those in the folder ``LOCKGATE_TEST_RABBITMQ_PROGRAMS``, whose Erlang must be
+first on the path.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +22,7 @@ import pika
 from services.commands.demo.free_port import free_port
 from tests.server_processes.process import NotInstalled, Process, listens, need
 
-_PROGRAMS = Path("/usr/lib/rabbitmq/bin")
+_PROGRAMS = Path(os.environ.get("LOCKGATE_TEST_RABBITMQ_PROGRAMS", "/usr/lib/rabbitmq/bin"))
 SERVER = _PROGRAMS / "rabbitmq-server"
 _ADVANCED = Path(__file__).parents[2] / "deploy" / "compose" / "broker" / "advanced.config"
 _SHIPPED = _ADVANCED.with_name("rabbitmq.conf")
