@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import re
 import time
+from collections.abc import Callable
 from dataclasses import replace
 from hashlib import sha256
 from html import unescape
@@ -95,7 +96,9 @@ def drop_corrected(path: str, answer: Any) -> Any:
     return answer
 
 
-def read_everything(story: ReviewStory) -> dict[tuple[str, str], Any]:
+def read_everything(
+    story: ReviewStory, drop: Callable[[str, Any], Any] = drop_corrected
+) -> dict[tuple[str, str], Any]:
     """What users get of every case, request, document and release, by reader and path."""
     manager, officer = story.players["manager"], story.players["redaction-officer"]
     releases = [
@@ -116,10 +119,22 @@ def read_everything(story: ReviewStory) -> dict[tuple[str, str], Any]:
             continue
         for key in (*RECIPIENTS, *STAFF) if PERSONAL.search(path) else STAFF:
             if (answer := read_answer(story.players[key], path)) is not None:
-                found[key, path] = drop_corrected(path, answer)
+                found[key, path] = drop(path, answer)
                 if key in STAFF:
                     break  # asking all of them would meet the rate limit
     return found
+
+
+def check_nothing_is_lost(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
+    """Each reader gets at each path all that they got before."""
+    after, unsettled = {}, list(before)
+    deadline = time.monotonic() + PATIENCE
+    while unsettled and time.monotonic() < deadline:  # typed text is hidden until it is checked
+        after |= {(who, path): read_answer(story.players[who], path) for who, path in unsettled}
+        unsettled = [one for one in unsettled if any(find_losses(before[one], after[one]))]
+        time.sleep(1)
+    losses = list(find_losses(before, after))
+    assert not losses, "\n".join(losses)
 
 
 def read_page(story: ReviewStory, key: str, path: str) -> str:
@@ -219,14 +234,7 @@ def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path:
 
     lockgate(PROJECT, settings, "migrate")
     with run_site(PROJECT, settings):
-        after, unsettled = {}, list(before)
-        deadline = time.monotonic() + PATIENCE
-        while unsettled and time.monotonic() < deadline:  # typed text is hidden until it is checked
-            after |= {(who, path): read_answer(story.players[who], path) for who, path in unsettled}
-            unsettled = [one for one in unsettled if any(find_losses(before[one], after[one]))]
-            time.sleep(1)
-        losses = list(find_losses(before, after))
-        assert not losses, "\n".join(losses)
+        check_nothing_is_lost(story, before)
         assert story.public("reviews") == published
         check_pages(story, note, guests)
         check_public_log(settings, key, checkpoint)

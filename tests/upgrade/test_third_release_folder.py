@@ -1,0 +1,153 @@
+"""A data folder in which release 0.3.0 played its whole story opens with nothing lost.
+
+The release is taken from the repository's history. All checks are in one test, so that the folder
+is built once however the tests are shared out.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from datetime import date, timedelta
+from hashlib import sha256
+from pathlib import Path
+
+import lxml.html
+import pytest
+
+from services.commands.demo.client import Player, wait_for
+from services.commands.demo.people import PLAYERS
+from services.commands.demo.review_story import ReviewStory
+from services.storage.fsck.public import LogKey, reader, verify_public
+from shared.settings import Settings
+from tests.installations import PROJECT, fresh_settings
+from tests.unit.export import kit
+from tests.unit.intake.start_kit import boxes
+from tests.upgrade import test_whole_story_folder as whole
+from tests.upgrade.snapshot import read_answer
+from tests.upgrade.test_data_folder import extract_release, lockgate, run_site
+
+RELEASE = "c3768a0e"
+EXPORT = "/library/export"
+WIDENER, LEAVER, DEPUTY = "housing-officer", "school-officer", "police-officer"
+
+
+def parse_page(player: Player, path: str) -> lxml.html.HtmlElement:
+    """A page as this person's browser gets it."""
+    answer = player.browser().get(player.base + path, timeout=60)
+    answer.raise_for_status()
+    return lxml.html.fromstring(answer.text)
+
+
+def set_roles(story: ReviewStory, key: str, roles: str) -> None:
+    """The administrator gives somebody this one role everywhere, or none."""
+    administrator = story.players["administrator"]
+    (name,) = (one.job for one in PLAYERS if one.key == key)
+    (page,) = parse_page(administrator, "/people").xpath(f"//th/a[.='{name}']/@href")
+    administrator.submit(page, f"{page}/roles", **({"roles": roles} if roles else {}))
+
+
+def enter_deputy(story: ReviewStory, by: str, key: str, colleague: str, days: range) -> None:
+    """A manager enters a deputy for days that count from today."""
+    manager = story.players[by]
+    option = f"//option[starts-with(., 'Deputy for {colleague}')]/@value"
+    (place,) = parse_page(manager, "/team").xpath(option)
+    first, last = (date.today() + timedelta(one) for one in (days[0], days[-1]))  # noqa: DTZ011
+    leave = {**boxes("from", first), **boxes("until", last)}
+    manager.submit("/team", "/team", email=story.players[key].email, place=place, **leave)
+
+
+def keep_team(story: ReviewStory) -> None:
+    """A standing team with a manager who then loses the role, and two deputies who are agreed."""
+    manager = story.players["manager"]
+    manager.submit("/team", f"/cases/{story.case}/team/adopt")
+    for key in (WIDENER, LEAVER):
+        set_roles(story, key, "partnership-manager")
+        story.players[key].api("POST", "/api/v1/cases", json={})
+    manager.submit("/team", "/team", email=story.players[LEAVER].email, place="partnership-manager")
+    set_roles(story, LEAVER, "")
+    enter_deputy(story, "manager", WIDENER, "Partnership business manager", range(200, 207))
+    enter_deputy(story, WIDENER, DEPUTY, "Second reader", range(-1, 7))
+    agreed = parse_page(manager, "/team").xpath("//input[@name='agree']/@value")
+    manager.submit("/team", "/team", agree=agreed)
+
+
+def can_read_register(story: ReviewStory, key: str) -> bool:
+    """Whether this person is given the register of the story's case."""
+    return read_answer(story.players[key], story._redaction("register")) is not None
+
+
+def check_team(story: ReviewStory) -> None:
+    """The deputy who widened his days waits, the other stands in, and the former manager is off."""
+    manager = story.players["manager"]
+    assert can_read_register(story, DEPUTY)
+    page = parse_page(manager, "/team")
+    (waiting,) = page.xpath("//li[input[@name='agree']]")
+    assert story.players[WIDENER].email in waiting.text_content()
+    (left,) = page.xpath("//h2[.='No longer on the team']/following-sibling::dl/div")
+    assert story.players[LEAVER].email in left.text_content()
+    case = f"/api/v1/cases/{manager.api('POST', '/api/v1/cases', json={})['id']}"
+    readers = [key for key in (WIDENER, LEAVER, DEPUTY) if read_answer(story.players[key], case)]
+    assert readers == [DEPUTY]
+
+
+def export_cases(story: ReviewStory, source: Path, settings: Settings, out: Path) -> None:
+    """Two people agree, and the code in ``source`` exports every case."""
+    partner = story.players["la-partner"]
+    story.players["manager"].submit(EXPORT, EXPORT, step="propose", recipient="")
+    shown = partner.browser().get(partner.base + EXPORT, timeout=60).text
+    partner.submit(EXPORT, EXPORT, step="confirm", export=re.search(r'value="(exp-\w+)', shown)[1])
+    lockgate(source, settings, "export", "--out", str(out))
+
+
+def check_export(story: ReviewStory, out: Path) -> None:
+    """It is whole and signed, and the site shows the fingerprints to compare it with."""
+    kit.check_manifest(out)
+    assert kit.passes_own_commands(out)
+    shown = whole.read_page(story, "la-partner", EXPORT)
+    for name in ("SHA256SUMS", "signer.pem"):
+        assert sha256((out / name).read_bytes()).hexdigest() in shown
+
+
+@pytest.mark.slow
+def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(tmp_path: Path) -> None:
+    """Users read what they read, its export verifies, and only the team's doubtful places close."""
+    release, export = extract_release(RELEASE, tmp_path), tmp_path / "export"
+    settings = fresh_settings(tmp_path / "data")
+    assert lockgate(release, settings, "--version").split()[-1] == "0.3.0"
+    with run_site(release, settings):
+        demo = ("demo", "--story", "whole", "--url", settings.base_url, "--out", "received")
+        lockgate(release, settings, *demo)
+        story = whole.resume_story(settings)
+        story._of_case("manager", "POST", "seats/name", json=whole.SEAT)
+        guests, note = whole.invite_guests(story), whole.withhold_passage(story)
+        guests_read = [whole.read_as_guest(story, one) for one in guests]
+        keep_team(story)
+        export_cases(story, release, settings, export)
+        published = story.public("reviews")
+        before = whole.read_everything(story, lambda _path, answer: answer)
+        enter_deputy(story, WIDENER, WIDENER, "Partnership business manager", range(-1, 3000))
+        wait_for("the deputy to let himself in", lambda: can_read_register(story, WIDENER))
+    bundles = [(who, path) for who, path in before if path.endswith("/bundle")]
+    assert {who for who, _ in bundles} >= {"reviewer", "family-one", "family-two"}
+    assert {key for key, _ in before} >= {"manager", "panel", *whole.RECIPIENTS}
+
+    lockgate(PROJECT, settings, "migrate")
+    with run_site(PROJECT, settings):
+        wait_for("the deputy to be taken off", lambda: not can_read_register(story, WIDENER))
+        whole.check_nothing_is_lost(story, before)
+        assert story.public("reviews") == published
+        whole.check_pages(story, note, guests)
+        check_export(story, export)
+        whole.check_passage_is_the_cases(story, note)
+        assert [whole.read_as_guest(story, one) for one in guests] == guests_read
+        assert all(read_answer(story.players[w], path) == before[w, path] for w, path in bundles)
+        check_team(story)
+
+    account = json.loads(lockgate(PROJECT, settings, "fsck", "--deep", "--json"))
+    assert (account["findings"], account["log"]["problems"]) == ([], [])
+    log, exported = str(tmp_path / "log"), reader(str(export / "log"))
+    lockgate(PROJECT, settings, "log", "export", log)
+    key, checkpoint = LogKey.parse(exported("key").decode()), exported("checkpoint").decode()
+    assert verify_public(reader(log), key, [checkpoint], need_entries=True).ok
+    lockgate(release, settings, "log", "verify", log)  # a verifier that was handed out
