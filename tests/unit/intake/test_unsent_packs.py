@@ -8,6 +8,7 @@ from services.intake import metrics
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.text_checks import TextCheck
 from services.intake.review.handlers.pack_hold import set_hold
+from services.intake.review.handlers.unsent_packs import PackResumer
 from shared.observe.metrics import METRICS
 from tests.plain_words import said
 from tests.unit.intake.decision_kit import Deciding
@@ -85,6 +86,19 @@ def test_a_late_answer_to_the_first_request_counts_for_nothing(at):
         "answer.checked", message=first.id, object=first.text_object, register_version=1, marks=[]
     )
     assert at.site.events("decision.completed") == []
+
+
+def test_a_worker_that_has_just_started_lets_the_answer_arrive(at):
+    """Else one that keeps restarting would void every answer before it is handled."""
+    lose_cover_check(at)
+    sign(at)
+    at.site.clock.move(minutes=10)
+    restarted, asked = PackResumer(at.site.units, at.site.desk), at.site.events("answer.written")
+    restarted.resume_packs()
+    assert at.site.events("answer.written") == asked
+    at.site.clock.move(minutes=2)
+    restarted.resume_packs()
+    assert len(at.site.events("answer.written")) == len(asked) + 1
 
 
 def test_a_completed_decision_is_announced_again_with_growing_pauses(at):

@@ -77,11 +77,20 @@ def _is_due(pack: UnsentPack, facts: list[ClockFact]) -> bool:
 
 @dataclass(slots=True)
 class PackResumer:
-    """The timer. Its pauses double from two minutes to an hour, and begin anew with the process."""
+    """The timer. Its pauses double from two minutes to an hour, and begin anew with the process.
+
+    A worker that has just started waits first: the answer may lie in its queue, and a new request
+    would void it.
+    """
 
     units: UnitOfWorkFactory
     desk: Desk
     _next: dict[str, datetime] = field(default_factory=dict)
+    _started_at: datetime = field(init=False)
+
+    def __post_init__(self) -> None:
+        """Note the start."""
+        self._started_at = self.desk.clock.now()
 
     def resume_packs(self) -> None:
         """One transaction a pack. One that fails stops no other; its error is raised last."""
@@ -89,7 +98,8 @@ class PackResumer:
             packs = find_unsent_packs(uow)
         now, errors = self.desk.clock.now(), []
         for pack in packs:
-            if now < max(pack.since + _FIRST_PAUSE, self._next.get(pack.decision.id, now)):
+            first = max(pack.since, self._started_at) + _FIRST_PAUSE
+            if now < self._next.get(pack.decision.id, first):
                 continue
             try:
                 with self.units() as uow:
