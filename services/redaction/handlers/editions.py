@@ -428,6 +428,11 @@ def _places(report: Report) -> tuple[str, ...]:
     return tuple(sorted(places))[:_MOST_PLACES]
 
 
+def _find_approved(edition: Edition, uow: UnitOfWork) -> Edition | None:
+    """The edition, if it is still to be built. Approving a withdrawn one again removes its row."""
+    return next(iter(uow.find(Edition, id=edition.id, state=EditionState.APPROVED)), None)
+
+
 def _block(
     edition: Edition, reason: str, places: tuple[str, ...], uow: UnitOfWork, workshop: Workshop
 ) -> None:
@@ -435,8 +440,8 @@ def _block(
 
     An edition of a document that is closed is withdrawn in silence: nobody was told of it.
     """
-    current = uow.get(Edition, edition.id)
-    if current.state is not EditionState.APPROVED:
+    current = _find_approved(edition, uow)
+    if current is None:
         return
     closed = reason in _CLOSED
     state = EditionState.WITHDRAWN if closed else EditionState.BLOCKED
@@ -459,8 +464,8 @@ def _announce(
     workshop: Workshop,
 ) -> None:
     edition = job.edition
-    current = uow.get(Edition, edition.id)
-    if current.state is not EditionState.APPROVED:
+    current = _find_approved(edition, uow)
+    if current is None:
         return  # withdrawn while it was being built
     stale = _stale_reason(current, uow)
     if stale:
