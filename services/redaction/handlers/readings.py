@@ -74,6 +74,7 @@ from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, ObjectContext, Vault
 from shared.version import __version__
+from shared.web.titles import DocumentTitle, titles_of
 
 MAX_DEPTH = 4
 MAX_ITEMS = 200
@@ -521,8 +522,23 @@ def _earlier_items(review: Review, uow: UnitOfWork) -> list[Item]:
         passed.add(before)
         found = uow.find(Item, document=before, order_by="path")
         before = next((one.replaces for one in uow.find(Review, id=before)), "")
+    if not found and review.replaces:
+        found = _find_by_reference(review, uow)
     newest = max((one.version for one in found), default=0)
     return [one for one in found if one.version == newest]
+
+
+def _find_by_reference(review: Review, uow: UnitOfWork) -> list[Item]:
+    """The files of earlier versions, by the reference that all versions of a document share.
+
+    A version that still waits in the queue has not said yet which one it replaces.
+    """
+    reference = titles_of([review.id], uow)[review.id].reference
+    named = uow.find(DocumentTitle, case=review.case, reference=reference) if reference else []
+    items = (
+        uow.find(Item, document=tuple(one.id for one in named), order_by="path") if named else []
+    )
+    return [one for one in items if one.version < review.version]
 
 
 def _settle(
