@@ -1,7 +1,8 @@
 """Pages that were checked in another document, worked out from today's decisions on both.
 
 A submitted document is opened again, and its copies are withdrawn, once the same page of another
-document hides something that it shows, or once a page that it relied on is gone.
+document hides something that it shows, or once a page that it relied on is gone. One that was sent
+back loses the copies that it still has.
 """
 
 from __future__ import annotations
@@ -102,22 +103,23 @@ def reopen_twins(case: str, uow: UnitOfWork, sources: Collection[str] | None = N
 
 
 def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> Iterator[PageCopy]:
-    """The pages of submitted documents whose check does not hold."""
+    """The pages whose check does not hold, of documents that are submitted or still have copies."""
     copies = [one for one in uow.find(PageCopy, same=True, **where) if one.item != one.source_item]
     if not copies:
         return
     documents = tuple({one.document for one in copies})
-    twins = {one.id: one for one in uow.find(Review, id=documents, state=ReviewState.SUBMITTED)}
+    twins = {one.id: one for one in uow.find(Review, id=documents, state=UNDER_REVIEW)}
     if not twins:
         return
-    shared = uow.tally(Edition, ("item",), document=tuple(twins), state=LIVE)
+    approvals = uow.tally(Edition, ("item", "approved_at"), document=tuple(twins), state=LIVE)
+    shared = dict(sorted(approvals, reverse=True))  # the earliest of each file
     current = uow.tally(Item, ("id", "version"), document=tuple(twins))
     copies = [
         one
         for one in copies
         if one.document in twins
         and (one.item, twins[one.document].version) in current
-        and (one.checked_by or (one.item,) in shared)
+        and (one.item in shared or _is_relied_on(one, twins[one.document]))
     ]
     sources, load = _load_sources(copies, uow), _make_loader(uow)
     unsearched = _find_unsearched(case, {one.item for one in copies}, uow)
@@ -128,9 +130,13 @@ def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> Iterator[PageCopy]
                 yield one
         elif _can_compare(twin, source) and one.item not in unsearched:
             hidden = list(list_unmatched(one, load(one.source_item), load(one.item)))
-            since = twin.submitted_at
-            if (hidden and one.checked_by) or any(at and since and at >= since for at in hidden):
+            since = twin.submitted_at or shared.get(one.item, twin.received_at)
+            if (hidden and _is_relied_on(one, twin)) or any(at and at >= since for at in hidden):
                 yield one
+
+
+def _is_relied_on(copy: PageCopy, twin: Review) -> bool:
+    return bool(copy.checked_by) and twin.state is ReviewState.SUBMITTED
 
 
 def _can_compare(twin: Review, source: Review) -> bool:
