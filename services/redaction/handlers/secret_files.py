@@ -6,21 +6,32 @@ Files are identical when their bytes are, whichever release read them and wherev
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 
 from services.redaction.domain.parts import Range, find_parts_inside
 from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Item
+from services.redaction.domain.records import Item, Review
 from services.redaction.domain.secret_records import Secret, SecretPlace
 from services.redaction.handlers.case_secrets import SEARCHER
 from services.redaction.handlers.reviews import open_reading
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
 
 WHOLE_FILE = SecretPlace(0, TO_THE_END)
+
+
+def _list_carried_from(passage: Passage, uow: UnitOfWork) -> Iterator[Passage]:
+    """The same withholding of the whole document in each version before, whose bytes differ."""
+    document, passed = passage.document, set()
+    while document and document not in passed:
+        passed.add(document)
+        same = uow.find(Passage, document=document, whole=True, withheld_at=passage.withheld_at)
+        yield from (one for one in same if one.audiences == passage.audiences)
+        review = uow.get(Review, document)
+        document = review.replaces if review.carried_from is None else review.carried_from
 
 
 class SecretFiles:
@@ -59,6 +70,7 @@ class SecretFiles:
         with self._units() as uow:
             chosen = uow.find(Passage, id=(secret.id, secret.origin))
             chosen += uow.find(Passage, case=secret.case, secret=secret.id, repeat=False)
+            chosen += [old for one in chosen if one.whole for old in _list_carried_from(one, uow)]
         found: dict[str, list[Range]] = defaultdict(list)
         for passage in {one.id: one for one in chosen if not one.lost}.values():
             whole = tree = self._list_tree(passage.document, passage.version)
