@@ -28,7 +28,7 @@ class Theme:
 
 THEMES = (
     Theme({"correct": 8, "withdraw": 4, "withhold": 2, "take-out": 2}, ("note", "word", "bundle")),
-    Theme({"upload": 5, "twin": 2, "take-out": 8, "withdraw": 2}, ("bundle",), 0.9),
+    Theme({"upload": 5, "twin": 2, "take-out": 8, "send-back": 6, "withdraw": 2}, ("bundle",), 0.9),
     Theme({"twin": 3, "withhold": 6, "add-relative": 3}, ("photo", "word", "email", "forward")),
     Theme(
         {"twin": 3, "hold": 12, "recall": 12, "register": 8, "keep": 8, "pack": 6}, ("note",), 0.7

@@ -66,6 +66,20 @@ KNOWN = {
     "a registered name that is kept": (
         f"upload A note red; read A; keep A; {share('A', 'reviewer')}"
     ),
+    "a correction that overtakes the one before": (
+        "upload A note red; read A; take-out A red1; correct B A queued; correct C B; read C; "
+        f"{share('C')}"
+    ),
+    "a twin that was sent back and keeps its copies": (
+        f"{_BUNDLES}; {share('B')}; send-back B; send-back A; take-out A red1"
+    ),
+    "a twin that was sent back and loses its source": (
+        f"{_BUNDLES}; {share('B')}; send-back B; withdraw A"
+    ),
+    "the twin of a withheld document that was corrected": (
+        "upload A note red; read A; withhold A whole father; correct B A; read B; twin C A; "
+        f"read C; {share('C')}; approve C reviewer"
+    ),
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
         f"send-back A; {share('A')}"
