@@ -87,6 +87,8 @@ def bodies(spec: EventSpec) -> Iterator[dict[str, Any]]:
 def _fitting(field: fields.Field[Any], texts: tuple[str, ...]) -> Any:
     if isinstance(field, fields.List):
         return [_fitting(field.inner, texts)]
+    if isinstance(field, fields.Dict) and field.key_field and field.value_field:
+        return {_fitting(field.key_field, texts): _fitting(field.value_field, texts)}
     for value in (*texts, NOW.isoformat(), 3, True):
         try:
             field.deserialize(value)

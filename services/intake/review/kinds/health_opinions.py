@@ -43,7 +43,7 @@ _FINDING = (
         "Enter who gave the opinion, or how you know",
         "Give their name, profession and part in the person's care.",
     ),
-    Field("on", "When was it given?", FieldType.DAY, "Enter the date", today=True),
+    Field("on", "When was it given?", FieldType.DAY, "Enter the date"),
 )
 
 
