@@ -12,11 +12,12 @@ says which state of the review it was made from and is refused when that has cha
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.likeness import NEAR, Compared, Seen, likeness, visible_elsewhere
+from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -139,6 +140,8 @@ class _File:
     review: Review
     item: Item
     proposals: tuple[Proposal, ...]
+    pages: frozenset[int] | None = None
+    """The only pages to compare, where it shares no more than these with another file."""
 
 
 @dataclass(slots=True)
@@ -396,30 +399,32 @@ def open_note(answer: RiskAnswer, vault: Vault) -> str:
 
 
 # --- near copies ----------------------------------------------------------------------------------
-def _list_copied(review: Review, uow: UnitOfWork) -> Collection[tuple[str, ...]]:
-    """The pairs of files, this document's first, that have a page with the same words."""
-    copies = uow.find(PageCopy, document=review.id)
-    return {(one.item, one.source_item) for one in copies if not one.differences}
+def _list_copied(review: Review, uow: UnitOfWork) -> dict[tuple[str, str], list[PageCopy]]:
+    """By pair of files, this document's first, the pages that have the same words in both."""
+    found: dict[tuple[str, str], list[PageCopy]] = {}
+    for one in uow.find(PageCopy, document=review.id):
+        if not one.differences:
+            found.setdefault((one.item, one.source_item), []).append(one)
+    return found
 
 
 def _near(
     mine: Sequence[_File],
     files: Sequence[_File],
     prints: Mapping[str, ItemPrint],
-    copied: Collection[tuple[str, ...]],
+    copied: Mapping[tuple[str, str], Sequence[PageCopy]],
 ) -> list[tuple[_File, _File]]:
     """Each file of the document with each other file of the case that shares its text or a page."""
     pairs = []
     for number, one in enumerate(mine):
         later = {file.item.id for file in mine[: number + 1]}  # a pair inside a document is one
-        pairs += [
-            (one, other)
-            for other in files
-            if other.item.id not in later
-            and (
-                (one.item.id, other.item.id) in copied or _alike(one.item.id, other.item.id, prints)
-            )
-        ]
+        for other in (file for file in files if file.item.id not in later):
+            if _alike(one.item.id, other.item.id, prints):
+                pairs.append((one, other))
+            elif copies := copied.get((one.item.id, other.item.id)):
+                here = frozenset(copy.page for copy in copies)
+                there = frozenset(page for copy in copies for page in copy.source_pages)
+                pairs.append((replace(one, pages=here), replace(other, pages=there)))
     return pairs
 
 
@@ -449,7 +454,14 @@ def _words(file: _File, proposal: Proposal, shelf: _Shelf) -> str:
 
 
 def _compared(file: _File, shelf: _Shelf) -> Compared:
-    return Compared(shelf.reading(file.item).text, file.proposals)
+    reading = shelf.reading(file.item)
+    if file.pages is None:
+        return Compared(reading.text, file.proposals)
+    letters = [" "] * len(reading.text)
+    for page in Pagination(reading).pages:
+        if page.number in file.pages:
+            letters[page.start : page.end] = reading.text[page.start : page.end]
+    return Compared("".join(letters), file.proposals)
 
 
 def _place(file: _File, start: int, shelf: _Shelf) -> Place:
