@@ -169,6 +169,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "register.people-listed": answers.on_people_listed,
         "secrets.changed": answers.on_secrets_changed,
         "answer.checked": partial(answers.on_answer_checked, desk=desk),
+        "schedule.listed": partial(on_schedule_prepared, desk=desk),
         "schedule.prepared": partial(on_schedule_prepared, desk=desk),
         "chronology.read": on_chronology_read,
         "document.progress": projections.document_progress,

@@ -10,7 +10,7 @@ progress), which must never wait behind slow work, and ``<service>.work``.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 from marshmallow import RAISE, Schema, ValidationError, fields, validate
@@ -97,14 +97,6 @@ def _event(
     for version, members in enumerate(bodies, 1):
         schema = Schema.from_dict(dict(members), name=event_type)(unknown=RAISE)
         _SPECS[event_type, version] = EventSpec(event_type, version, producer, queues, schema)
-
-
-def _add_fields(event_type: str, **more: fields.Field[Any]) -> None:
-    """Declare the next version of an event: its newest, with more fields."""
-    newest = _SPECS[max(key for key in _SPECS if key[0] == event_type)]
-    schema = Schema.from_dict(newest.schema.declared_fields | more, name=event_type)(unknown=RAISE)
-    version = newest.version + 1
-    _SPECS[event_type, version] = replace(newest, version=version, schema=schema)
 
 
 _FACTS = ("redaction.facts", "storage.facts", "notification.facts")
@@ -422,19 +414,23 @@ _event(
     register_version=_count(),
     marks=_ids(),
 )
+_SCHEDULE: dict[str, fields.Field[Any]] = {
+    "request": _id(),
+    "audience": _audience(),
+    "person": _id(),
+    "editions": fields.List(_id(), required=True),
+    "partly_withheld": fields.List(_id(), required=True),
+    "wholly_withheld": fields.List(_id(), required=True),
+    "left_out": fields.List(_id(), required=True),
+}
+_event("schedule.prepared", "redaction", ("intake.work",), **_SCHEDULE)
 _event(
-    "schedule.prepared",
+    "schedule.listed",
     "redaction",
     ("intake.work",),
-    request=_id(),
-    audience=_audience(),
-    person=_id(),
-    editions=fields.List(_id(), required=True),
-    partly_withheld=fields.List(_id(), required=True),
-    wholly_withheld=fields.List(_id(), required=True),
-    left_out=fields.List(_id(), required=True),
+    **_SCHEDULE,
+    taken_out=fields.List(_id(), required=True),
 )
-_add_fields("schedule.prepared", taken_out=fields.List(_id(), required=True))
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 _event(

@@ -102,8 +102,7 @@ def test_every_event_has_its_row() -> None:
         version, queues, body = (cell.strip() for cell in found[spec.type].split("|")[1:4])
         assert version == ", ".join(str(o.version) for o in events.specs() if o.type == spec.type)
         assert tuple(_CODE.findall(queues)) == spec.queues
-        listed, is_newest = _CODE.findall(body), spec.version == events.latest_version(spec.type)
-        assert listed[: None if is_newest else len(spec.schema.fields)] == list(spec.schema.fields)
+        assert _CODE.findall(body) == list(spec.schema.fields)
 
 
 def test_every_event_stands_under_its_producer() -> None:

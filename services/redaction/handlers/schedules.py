@@ -125,4 +125,4 @@ def send_schedule(
         "left_out": [one.review.id for one in left_out],
         "taken_out": [f"{one.review.id}.{way}" for one in given for way in one.taken_out],
     }
-    uow.emit("schedule.prepared", case=case, aggregate=f"{request}.schedule", body=body)
+    uow.emit("schedule.listed", case=case, aggregate=f"{request}.schedule", body=body)

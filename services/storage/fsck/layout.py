@@ -187,6 +187,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "release.recalled": ("notification.work", "intake.facts"),
     "request-hold.changed": ("storage.facts",),
     "requester.changed": ("redaction.facts",),
+    "schedule.listed": ("intake.work",),
     "schedule.prepared": ("intake.work",),
     "request.issued": ("notification.work",),
     "restore-hold.decided": ("storage.facts", "notification.facts"),

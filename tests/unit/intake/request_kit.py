@@ -33,7 +33,8 @@ class Answering(Publishing):
         """Redaction sends the schedule."""
         empty = {"partly_withheld": [], "wholly_withheld": [], "left_out": []}
         about = {"request": self.to, "audience": self.audience, "person": "per-officer"}
-        self.tell("schedule.prepared", editions=list(editions), **about, **empty | lists)
+        event = "schedule.listed" if "taken_out" in lists else "schedule.prepared"
+        self.tell(event, editions=list(editions), **about, **empty | lists)
 
     def write_answer(self, answer: str = "given", **more: Any) -> None:
         """Write the answer."""

@@ -159,7 +159,7 @@ def _load_schedule(asked: InformationRequest, uow: UnitOfWork) -> Schedule | Non
 
 
 def on_schedule_prepared(event: Event, uow: UnitOfWork, desk: Desk) -> None:
-    """``schedule.prepared``: record it, unless a newer one is on record or the case is gone."""
+    """Record a schedule from redaction, unless a newer one is on record or the case is gone."""
     body = event.body
     if not uow.count(Case, id=event.case, state=CaseState.OPEN):
         return

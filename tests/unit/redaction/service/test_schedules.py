@@ -37,7 +37,7 @@ def send_schedule(site: Site, audience: str = HER) -> dict:
     """Send the schedule with the one document in it, and give what intake is told."""
     page = locate_page(audience)
     site.browser(APPROVER).post(page, page, document="doc-1")
-    return site.sent("schedule.prepared")[-1]
+    return site.sent("schedule.listed")[-1]
 
 
 def list_ways(site: Site, audience: str = HER) -> list[str]:
