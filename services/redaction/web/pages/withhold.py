@@ -101,7 +101,8 @@ def add(pages: Blueprint, desk: Desk) -> None:
 def withhold_all(desk: Desk, document: str, chosen: Sequence[Chosen], *, at_approval: bool) -> str:
     """Withhold all of them or none, and say how far that reaches in the case.
 
-    What is withheld in just this way already is left alone.
+    What is withheld in just this way already is left alone, unless it only repeats a passage of
+    another document: that ends when somebody stops withholding it there.
     """
     keys = []
     with desk.units() as uow:
@@ -109,6 +110,7 @@ def withhold_all(desk: Desk, document: str, chosen: Sequence[Chosen], *, at_appr
         known = {
             (one.audiences, one.reason, *_place(one))
             for one in withholding.passages_of(uow.get(Review, document), uow)
+            if one.implied or not one.repeat
         }
         for one in chosen:
             if (tuple(sorted(one.audiences)), one.reason, one.item, one.start, one.end) in known:
