@@ -6,7 +6,7 @@ action, write its function and give it a row in ``ACTIONS``.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import product
@@ -172,6 +172,23 @@ def take_out(case: Case, name: str, mark: str, everywhere: str = "") -> None:
     case.model.out_everywhere |= {mark} if everywhere else set()
 
 
+def cover(case: Case, name: str) -> None:
+    """The officer covers the photograph in an open document."""
+    require(name in case.list_documents(_OPEN) and _list_photos(case, name))
+    document, [(path, photo)] = case.model.documents[name], _list_photos(case, name)
+    case.change(name, "cover", item=_find_item(case, name, path), page=1)
+    document.covered |= photo.marks
+
+
+def _list_photos(case: Case, name: str) -> list[tuple[str, File]]:
+    return [one for one in case.model.documents[name].file.walk() if one[1].kind == "png"]
+
+
+def _find_item(case: Case, name: str, path: str) -> str:
+    items = case.ask_about(name, "officer", "GET")["items"]
+    return next(one["id"] for one in items if one["path"] == path)
+
+
 def keep(case: Case, name: str) -> None:
     """The officer keeps the child's registered name."""
     require(name in case.list_documents(_OPEN) and CHILD in case.model.documents[name].file.marks)
@@ -220,13 +237,27 @@ def approve(case: Case, name: str, recipient: str) -> None:
         sent = {"audiences": audiences, "answers": answers}
         case.ask_about(name, "approver", "POST", "/risks", json=sent)
     case.ask_about(name, "approver", "POST", "/approvals", json={"audiences": audiences})
-    places = [(one["item"], *place) for one in risks for place in one["places"]]
-    reasons_for = frozenset(
-        mark
-        for mark in case.model.registered & case.model.documents[name].file.marks
-        if any(_overlap(hit, *one) for hit in _find_places(case, name, mark) for one in places)
+    document = case.model.documents[name]
+    shown = [one for one in risks if one["kind"] == "secret-shown"]
+    document.approvals[recipient] = Approval(
+        _find_asked(case, name, case.model.registered & document.file.marks, risks),
+        _find_asked(case, name, document.file.marks, shown),
     )
-    case.model.documents[name].approvals[recipient] = Approval(reasons_for)
+
+
+def _find_asked(
+    case: Case, name: str, marks: Iterable[str], risks: Sequence[dict[str, Any]]
+) -> frozenset[str]:
+    """Those of the marks that one of the questions is about."""
+    places = [(one["item"], *place) for one in risks for place in one["places"]]
+
+    def is_asked(mark: str) -> bool:
+        if mark in papers.COLOURS:
+            [(path, _)] = _list_photos(case, name)
+            return _find_item(case, name, path) in {one["item"] for one in risks}
+        return any(_overlap(hit, *one) for hit in _find_places(case, name, mark) for one in places)
+
+    return frozenset(filter(is_asked, marks if risks else ()))
 
 
 def withhold(case: Case, name: str, what: str, whom: str) -> None:
@@ -239,8 +270,7 @@ def withhold(case: Case, name: str, what: str, whom: str) -> None:
         form = {"what": what}
         made.whole, made.files = True, frozenset(files.values())
     elif what in files:
-        items = case.ask_about(name, "officer", "GET")["items"]
-        form = {"what": next(one["id"] for one in items if one["path"] == what)}
+        form = {"what": _find_item(case, name, what)}
         made.files = frozenset(file for _, file in files[what].walk())
     else:
         first = f"The {papers.spell(what)}"
@@ -255,6 +285,19 @@ def withhold(case: Case, name: str, what: str, whom: str) -> None:
         )
     )
     case.model.withholdings.append(made)
+
+
+def stop_withholding(case: Case, name: str) -> None:
+    """The officer takes back all that was withheld in a document itself; what it repeats stays."""
+    require(name in case.list_documents(_OPEN))
+    shown = case.ask_about(name, "officer", "GET", "/workbench")["withheld"]
+    own = [one["id"] for one in shown if not (one["source"] or one["implied"])]
+    require(own)
+    for passage in own:
+        case.change(name, "unwithhold", passage=passage)
+    document, model = case.model.documents[name], case.model
+    document.stopped_withholding = True
+    model.withholdings = [one for one in model.withholdings if not one.is_chosen_in(document)]
 
 
 def _list_words(case: Case, name: str) -> list[str]:
@@ -385,6 +428,18 @@ def _offer_corrections(case: Case) -> Choices:
     return _offer_new(case, newest + shared * 3)
 
 
+def _offer_covers(case: Case) -> Choices:
+    return [(name,) for name in case.list_documents(_OPEN, _SENT_ON) if _list_photos(case, name)]
+
+
+def _offer_stops(case: Case) -> Choices:
+    return [
+        (name,)
+        for name in case.list_documents(_OPEN, _SENT_ON)
+        if any(one.is_chosen_in(case.model.documents[name]) for one in case.model.withholdings)
+    ]
+
+
 def _offer_keeps(case: Case) -> Choices:
     documents = case.model.documents
     return [(name,) for name in case.list_documents(_OPEN) if CHILD in documents[name].file.marks]
@@ -433,10 +488,12 @@ ACTIONS: dict[str, Action] = {
     "begin-reading": Action(begin_reading, 1, _offer_jobs(READ, new=True)),
     "read": Action(finish_reading, 2, _offer_jobs(READ)),
     "take-out": Action(take_out, 1, _offer_take_outs, before="send-back"),
+    "cover": Action(cover, 0.6, _offer_covers, before="send-back"),
     "keep": Action(keep, 3, _offer_keeps),
     "submit": Action(submit, 1, _offer_in_state(_OPEN)),
     "send-back": Action(send_back, 0.3, _offer_in_state(_SENT_ON)),
     "withhold": Action(withhold, 1.5, _offer_withholdings),
+    "stop-withholding": Action(stop_withholding, 0.6, _offer_stops, before="send-back"),
     "approve": Action(approve, 1, _offer_approvals),
     "begin-building": Action(begin_building, 3, _offer_jobs(BUILD, new=True)),
     "build": Action(finish_building, 3, _offer_jobs(BUILD, (), ("late",))),

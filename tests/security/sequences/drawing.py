@@ -29,11 +29,14 @@ class Theme:
 THEMES = (
     Theme({"correct": 8, "withdraw": 4, "withhold": 2, "take-out": 2}, ("note", "word", "bundle")),
     Theme({"upload": 5, "twin": 2, "take-out": 8, "send-back": 6, "withdraw": 2}, ("bundle",), 0.9),
-    Theme({"twin": 3, "withhold": 6, "add-relative": 3}, ("photo", "word", "email", "forward")),
+    Theme(
+        {"twin": 3, "withhold": 6, "cover": 4, "add-relative": 3},
+        ("photo", "word", "email", "forward"),
+    ),
     Theme(
         {"twin": 3, "hold": 12, "recall": 12, "register": 8, "keep": 8, "pack": 6}, ("note",), 0.7
     ),
-    Theme({"withhold": 6, "correct": 4, "twin": 3, "add-relative": 3}),
+    Theme({"withhold": 8, "stop-withholding": 6, "correct": 4, "twin": 3, "add-relative": 3}),
     Theme({}),
 )
 """Seeds take them in turn. Faults lie where actions meet, which even weights seldom bring about."""

@@ -59,21 +59,32 @@ class File:
 
 @dataclass(slots=True)
 class Approval:
-    """For one recipient. ``lapsed`` are the marks of spared pages whose check has ended since."""
+    """For one recipient. ``lapsed`` are the marks of spared pages whose check has ended since.
+
+    The second reader gave ``reasons_for`` registered marks. Those ``shown_anyway`` got a reason
+    although the question said that they are withheld elsewhere.
+    """
 
     reasons_for: frozenset[str]
+    shown_anyway: frozenset[str]
     lapsed: dict[str, str] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
 class Document:
-    """One version. ``checked`` are the marks on pages that an officer saw and has sent on."""
+    """One version. ``checked`` are the marks on pages that an officer saw and has sent on.
+
+    What is ``taken_out`` is so in later versions too. What is ``covered`` is not: the officer is
+    told to draw the box again.
+    """
 
     file: File
     replaces: Document | None = None
     replaced: bool = False
     withdrawn: bool = False
     taken_out: set[str] = field(default_factory=set)
+    covered: set[str] = field(default_factory=set)
+    stopped_withholding: bool = False
     looked_at: set[str] = field(default_factory=set)
     checked: set[str] = field(default_factory=set)
     approvals: dict[str, Approval] = field(default_factory=dict)
@@ -104,9 +115,13 @@ class Withholding:
         """Whether it is withheld from any relative."""
         return self.whom not in PROFESSIONALS
 
+    def is_chosen_in(self, document: Document) -> bool:
+        """Whether it was withheld in this document or in one of its earlier versions."""
+        return any(one is self.origin for one in document.list_versions())
+
     def covers(self, mark: str, document: Document) -> bool:
         """Whether this keeps a mark of a document from somebody."""
-        if self.whole and any(one is self.origin for one in document.list_versions()):
+        if self.whole and self.is_chosen_in(document):
             return True
         inside = (file for _, file in document.file.walk() if file in self.files)
         return mark in self.marks or any(mark in file.marks for file in inside)
@@ -142,7 +157,7 @@ class Model:
                 for mark in page:
                     if not sources:
                         approval.lapsed[mark] = "no longer checked there"
-                    elif all(mark in one.taken_out for one in sources):
+                    elif all(mark in one.taken_out | one.covered for one in sources):
                         approval.lapsed[mark] = "taken out where it was checked"
 
     def find_rule(self, recipient: str, name: str, mark: str) -> str:
@@ -160,6 +175,7 @@ class Model:
             "in no pack": recipient == "panel" and name not in self.packed,
             **self._find_withholdings(recipient, document, mark),
             "taken out": any(mark in one.taken_out for one in document.list_versions()),
+            "covered": mark in document.covered,
             "taken out everywhere": mark in self.out_everywhere,
             "registered": mark in self.registered and mark not in approval.reasons_for,
         }
@@ -169,6 +185,8 @@ class Model:
     def _find_withholdings(self, recipient: str, document: Document, mark: str) -> dict[str, bool]:
         named = {recipient, "partners" if recipient == "panel" else recipient}
         named |= set() if recipient in PROFESSIONALS else {RELATIVES}
+        if document.stopped_withholding and mark in document.approvals[recipient].shown_anyway:
+            return {}
         covering = [one for one in self.withholdings if one.covers(mark, document)]
         theirs = [one for one in covering if one.whom in named]
         return {

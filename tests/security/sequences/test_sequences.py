@@ -80,6 +80,13 @@ KNOWN = {
         "upload A note red; read A; withhold A whole father; correct B A; read B; twin C A; "
         f"read C; {share('C')}; approve C reviewer"
     ),
+    "a passage withheld in two documents and given back in the first": (
+        "upload A note red; read A; upload B note red; read B; withhold A red1 father; "
+        f"withhold B red1 father; stop-withholding A; {share('B')}"
+    ),
+    "a covered photograph and its twin": (
+        f"upload A photo red; read A; submit A; twin B A; read B; {share('B')}; send-back A; cover A"
+    ),
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
         f"send-back A; {share('A')}"
@@ -96,7 +103,8 @@ EVERY_ACTION = (
     "approve A aunt; build A aunt; lift; withhold A A1 aunt; register red1; "
     f"upload B word green; read B; {share('B')}; twin C B; read C; withhold C green1 father; "
     f"approve B reviewer; build B reviewer; take-out C B1 everywhere; {share('C', 'mother')}; "
-    f"send-back C; withdraw C; upload D photo red; read D; {share('D')}; correct E D; finish"
+    f"send-back C; withdraw C; upload D photo red; read D; {share('D')}; correct E D; finish; "
+    "cover E; withhold E whole mother; stop-withholding E"
 )
 _OPENED = [
     *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),
