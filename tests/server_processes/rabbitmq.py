@@ -43,6 +43,12 @@ cluster_partition_handling = pause_minority
 """
 
 
+def _is_stopped(pid: int) -> bool:
+    """Whether every thread of a process is stopped."""
+    threads = Path(f"/proc/{pid}/task").glob("*/stat")
+    return all(stat.read_text().rpartition(")")[2].split()[0] == "T" for stat in threads)
+
+
 class Epmd:
     """The name server of the nodes of one test run; other runs have their own."""
 
@@ -150,6 +156,8 @@ class Node:
         pid = self.pid
         os.kill(pid, signal.SIGSTOP)
         try:
+            # On a busy machine its threads still answer for a moment after the signal is sent.
+            self._process.await_ready(lambda: _is_stopped(pid))
             yield
         finally:
             os.kill(pid, signal.SIGCONT)
