@@ -8,7 +8,7 @@ a tombstone stands in its place in every copy, and one tombstone in any copy tha
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +78,19 @@ class Keyring(Protocol):
         """The ids of a case's keys in the copies that answer, in order; none once erased."""
         ...
 
+    def reconcile(self) -> Reconciled:
+        """Make the copies equal: spread tombstones, erase what they forbid, mend what is missing.
+
+        What a copy still keeps of replaced records goes.
+        Copies that do not answer are left for the next time and named.
+        """
+        ...
+
+
+@runtime_checkable
+class ReservingKeyring(Protocol):
+    """A keyring that also keeps reserved numbers. With any other, nothing is reserved."""
+
     def find_reserved(self) -> dict[str, int]:
         """By series, the highest number that is reserved in any copy that answers."""
         ...
@@ -86,13 +99,5 @@ class Keyring(Protocol):
         """Record for good that numbers up to this one may be in use, where no restore undoes it.
 
         ``reconcile`` tells the copies that are away. Raises Unavailable if no copy takes it.
-        """
-        ...
-
-    def reconcile(self) -> Reconciled:
-        """Make the copies equal: spread tombstones, erase what they forbid, mend what is missing.
-
-        What a copy still keeps of replaced records goes.
-        Copies that do not answer are left for the next time and named.
         """
         ...

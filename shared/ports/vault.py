@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 from shared.ports.source import Source
 
@@ -97,10 +97,6 @@ class Vault(Protocol):
         """Make the case's key; a second call does nothing."""
         ...
 
-    def reserve_references(self, case: str, highest: int) -> None:
-        """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
-        ...
-
     def seal(
         self,
         object_id: str,
@@ -149,4 +145,13 @@ class Vault(Protocol):
 
     def log(self, entry: LogEntry) -> LogReceipt:
         """Append a fact durably; the same entry id again returns the first receipt."""
+        ...
+
+
+@runtime_checkable
+class ReservingVault(Protocol):
+    """A vault that can reserve references. With any other, a restore may repeat one above 100."""
+
+    def reserve_references(self, case: str, highest: int) -> None:
+        """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
         ...

@@ -9,7 +9,7 @@ from services.intake.domain.drafts import SentDraft
 from services.intake.people.records import Agency
 from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Vault
+from shared.ports.vault import ReservingVault, Vault
 
 BLOCK = 100
 """Numbers are reserved so many at a time. Every case has its first block without asking."""
@@ -23,7 +23,7 @@ def find_block_end(number: int) -> int:
 def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = None) -> None:
     """Give it the next reference of its letter; a new version keeps that of the one before.
 
-    The number is first reserved through ``vault``, so that no restore issues it again.
+    The number is first reserved through ``vault``, if that can, so that no restore repeats it.
     """
     own = uow.find(OwnDocument, id=document.id)
     purpose = own[0].purpose if own else uow.get(Agency, document.agency).kind.value
@@ -44,7 +44,7 @@ def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = Non
         )
         skipped = uow.find(SkippedReferences, id=document.case)
         number = max([0, *(one.number for one in last), *(one.number for one in skipped)]) + 1
-    if vault and number > BLOCK:
+    if number > BLOCK and isinstance(vault, ReservingVault):
         vault.reserve_references(document.case, find_block_end(number))
     name = DocumentName(document.id, document.case, letter, number, purpose)
     uow.add(name)
