@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from datetime import UTC, datetime
 
 import pytest
 
@@ -128,6 +129,15 @@ def _prepare(officer: Visitor, approver: Visitor) -> None:
 
 def _answer(manager: Visitor, officer: Visitor, approver: Visitor) -> None:
     manager.reload_until("P-01 Police return")
+    manager.follow("Record a health opinion")
+    manager.page.get_by_label("H-01").check()
+    manager.page.get_by_label("The requester has seen or knows").check()
+    manager.fill(who="She was at the appointments")
+    manager.day("on", datetime.now(UTC))
+    manager.press("Save")
+    manager.reads("The opinion is on record")
+    manager.navigate("Today")
+    manager.follow("Answer a subject access request")
     manager.follow("Write the answer")
     manager.page.get_by_label("Give the documents").check()
     manager.press("Save")
