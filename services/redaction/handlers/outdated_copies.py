@@ -23,6 +23,7 @@ from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.copies import OpenWords
 from services.redaction.handlers.decision_hashes import is_as_approved
+from services.redaction.handlers.kept_values import shows_unexplained_value
 from services.redaction.handlers.registers import open_register, own_part
 from services.redaction.handlers.reviews import supersede
 from services.redaction.handlers.secret_search import apply_secrets
@@ -83,7 +84,20 @@ def _check_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
         _record_relatives(case, units, vault)
         _record_stretches(case, units, vault)
         apply_secrets(case, units, vault)
+        _withdraw_unexplained(case, units, vault)
     commit_with_retry(finish, uow)
+
+
+def _withdraw_unexplained(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Withdraw the copies that show a kept registered value for which nobody gave a reason."""
+    with units() as uow:
+        kept = uow.tally(Proposal, ("item",), case=case, state=ProposalState.REJECTED)
+        editions = [one for one in uow.find(Edition, case=case, state=LIVE) if (one.item,) in kept]
+    for edition in editions:
+        with units() as uow:
+            if shows_unexplained_value(edition, uow, vault, _CHECKER):
+                withdraw_for_approval(uow.find(Edition, id=edition.id, state=LIVE), uow)
+                uow.commit()
 
 
 def _close_replaced(case: str, uow: UnitOfWork) -> None:

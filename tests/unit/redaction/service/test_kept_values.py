@@ -17,6 +17,7 @@ from shared.ports.vault import Actor
 from tests.unit.redaction.service.room import CASE
 from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site
 from tests.unit.redaction.service.test_api import ask
+from tests.unit.redaction.service.test_older_cases import upgrade_after
 
 CHILD = {"label": "Child A", "kind": "person", "role": "child", "names": ["Tilly Doyle"]}
 MOTHER = {"label": "Mother", "kind": "person", "role": "parent", "names": ["Becky Marsh"]}
@@ -194,3 +195,15 @@ def test_the_workbench_is_told_which_marks_hold_a_registered_value(site: Site):
     site.register(make_register(CHILD, MOTHER, lodger))
     site.work()
     assert list_flags() == [True, True, True]
+
+
+@pytest.mark.parametrize("explained", [False, True])
+def test_the_upgrade_withdraws_a_copy_whose_kept_name_has_no_reason(site: Site, explained):
+    """Release 0.3.0 asked for none before the Panel got it."""
+    keep(site, "Tilly Doyle")
+    release(site, "PANEL")
+    with upgrade_after(site), site.units() as uow:
+        for answer in () if explained else uow.find(RiskAnswer):
+            uow.remove(RiskAnswer, answer.id)
+        uow.commit()
+    assert len(site.editions("doc-1", EditionState.PROVED)) == explained
