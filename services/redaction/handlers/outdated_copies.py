@@ -107,15 +107,20 @@ def _close_replaced(case: str, uow: UnitOfWork) -> None:
 
 
 def _record_relatives(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    """A passage of an earlier release stays open to the grown-up relatives on today's register."""
+    """A passage of an earlier release stays open to the grown-up relatives on today's register.
+
+    If that changed since the passage was withheld, only to those for whom something was approved.
+    """
     with units() as uow:
         record = uow.get(CaseRegister, case)
     register = own_part(record, open_register(record, vault, _CHECKER).register)
     with units() as uow:
         uow.save(replace(record, relatives=register.relatives))  # stale if it changed meanwhile
-        outdated = {}
+        outdated, approved = {}, uow.tally(Edition, ("audience",), case=case)
         for old in (one for one in uow.find(Passage, case=case) if one.shown_to is None):
-            passage = replace(old, shown_to=list_unnamed(old.audiences, register.relatives))
+            unchanged = record.changed_at <= old.withheld_at
+            known = [one for one in register.relatives if unchanged or (one,) in approved]
+            passage = replace(old, shown_to=list_unnamed(old.audiences, known))
             uow.save(passage)
             for one in uow.find(Edition, document=old.document, version=old.version, state=LIVE):
                 reader = Audience.parse(one.audience)

@@ -14,6 +14,7 @@ from tests.unit.redaction.service import test_checked_pages as twins
 from tests.unit.redaction.service import test_withheld_files as parts
 from tests.unit.redaction.service.site import make_site, reading_site
 from tests.unit.redaction.service.test_checked_pages import bundles  # noqa: F401 - a fixture
+from tests.unit.redaction.service.test_later_relatives import reads_it
 from tests.unit.redaction.service.test_withholding import (
     FATHER,
     MOTHER,
@@ -109,3 +110,19 @@ def test_a_passage_is_closed_to_a_requester_who_is_no_grown_up_relative(make_dat
         withhold(site, FATHER, shown_to=[MOTHER, sibling])
         site.through("doc-1", FATHER, MOTHER, sibling)
     assert list_readers(site, "doc-1") == [FATHER, MOTHER]
+
+
+@pytest.mark.parametrize("registered_since", [False, True])
+def test_a_passage_is_closed_to_a_relative_without_a_copy_who_may_have_come_later(
+    make_database, clock, registered_since
+):
+    """Nothing says who was added by a later change of the register."""
+    site = opened(make_database, clock, TEXT)
+    with upgrade_after(site):
+        withhold(site, FATHER)
+        clock.forward(60)
+        if registered_since:
+            site.register(REGISTER)
+            site.work()
+    site.through("doc-1", MOTHER)
+    assert reads_it(site, "doc-1", MOTHER) != registered_since
