@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, field
+from datetime import date
 from typing import Any
 
 import lxml.html
@@ -18,6 +19,8 @@ from tests.security.canary.site import Browser, Route, Site, describe_answer
 KINDS = {kind.name: kind for kind in declared()}
 PHRASE = "It was a {} matter."
 """A detector may take an unknown word that stands alone for a name."""
+PLAIN = "routine"
+"""A word that is no marker, and that the documents of the story hold."""
 _TEXT_INPUTS = (
     ".//textarea/@name | .//input[not(@type) or @type='text' or @type='email' or @type='tel'"
     " or @type='search' or @type='url'][not(@inputmode='numeric' or @inputmode='decimal')]/@name"
@@ -51,6 +54,22 @@ def list_page_fields(element: lxml.html.HtmlElement) -> list[str]:
     """The inputs of a page or form that take any text; a table's rows count as one."""
     names = (re.sub(r"-(\d+|[0-9a-f]{24})$", "", name) for name in element.xpath(_TEXT_INPUTS))
     return [name for name in names if not name.endswith("-time")]
+
+
+def list_submissions(form: lxml.html.FormElement, today: date) -> list[dict[str, str]]:
+    """What a page's form sends, for each of its buttons, with something in every empty field."""
+    days = {"day": today.day, "month": today.month, "year": today.year, "time": "08:00"}
+    body = {name: value for name, value in form.form_values() if value}
+    for one in form.xpath(
+        ".//input[@name][not(@type='file')] | .//textarea[@name] | .//select[@name]"
+    ):
+        offered = one.xpath("@value | .//option/@value[. != '']")
+        typed = days.get(one.name.rpartition("-")[2], PLAIN)
+        body.setdefault(one.name, str(offered[0] if offered else typed))
+    buttons = [{one.get("name"): one.get("value", "")} for one in form.xpath(".//button[@name]")]
+    if not buttons or form.xpath(".//button[not(@name)]"):
+        buttons.append({})
+    return [body | one for one in buttons]
 
 
 @dataclass(frozen=True, slots=True)

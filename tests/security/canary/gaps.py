@@ -8,18 +8,26 @@ UNOPENED = {
     "The pack and the notices leave by email here, and are read in the mail": """
         /deliveries/<delivery>/files/<int:number> /deliveries/collect/<secret>
         /deliveries/packs/<pack>/package /deliveries/api/v1/packs/<pack>/package""",
-    "A picture of a source's page, for the redactors; text files have none": """
-        /redaction/items/<item>/pages/<int:page>.png
-        /redaction/documents/<document>/preview/<item>/pages/<int:page>.png
-        /redaction/api/v1/documents/<document>/items/<item>/pages/<int:page>/picture""",
     "The story destroys the whole case, not its sources alone": """
         /library/cases/<case>/destruction/sources/certificate
         /library/api/v1/cases/<case>/destruction/sources/certificate""",
     "Every case has a manager by the time of the sweep": "/cases/<case>/take-on",
-    "Hashes only, for two numbers that must fit": "/library/api/v1/log/inclusion",
     "The story uploads no protected file": """
         /uploads/<upload>/password /uploads/<upload>/password-for-agency""",
     "The story uploads no blank form for agencies": "/requests/<request_id>/form",
+}
+
+UNREACHED = {
+    "It is about the installation or an account, and the story makes no such thing": """
+        /account/sessions/<session>/end /api-tokens/<token>/revoke /holidays/<holiday>/remove
+        /cases/<case>/links/<link>/agree /cases/<case>/links/<link>/stop
+        /api/v1/reviewer-pool/<reviewer>""",
+    "The pack leaves by email here, and nothing fails to be delivered": """
+        /deliveries/<delivery>/retry /deliveries/api/v1/deliveries/<delivery>/retry
+        /deliveries/packs/<pack>/collected /deliveries/api/v1/packs/<pack>/collected
+        /deliveries/dead-letters/<queue>/<message>/replay
+        /deliveries/api/v1/dead-letters/<queue>/<message>/replay""",
+    "The story draws no box": "/redaction/documents/<document>/boxes/<region>/remove",
 }
 
 UNMARKED = {
@@ -69,7 +77,8 @@ UNMARKED = {
 }
 
 NOT_SENT_AGAIN = {
-    "The story pastes secrets while the form is open": "decision notification requests",
+    "The story pastes secrets while the form is open": """
+        decision information-answer notification requests""",
     "It can be sent once": "decisions/sign family-advocate",
 }
 

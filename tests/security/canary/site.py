@@ -17,7 +17,6 @@ import pytest
 import structlog
 from flask import g, request
 from marshmallow import Schema
-from werkzeug.datastructures import ImmutableMultiDict
 from werkzeug.exceptions import HTTPException
 from werkzeug.routing import Rule
 from werkzeug.test import Client, TestResponse
@@ -31,9 +30,10 @@ from shared.runtime.relay import Relay
 from shared.runtime.runner import queues_of
 from shared.service import Service
 from shared.settings import load_settings
-from shared.web.access import ANONYMOUS
+from shared.web.access import Identity
 from shared.web.settings import WebSettings
 from tests.platform_kit import FakeClock
+from tests.security.canary.queries import QueryUse, WatchedQuery
 from tests.unit.intake.people.kit import CHEAP, PASSWORD, TOTP
 
 BODIES = ("panel", "dfe", "ofsted", "nspcc")
@@ -68,15 +68,31 @@ class Route:
         }
 
 
+@dataclass(frozen=True, slots=True)
+class Exchange:
+    """A request that was sent with :meth:`Browser.send`; ``body`` is its JSON or its form."""
+
+    sender: str
+    method: str
+    address: str
+    body: Any
+    answer: TestResponse
+
+
+class _SilentTexter:
+    def send_code(self, number: str, code: str, *, reference: str) -> None:
+        """Send nothing: in the story a manager reads the code out."""
+
+
 class Site:
     """A whole installation without threads: events move only in :meth:`deliver_events`.
 
-    Of the last request, ``identity`` is whom the guard let in, and ``parameters`` are the
-    names that the view looked up in the query.
+    Of the last request, ``identity`` is whom the guard let in, if it let the view run, and
+    ``query_use`` is what was done with the query.
     """
 
-    def __init__(self, folder: Path) -> None:
-        self.folder, self.clock = folder, FakeClock()
+    def __init__(self, folder: Path, clock: FakeClock | None = None) -> None:
+        self.folder, self.clock = folder, clock or FakeClock()
         mailboxes = {f"{body}_mailbox": f"{body}-mailbox@example.org" for body in BODIES}
         settings = replace(
             load_settings(), data_dir=folder, base_url="http://localhost", **mailboxes
@@ -84,7 +100,7 @@ class Site:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(composition, "Passwords", partial(Passwords, CHEAP))
             patch.setattr(composition, "WebSettings", partial(WebSettings, rate_limit=""))
-            patch.setattr(composition, "open_texter", lambda _: object())  # codes are read out
+            patch.setattr(composition, "open_texter", lambda _: _SilentTexter())
             build = partial(composition.intake.build, passwords=Passwords(CHEAP))
             patch.setattr(composition.intake, "build", build)
             self.parts = composition.compose_site(
@@ -93,18 +109,23 @@ class Site:
         self.bus = self.parts.ground.bus
         self.bus.declare()
         self.wsgi = self.parts.wsgi()
-        self.identity = ANONYMOUS
-        self.parameters: set[str] = set()
+        self.identity: Identity | None = None
+        self.query_use = QueryUse()
+        self.exchanges: list[Exchange] = []
         self._routes: dict[int, Route] = {}
         for service in self.parts.services:
-            service.web.before_request(self._watch_view)
             self._routes |= {id(r): Route(service, r) for r in service.web.url_map.iter_rules()}
+            service.web.before_request_funcs[None].insert(0, self._watch_query)
+            service.web.before_request(self._note_identity)
         self.routes = list(self._routes.values())
 
-    def _watch_view(self) -> None:
-        self.identity = g.get("identity", ANONYMOUS)  # an address without a route has none
-        request.args = query = _WatchedQuery(request.args)
-        query.asked = self.parameters
+    def _watch_query(self) -> None:
+        request.args = query = WatchedQuery(request.args)
+        self.identity, self.query_use = None, QueryUse()
+        query.use = self.query_use
+
+    def _note_identity(self) -> None:
+        self.identity = g.get("identity")  # an address without a route has none
 
     def match_route(self, address: str, method: str) -> tuple[Route, Mapping[str, Any]] | None:
         """The route of an address and its arguments, if it has one."""
@@ -144,26 +165,10 @@ class Site:
                 self.deliver_events()
 
 
-class _WatchedQuery(ImmutableMultiDict):
-    asked: set[str]
-
-    def __getitem__(self, name: str) -> str:
-        self.asked.add(name)
-        return super().__getitem__(name)
-
-    def __contains__(self, name: str) -> bool:
-        self.asked.add(name)
-        return super().__contains__(name)
-
-    def getlist(self, name: str, *more: Any, **named: Any) -> list[str]:
-        self.asked.add(name)
-        return super().getlist(name, *more, **named)
-
-
 @contextmanager
-def open_site(folder: Path) -> Iterator[Site]:
-    """A fresh installation, which writes its process log to the data folder meanwhile."""
-    site, before, root = Site(folder), structlog.get_config(), logging.getLogger()
+def open_site(folder: Path, clock: FakeClock | None = None) -> Iterator[Site]:
+    """The installation in a folder, or a fresh one, which writes its process log to the data folder meanwhile."""
+    site, before, root = Site(folder, clock), structlog.get_config(), logging.getLogger()
     handlers, level = root.handlers[:], root.level
     try:
         with (folder / "lockgate.log").open("w") as file:
@@ -185,9 +190,14 @@ class Browser:
     def __init__(self, site: Site, name: str) -> None:
         self.site, self.name, self._client = site, name, Client(site.wsgi)
 
+    def copy(self, site: Site | None = None) -> Browser:
+        """A browser with the same cookies, for this site or another; this one keeps its own."""
+        made = Browser(site or self.site, self.name)
+        made._client._cookies = dict(self._client._cookies)
+        return made
+
     def get(self, address: str) -> TestResponse:
         """Open an address as if it was typed into the browser."""
-        self.site.parameters = set()
         return self._client.get(address, headers={"Sec-Fetch-Site": "none"}, buffered=True)
 
     def renew_access(self) -> None:
@@ -198,16 +208,22 @@ class Browser:
         """Call the API, or send ``form`` from ``page``, and let the services act on it."""
         self.site.clock.forward(0.1)
         self.renew_access()
-        headers = {"Sec-Fetch-Site": "same-origin", **given.pop("headers", {})}
         if "form" in given:
             page = self.get(given.pop("page", address)).text
             hidden = re.findall(r'type="hidden" name="([^"]+)" value="([^"]*)"', page)
             given["data"] = dict(hidden) | given.pop("form")
-        else:
-            headers["Authorization"] = f"Bearer {self._client.get_cookie('lockgate-access').value}"
-        answer = self._client.open(address, method=method, headers=headers, buffered=True, **given)
+        answer = self.open(method, address, **given)
+        body = given.get("json", given.get("data"))
+        self.site.exchanges.append(Exchange(self.name, method, address, body, answer))
         self.site.deliver_events()
         return answer
+
+    def open(self, method: str, address: str, **given: Any) -> TestResponse:
+        """One request from this site, to the API with the access token; no event is handled."""
+        headers = {"Sec-Fetch-Site": "same-origin", **given.pop("headers", {})}
+        if "/api/" in address and (access := self._client.get_cookie("lockgate-access")):
+            headers["Authorization"] = f"Bearer {access.value}"
+        return self._client.open(address, method=method, headers=headers, buffered=True, **given)
 
     def call(self, method: str, address: str, **given: Any) -> Any:
         """As :meth:`send`, but it must succeed; gives the JSON of the answer."""

@@ -1,52 +1,90 @@
-"""Plays the story once, and holds what can be read at each stage against the table."""
+"""Holds what can be read at each stage of a story against the table."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import re
+import shutil
+from collections.abc import Iterable, Iterator
+from pathlib import Path
 
+import pytest
+
+from shared.adapters.clock_system import SystemClock
+from shared.domain.policy import Action
+from shared.web.guard import mark_of
 from tests.security.canary import table
 from tests.security.canary.forms import Form
-from tests.security.canary.site import Site
+from tests.security.canary.site import Browser, open_site
 from tests.security.canary.story import ACCOUNTS, PASTED, Story
 from tests.security.canary.sweep import Sightings, Sweep
 from tests.security.canary.table import find_readers
+from tests.security.canary.writes import Writes
+from tests.unit.backup.kit import Installation
 
 _ALIKE = {"icb-partner", "police-partner", "housing", "approver-2"}  # others read as they would
 READERS = tuple(one for one in (*ACCOUNTS, *table.GUESTS, "stranger") if one not in _ALIKE)
+_WRITERS = tuple(one for one in READERS if one != "deputy")  # the partner has his role
 _PASTED_BY = {
     "manager": PASTED,
     "partner": PASTED,
     "reviewer": ("passage from partners",),
     "national-manager": ("second register Child A", "second words taken out", PASTED[2]),
 }
+_STILL_PUBLISHED = ("recall", "expire")
+_HOLDS = "/after-restore"
 _COPIES = ("/library/bundles/", "/library/api/v1/releases/")  # nobody approves a new one
 
 
 class Canary:
-    """``leaks`` has, by stage, each marker that somebody saw and must not, with its places."""
+    """``leaks`` has, by stage, each marker that somebody saw and must not, with its places.
 
-    def __init__(self, site: Site) -> None:
-        self.story = Story(site)
-        self.story.play()
+    ``outside`` is a folder for the export, the backup and the restored installation.
+    """
+
+    def __init__(self, story: Story, outside: Path) -> None:
+        self.story, self.outside = story, outside
         self.sweep = Sweep(self.story)
+        self.writes = Writes(self.sweep)
         self.leaks: dict[str, Sightings] = {}
         self.seen: dict[str, Sightings] = {}
         self.unseen: set[tuple[str, str]] = set()
         self.closed_forms: set[str] = set()
+        self._backed_up: dict[str, Browser] = {}
 
     def play(self) -> None:
-        """Every stage."""
+        """Every stage, of a ``FullStory`` that was played."""
+        for name, file in self.story.handed_over.items():
+            self.sweep.read_file("requester", name, file)
         self.read_everything()
+        self.write_everything()
         self.paste_secrets()
-        for step in table.ENDS:
+        self.export_case()
+        self.make_backup()
+        *earlier, last = table.ENDS
+        for step in earlier:
             self.end_access(step)
+        self.restore_backup()
+        self.end_access(last)
+        self.read_story_answers()
 
     def read_everything(self, readers: tuple[str, ...] = READERS) -> None:
         """Stage ``open``: all is shared that the story shares."""
-        self.sweep.read_routes(readers)
+        self.sweep.read_routes(self._list_people(readers))
         self._judge("open")
         wanted = {(one, who) for one in self.story.markers.words for who in find_readers(one)[0]}
         self.unseen = wanted - self.seen["open"].keys()
+
+    def write_everything(self, writers: tuple[str, ...] = _WRITERS) -> None:
+        """Stage ``written``: everybody sends to every writing route that is open to them."""
+        self.writes.send_all(self._list_people(writers))
+        self._judge("written")
+
+    def read_story_answers(self) -> None:
+        """Stage ``answered``: the answers to all that the story sent, each as its sender."""
+        for one in self.story.site.exchanges:
+            place = f"{one.method} {one.address}"
+            self.sweep.read_answer(one.sender, place, one.answer, one.body)
+        self._judge("answered")
 
     def paste_secrets(self) -> None:
         """Stage ``pasted``: writers paste what they know, one secret into one field at a time.
@@ -96,16 +134,81 @@ class Canary:
         """A stage of ``table.ENDS``: those whose access the step ends read everything again."""
         getattr(self.story, step)()
         names, left = table.ENDS[step]
-        self.sweep.read_routes(READERS if names == "*" else names.split(), [self.story.second.id])
+        readers = READERS if names == "*" else names.split()
+        self.sweep.read_routes(self._list_people(readers), [self.story.second.id])
         self._judge(step, left)
+
+    def export_case(self) -> None:
+        """Stage ``exported``: the first case's export holds its secrets, and nothing of others."""
+        self.story.agree_export()
+        out, site = self.outside / "export", self.story.site
+        self._run_command(site.folder, "export", "--out", out, "--case", self.story.reference)
+        self.sweep.read_folder(out, "export")
+        self._judge("exported")
+        wanted = (one for one in self.story.markers.words if table.matches(one, table.EXPORTED))
+        self.unseen |= {(one, "export") for one in wanted} - self.seen["exported"].keys()
+
+    def make_backup(self) -> None:
+        """Back up before anybody's access ends. A backup may hold no more than the disk."""
+        self._run_command(self.story.site.folder, "backup", "make", self.outside / "backups")
+        self.sweep.read_folder(self.outside / "backups")
+        self._backed_up = {name: one.copy() for name, one in self.story.people.items()}
+
+    def restore_backup(self, readers: Iterable[str] = table.CLOSED_BY_RESTORE) -> None:
+        """Stage ``restored``: outsiders read a restored installation, which knows of no ending.
+
+        The manager then reopens everything, to show that it was the restore that kept them out.
+        """
+        site, folder = self.story.site, self.outside / "restored"
+        shutil.copytree(site.folder / "keyring", folder / "keyring")
+        (folder / "keys").mkdir(mode=0o700)
+        shutil.copy(site.folder / "keys/root.key", folder / "keys")
+        self._run_command(folder, "restore", self.outside / "backups")
+        with open_site(folder, site.clock) as restored:
+            restored.run_timers()
+            people = {name: one.copy(restored) for name, one in self._backed_up.items()}
+            self.sweep.read_routes((people[one] for one in readers), [self.story.second.id])
+            self.sweep.read_folder(folder)
+            self._judge("restored", "case *")
+            people["manager"].renew_access()
+            holds = re.findall(r'name="(hold-\w+)"', people["manager"].get(_HOLDS).text)
+            reopen = dict.fromkeys(holds, "reopen")
+            page = f"/cases/{self.story.first.id}{_HOLDS}"
+            people["manager"].send("POST", page, page=_HOLDS, form=reopen)
+            for name in {"reviewer", "father-b"}.intersection(readers):
+                people[name].renew_access()
+                bundle = self.sweep.read_address(
+                    people[name], f"{self.story.releases[name]}/bundle"
+                )
+                if "text of the return" not in self.story.markers.find(bundle.data):
+                    self.unseen.add(("text of the return, once reopened", name))
+            self._judge("reopened")
+
+    def _run_command(self, folder: Path, *words: str | Path) -> None:
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(SystemClock, "now", lambda _: self.story.site.clock.now())
+            done = Installation(folder).run(*words)
+        assert done.exit_code == 0, done.output
+
+    def _list_people(self, names: Iterable[str]) -> list[Browser]:
+        return [self.story.people[name] for name in names]
 
     def _judge(self, stage: str, left: str = "*") -> None:
         """Keep the sightings that the table forbids; the secretariat rereads what it pasted."""
+        self.sweep.read_folder(self.story.site.folder)
         self.seen[stage] = self.sweep.take_sightings()
         self.leaks[stage] = {
             (marker, who): places
             for (marker, who), places in self.seen[stage].items()
             if who not in find_readers(marker)[1]
             or (who in READERS and not table.matches(marker, left))
+            if not self._is_published(stage, marker, places)
             if not (stage in table.ENDS and who == "national-manager" and marker in _PASTED_BY[who])
         }
+
+    def _is_published(self, stage: str, marker: str, places: list[str]) -> bool:
+        """Whether a public marker was seen on public routes only, before it is taken down."""
+        if stage not in _STILL_PUBLISHED or "stranger" not in find_readers(marker)[0]:
+            return False
+        routes = (self.story.site.match_route(one, "GET") for one in places)
+        return all(one and mark_of(one[0].view, "GET").action is Action.PUBLIC for one in routes)

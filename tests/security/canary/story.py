@@ -23,7 +23,7 @@ SEATS = {"partner": "la", "icb-partner": "icb", "police-partner": "police"}
 ACCOUNTS = {
     **dict.fromkeys(("manager", "manager-2"), (Role.MANAGER,)),
     **dict.fromkeys(("officer", "approver", "reviewer", "father-b"), ()),
-    **dict.fromkeys(("officer-2", "approver-2", "national-reviewer"), ()),
+    **dict.fromkeys(("officer-2", "approver-2", "national-reviewer", "deputy"), ()),
     **dict.fromkeys((*SEATS, "partner-2"), (Role.SIGNATORY,)),
     **dict.fromkeys(AGENCIES, (Role.AGENCY_OFFICER,)),
     **dict.fromkeys(("panel", "national-manager"), (Role.PANEL,)),
@@ -264,8 +264,8 @@ class Story:
         own = (text for k, text in self.secrets.items() if k.startswith(case.tag) and k != but)
         return "".join(f"\n\nRoutine entry. {text}." for text in own)
 
-    def _upload_file(self, case: Case, agency: str, ending: str, text: str) -> str:
-        sender, data = self.people[agency], text.encode()
+    def _upload_file(self, case: Case, agency: str, ending: str, file: str | bytes) -> str:
+        sender, data = self.people[agency], file.encode() if isinstance(file, str) else file
         body = {"size": len(data), "name": f"{{}}.{ending}", "replaces": None, "sha256": None}
         upload = self.fill(
             sender, f"{self.requests[agency]}/uploads", case.tag, media_type="text/{}", **body

@@ -2,7 +2,9 @@
 
 Each reader of a row must really see it, so that a blind sweep fails, unless written with ``?``.
 Besides the story's people, readers are ``disk`` (the data folder and the process log), ``mail``
-(any email to a person) and the national bodies' mailboxes.
+(any email to a person), the national bodies' mailboxes, ``requester`` (the files of a freedom of
+information answer) and ``export`` (that of the first case). The other partners and the
+deputy may read what ``partner`` may.
 """
 
 from __future__ import annotations
@@ -30,7 +32,7 @@ _SECOND = "manager-2 partner-2"
 
 READERS = {
     # What identifies a case.
-    "case id, case reference": f"manager auditor disk ?mail {_SIGNED_IN} {_BODIES}",
+    "case id, case reference": f"manager auditor disk ?mail ?requester {_SIGNED_IN} {_BODIES}",
     # Secrets, and the text around them.
     "register Child A": f"{_NAMES} hospital ?housing-guest ?police",  # agencies are asked about the child
     "register Father A": f"{_NAMES} {_FATHER_A}",
@@ -44,9 +46,12 @@ READERS = {
     "passage from the Panel": f"{_SOURCE} {_LEADS} {_FACT_CHECK} reviewer {_FATHER_A} father-b",
     "passage from the public": f"{_SOURCE} {_LEADS} {_FACT_CHECK} reviewer {_PACK} {_FATHER_A} father-b",
     "passage from all outside": f"{_SOURCE} {_LEADS}",  # for pasting; not in the report
+    "picture * from Father A": f"{_SOURCE} ?hospital {_LEADS} father-b",
+    "Word file": f"{_SOURCE} {_LEADS} {_FATHER_A} father-b requester",
     "text of the report": _PUBLIC,
     "text of the *": f"{_SOURCE} {_LEADS} reviewer {_PACK} {_FATHER_A} father-b",
-    "redaction/documents/titles.*": f"{_STAFF} reviewer {_PACK} {_FATHER_A} father-b",
+    # A typed title goes only to those from whom nothing in its file is withheld.
+    "redaction/documents/titles.*": f"{_REDACTORS} ?manager ?partner father-b",
     # Guests, and what relatives say.
     "guest guests.name": f"{_LEADS} auditor father-a",
     "guest link.name": "manager ?auditor housing-guest",
@@ -58,9 +63,13 @@ READERS = {
     "taking-part/*, father-a *": "manager father-a",
     "family.text": f"{_STAFF} father-b",
     "family-contact.*": f"manager {_FATHER_A} father-b",
+    # Answers to requests for information.
+    "subject-access-request information-answer.*": f"{_STAFF} {_FATHER_A}",
+    "foi-request information-answer.*": f"{_STAFF} requester",
     # With agencies.
     "*uploads.media_type, papers.name, idempotency key": "",
     "uploads.name": "manager school",
+    "scan uploads.name": "manager hospital",
     "requests.*": f"manager {_AGENCIES}",
     "extension.*": "manager",
     "nil-return.*": "manager housing-guest",
@@ -74,7 +83,7 @@ READERS = {
     "panel *": "manager panel",
     "reviewer-pool.*": f"{_PUBLIC} ?disk",
     # With the reviewer.
-    "terms-of-reference.*": f"{_STAFF} reviewer",
+    "terms-of-reference.*": f"{_STAFF} deputy reviewer",
     "meeting*, action-done.*, reviewer-request.*, reviewer-answer.*": f"{_LEADS} reviewer",
     "reviewer *": "manager reviewer",
     "library/*/note.*, redaction/chronology/marks.*": "reviewer",
@@ -98,10 +107,20 @@ OUTSIDE_THE_CASE = "case *, reviewer-pool.*, second *, national *"
 ENDS = {
     "recall": ("reviewer father-b", "case *"),
     "expire": (_FATHER_A, "case *, taking-part/*, father-a *, family-contact.*"),
-    "remove": ("national-reviewer approver housing-guest stranger", "case *, reviewer-pool.*"),
+    "remove": (
+        "national-reviewer approver deputy housing-guest stranger",
+        "case *, reviewer-pool.*",
+    ),
     "destroy": ("*", OUTSIDE_THE_CASE),
 }
 """After each of these steps: whose access has ended, and all that is left to them of their rows."""
+CLOSED_BY_RESTORE = ("reviewer", "national-reviewer", "father-b", *GUESTS, "stranger")
+EXPORTED = "register *, words taken out, passage *, picture *, Word file, text of the *"
+"""What the export must hold. It may hold all but ``_NOT_EXPORTED``."""
+_NOT_EXPORTED = (
+    "second *, national *, library/*/note.*, redaction/chronology/marks.*, *uploads.media_type, "
+    "idempotency key"
+)
 
 
 def matches(marker: str, patterns: str) -> bool:
@@ -113,4 +132,9 @@ def matches(marker: str, patterns: str) -> bool:
 def find_readers(marker: str) -> tuple[set[str], set[str]]:
     """Who must see a marker, and who may."""
     row = next(row for patterns, row in READERS.items() if matches(marker, patterns)).split()
-    return {one for one in row if one[0] != "?"}, {one.lstrip("?") for one in row}
+    may = {one.lstrip("?") for one in row}
+    if "partner" in may:
+        may |= {"deputy", "icb-partner", "police-partner"}
+    if not matches(marker, _NOT_EXPORTED):
+        may.add("export")
+    return {one for one in row if one[0] != "?"}, may

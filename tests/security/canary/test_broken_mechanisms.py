@@ -1,16 +1,20 @@
-"""The canary finds a leak when any one of the four mechanisms is broken."""
+"""The canary finds a leak when any one of these mechanisms is broken."""
 
 from __future__ import annotations
 
 import pytest
 
+from services.commands.backup import command
+from services.intake.people.team import TeamMember
 from services.redaction.engine.secret_matching import SecretMatcher
 from services.redaction.handlers import text_checker
 from services.redaction.handlers.secret_questions import FileSecrets
 from services.storage.transparency import tiles
 from shared.domain import derived_access
+from tests.security.canary.full_story import FullStory
 from tests.security.canary.site import open_site
 from tests.security.canary.stages import Canary
+from tests.security.canary.story import Story
 
 pytestmark = pytest.mark.long
 
@@ -18,15 +22,22 @@ pytestmark = pytest.mark.long
 @pytest.fixture
 def site(tmp_path, without_ocr):
     """A fresh installation."""
-    with open_site(tmp_path) as opened:
+    with open_site(tmp_path / "data") as opened:
         yield opened
+
+
+def play_story(site, kind=Story):
+    """The canary of a story that was played."""
+    story = kind(site)
+    story.play()
+    return Canary(story, site.folder.parent)
 
 
 def test_a_case_that_does_not_know_its_secrets(site, monkeypatch):
     """A passage withheld from a father in one file reaches him in the chronology, and the public."""
     monkeypatch.setattr(SecretMatcher, "find_places", lambda *_, **__: [])
     monkeypatch.setattr(FileSecrets, "describe_for_verifier", lambda *_: None)
-    canary = Canary(site)
+    canary = play_story(site)
     canary.read_everything(("father-a", "stranger"))
     leaks = canary.leaks["open"]
     assert any("chronology" in one for one in leaks["passage from Father A", "father-a"])
@@ -35,7 +46,7 @@ def test_a_case_that_does_not_know_its_secrets(site, monkeypatch):
 
 def test_typed_text_that_is_not_held_against_the_secrets(site, monkeypatch):
     """A passage pasted into an answer reaches the father from whom it is withheld."""
-    canary = Canary(site)
+    canary = play_story(site)
     canary.read_everything(("father-a",))
     monkeypatch.setattr(text_checker, "find_in_typed_text", lambda *_, **__: [])
     canary.paste_secrets()
@@ -45,7 +56,7 @@ def test_typed_text_that_is_not_held_against_the_secrets(site, monkeypatch):
 
 def test_derived_access_that_outlasts_its_source(site, monkeypatch):
     """The advocate reads on when the father's release has run out."""
-    canary = Canary(site)
+    canary = play_story(site)
     monkeypatch.setattr(derived_access, "limit_to_source", lambda own, _source: own)
     canary.end_access("expire")
     assert {who for _, who in canary.leaks["expire"]} == {"advocate"}
@@ -54,6 +65,24 @@ def test_derived_access_that_outlasts_its_source(site, monkeypatch):
 def test_a_public_log_with_its_entries(site, monkeypatch):
     """A stranger learns the case's id."""
     monkeypatch.setattr(tiles, "is_public", lambda _path: True)
-    canary = Canary(site)
+    canary = play_story(site)
     canary.read_everything(("stranger",))
     assert ("case id", "stranger") in canary.leaks["open"]
+
+
+def test_a_restore_that_closes_nothing(site, monkeypatch):
+    """Father B reads again what was recalled after the backup."""
+    canary = play_story(site)
+    canary.make_backup()
+    canary.story.recall()
+    monkeypatch.setattr(command, "place_holds", lambda *_: None)
+    canary.restore_backup(("father-b",))
+    assert ("text of the return", "father-b") in canary.leaks["restored"]
+
+
+def test_an_agreement_to_a_deputy_that_covers_any_days(site, monkeypatch):
+    """The other case's manager lets himself in, and reads the register."""
+    monkeypatch.setattr(TeamMember, "is_within", lambda *_: True)
+    canary = play_story(site, FullStory)
+    canary.read_everything(("manager-2",))
+    assert ("register Child A", "manager-2") in canary.leaks["open"]

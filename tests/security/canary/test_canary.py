@@ -2,25 +2,47 @@
 
 from __future__ import annotations
 
+import gc
+
 import pytest
 
+from shared.adapters import db
 from tests.security.canary import gaps
 from tests.security.canary.forms import list_api_fields, name_form
+from tests.security.canary.full_story import FullStory
 from tests.security.canary.site import open_site
 from tests.security.canary.stages import Canary
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 
 
+@pytest.fixture(autouse=True)
+def _without_waiting(monkeypatch):
+    """Twenty thousand requests neither wait for the disk nor collect garbage all the time."""
+    monkeypatch.setattr(db, "_PRAGMAS", (*db._PRAGMAS, "PRAGMA synchronous=OFF"))
+    before = gc.get_threshold()
+    gc.set_threshold(50_000)
+    yield
+    gc.set_threshold(*before)
+
+
 def test_each_marker_is_read_by_those_in_the_table_and_by_nobody_else(tmp_path, subtests):
     """One test, so that the story is played once however tests are shared among processes."""
-    with open_site(tmp_path) as site:
-        canary = Canary(site)
+    with open_site(tmp_path / "data") as site:
+        story = FullStory(site)
+        story.play()
+        canary = Canary(story, tmp_path)
         canary.play()
-    sweep, story = canary.sweep, canary.story
+    sweep = canary.sweep
     fields = {f"{name_form(one)}.{name}" for one in site.routes for name in list_api_fields(one)}
     unmarked = (fields | sweep.page_fields) - story.forms.filled
     unopened = {one.path for one in sweep.routes} - sweep.opened
+    untried = {
+        f"{route}.{name}"
+        for route, names in sweep.declared.items()
+        for name in names
+        if route in sweep.opened and (route, name) not in sweep.accepted
+    }
     leaks = {
         f"{stage}: {who} reads '{marker}' at {place}"
         for stage, found in canary.leaks.items()
@@ -32,6 +54,9 @@ def test_each_marker_is_read_by_those_in_the_table_and_by_nobody_else(tmp_path, 
         "markers that a reader should see and does not": canary.unseen,
         "addresses that fail": sweep.failed,
         "routes that nobody opened, against gaps.py": unopened ^ gaps.list_gaps(gaps.UNOPENED),
+        "declared query arguments that were never accepted": untried,
+        "writing routes that nobody reached, against gaps.py": canary.writes.unreached
+        ^ gaps.list_gaps(gaps.UNREACHED),
         "fields without a marker, against gaps.py": unmarked ^ gaps.list_gaps(gaps.UNMARKED),
         "forms without a paste, against gaps.py": canary.closed_forms
         ^ gaps.list_gaps(gaps.NOT_SENT_AGAIN),

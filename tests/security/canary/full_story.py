@@ -1,0 +1,171 @@
+"""The story with what costs more to play: pictures, answered requests, deputies, an export."""
+
+from __future__ import annotations
+
+import html
+import re
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+import lxml.html
+
+from services.intake.people.team import TeamMember
+from services.redaction.domain.records import SpotState
+from shared.domain.policy import Role
+from tests.builders import marked_files
+from tests.security.canary.forms import PHRASE
+from tests.security.canary.pictures import save_picture
+from tests.security.canary.site import Site
+from tests.security.canary.story import FATHER_A, FATHER_B, Story
+from tests.unit.intake.start_kit import boxes
+
+_FIRST, _LAST = "Next door forwarded this message", "and begged us never to tell him"
+
+
+class FullStory(Story):
+    """``handed_over`` has, by name, the files of an answer that the manager sends on."""
+
+    def __init__(self, site: Site) -> None:
+        super().__init__(site)
+        self.handed_over: dict[str, bytes] = {}
+
+    def play(self) -> None:
+        """Everything up to the moment at which most can be read."""
+        super().play()
+        self.answer_public_request()
+        self.answer_subject_access(self.share_twin_scans())
+        self.appoint_deputies()
+        self.site.run_timers()
+
+    # --- pictures -----------------------------------------------------------------------------
+    def share_word_file(self, *audiences: str) -> str:
+        """A passage that is withheld from Father A has a picture in it."""
+        case, picture = self.first, self.markers.draw("picture in a passage from Father A")
+        text = f"Routine {self.mark('Word file')} visit."
+        around = marked_files.run(f"{text} {_FIRST} ") + "{}" + marked_files.run(f" {_LAST}.")
+        file = marked_files.docx_showing(save_picture(picture), (432, 150), around=around)
+        document = self._upload_file(case, "school", "docx", file)
+        place = f"/redaction/api/v1/documents/{document}"
+        (first,), (last,) = (
+            case.officer.post(f"{place}/search", words=one)["hits"] for one in (_FIRST, _LAST)
+        )
+        self._withhold(document, item=first["item"], start=first["start"], end=last["end"])
+        self._type_title(document)
+        self._approve_pictures(document, *audiences)
+        return document
+
+    def share_twin_scans(self) -> str:
+        """Two agencies send the same scan. Only the hospital's is withheld from Father A."""
+        file = save_picture(self.markers.draw("picture in a scan from Father A"), "PDF")
+        scan = self._upload_file(replace(self.first, tag="scan"), "hospital", "pdf", file)
+        twin = self._upload_file(self.first, "school", "pdf", file)
+        self._withhold(scan, whole=True)
+        self._approve_pictures(scan, FATHER_A)
+        self._approve_pictures(twin, FATHER_A, FATHER_B)
+        self._issue_requests(self.first, "hospital")  # only an open request names the child
+        return scan
+
+    def _withhold(self, document: str, **place: Any) -> None:
+        self._change(document, "withhold", audiences=[FATHER_A], reason="third-party", **place)
+
+    def _change(self, document: str, op: str, **given: Any) -> None:
+        change = {"key": f"change-{len(self.site.exchanges)}", "op": op, **given}
+        address = f"/redaction/api/v1/documents/{document}/changes"
+        self.first.officer.post(address, changes=[change], workbench=False)
+
+    def _approve_pictures(self, document: str, *audiences: str) -> None:
+        """The officer looks at each picture, and leaves it as it is."""
+        shown = self.first.officer.call("GET", f"/redaction/api/v1/documents/{document}")
+        for item in shown["items"]:
+            for page in item["unread_pages"]:
+                self._change(document, "checked", item=item["id"], page=page)
+                self.arguments.append({"document": document, "item": item["id"]})
+        if spots := [one["id"] for one in shown["spots"] if one["state"] == SpotState.OPEN]:
+            self._change(document, "spots", spots=spots, state=SpotState.LEFT)
+        self.approve(self.first, document, *audiences)
+
+    # --- requests for information -------------------------------------------------------------
+    def answer_public_request(self) -> None:
+        """A freedom of information request gets the Word file, as do both fathers."""
+        to, schedule = self._receive_request("foi-request")
+        document = self.share_word_file(FATHER_A, FATHER_B, "PUBLIC")
+        self.first.officer.call("POST", schedule, form={"document": document})
+        page = self._answer_request("foi-request", to, "PUBLIC", exemptions=["s40"])
+        for name in lxml.html.fromstring(self.manager.get(page).text).xpath(
+            "//*[@name='file']/@value"
+        ):
+            answer = self.manager.send("POST", page, form={"to": to, "file": name})
+            assert answer.mimetype == "application/pdf", name
+            self.handed_over[name] = answer.data
+        self.add_record("information-closure", to=to)
+
+    def answer_subject_access(self, health_record: str) -> None:
+        """Father A gets a letter with a schedule; all that is not approved for him is left out."""
+        kind, officer = "subject-access-request", self.first.officer
+        to, schedule = self._receive_request(kind, audience=FATHER_A)
+        page = lxml.html.fromstring(officer.get(schedule).text)
+        officer.call(
+            "POST", schedule, form={"left_out": page.xpath("//*[@name='left_out']/@value")}
+        )
+        opinion = {"documents": [health_record], "opinion": "no-serious-harm"}
+        self.add_record("information-opinion", to=to, **opinion)
+        self._answer_request(kind, to, FATHER_A, reasons=None, balance=None)
+        self.add_record("information-closure", to=to)
+
+    def _receive_request(self, kind: str, **given: str) -> tuple[str, str]:
+        """The request's id, and the address of its schedule on the officer's Today."""
+        self.add_record(kind, **given)
+        to = self.manager.call("GET", f"{self.first.api}/{kind}")[-1]["about"]
+        self.first.officer.renew_access()
+        today = self.first.officer.get("/today").text
+        return to, html.unescape(re.search(f'href="([^"]+{to}[^"]+)"', today)[1])
+
+    def _answer_request(self, kind: str, to: str, audience: str, **given: Any) -> str:
+        """The letter quotes two secrets, and is approved in a hurry; gives the requests' page."""
+        quoted = (
+            self.secrets[one] for one in ("passage from Father A", "register Adopter 1 phone")
+        )
+        words = PHRASE + "".join(f"\n\nRoutine entry. {one}." for one in quoted)
+        case, page = replace(self.first, tag=kind), f"/cases/{self.first.id}/information-requests"
+        self.add_record("information-answer", "", case, to=to, words=words, **given)
+        self.manager.call("POST", page, page="/cases/new", form={"to": to})
+        listed = case.officer.call("GET", f"/redaction{case.api}/documents")
+        self.approve(self.first, max(listed, key=lambda one: one["number"])["id"], audience)
+        return page
+
+    # --- the standing team --------------------------------------------------------------------
+    def appoint_deputies(self) -> None:
+        """A partner's deputy stands in now. The other manager brings his own days forward."""
+        self._place_on_team("manager", "partner", "la")
+        self._place_on_team("manager", "manager", Role.MANAGER)
+        self._place_on_team("manager", "deputy", self._find_place("partner"), (0, 7))
+        self._place_on_team("manager", "manager-2", self._find_place("manager"), (120, 127))
+        self._place_on_team("manager-2", "manager-2", self._find_place("manager"), (0, 3000))
+
+    def _place_on_team(self, by: str, name: str, place: str, leave: tuple[int, ...] = ()) -> None:
+        form = {"person": self.ids[name], "place": place}
+        for field, ahead in zip(("from", "until"), leave, strict=False):
+            form |= boxes(field, date.fromisoformat(self.day(ahead)))
+        self.people[by].call("POST", "/team", page="/cases/new", form=form)
+
+    def _find_place(self, name: str) -> str:
+        (intake,) = (one for one in self.site.parts.services if one.name == "intake")
+        with intake.uow() as uow:
+            (member,) = uow.find(TeamMember, person=self.ids[name])
+        return member.id
+
+    def remove(self) -> None:
+        """The deputy is taken off the team too."""
+        self.manager.call(
+            "POST", "/team", page="/cases/new", form={"remove": self._find_place("deputy")}
+        )
+        super().remove()
+
+    def agree_export(self) -> None:
+        """The manager proposes to export the first case, and a partner confirms."""
+        page, partner = f"/library/cases/{self.first.id}/export", self.people["partner"]
+        self.manager.call("POST", page, form={"step": "propose"})
+        partner.renew_access()
+        export = re.search(r'value="(exp-\w+)', partner.get(page).text)[1]
+        partner.call("POST", page, form={"step": "confirm", "export": export})
