@@ -142,8 +142,8 @@ def test_a_documents_own_copies_go_when_more_is_taken_out_of_it(bundles):
 def test_files_that_share_one_page_need_not_agree_on_their_other_pages(make_database, clock):
     """Only the shared page is a copy."""
     site = reading_site(make_database, clock)
-    first = add_bundle(site, "doc-1", make_page(0), LETTER[-30:], *map(make_page, (1, 2)))
-    add_bundle(site, "doc-2", make_page(0), f"a walk in {PLACE}", *map(make_page, (4, 5)))
+    first = add_bundle(site, "doc-1", make_page(0), LETTER[-30:], *map(make_page, range(1, 20)))
+    add_bundle(site, "doc-2", make_page(0), f"a walk in {PLACE}", *map(make_page, range(20, 40)))
     take_out(first, PLACE)
     submit(first)
     assert site.approve("doc-1")
