@@ -4,6 +4,15 @@ import pytest
 
 from tests.browser.test_effort import served
 from tests.unit.redaction.service.site import APPROVER, OFFICER
+from tests.unit.redaction.service.test_withheld_files import (
+    BEGINS,
+    ENDS,
+    check_pictures,
+    make_note,
+    make_photo,
+)
+from tests.unit.redaction.service.test_withholding import text_of
+from tests.unit.redaction.service.test_workbench_api import _Bench
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.long]
@@ -43,4 +52,30 @@ def test_the_officer_and_the_second_reader_each_withhold_a_passage(served):
     page.get_by_role("button", name="Save the answers").click()
     page.get_by_role("button", name="Approve for Father B").wait_for()
     assert page.locator(".govuk-summary-card").count() == 2
+    assert served.faults == []
+
+
+def test_a_passage_is_lifted_for_a_requester_who_came_later(served):
+    """The officer sees whom it also concerns, and the second reader is asked about its picture."""
+    site, requester = served.site, "FAMILY:Sibling 1"
+    site.accept("doc-1", make_note(make_photo(1), make_photo(2)))
+    item = site.items("doc-1")[0]
+    text = text_of(site, item)
+    place = {"item": item.id, "start": text.index(BEGINS), "end": text.index(ENDS) + len(ENDS)}
+    _Bench(site).do("withhold", **place, audiences=["FAMILY:Father B"], reason="informant")
+    site.hear("requester.changed", request="ask-1", audience=requester, open=True)
+    officer = served.visit(OFFICER, "/documents/doc-1/withhold")
+    officer.look("withheld from somebody who came later")
+    officer.page.get_by_role("button", name="Let Sibling 1 read it").first.click()
+    officer.page.get_by_text("Lifted for").first.wait_for()
+    assert officer.page.get_by_role("button", name="Let Sibling 1 read it").count() == 0
+
+    check_pictures(site, "doc-1")
+    site.decide_all("doc-1")
+    site.submit("doc-1")
+    approver = served.visit(APPROVER, f"/documents/doc-1/release?audience={requester}")
+    asked = approver.page.locator(".lockgate-proposal", has_text="Withheld from Father B in")
+    assert asked.count() == 2
+    assert asked.last.get_by_role("link", name="Attachment 2, all of it").count() == 1
+    approver.look("lifted passage")
     assert served.faults == []

@@ -18,7 +18,7 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.decisions import require_other_person
-from services.redaction.domain.passages import REASONS
+from services.redaction.domain.passages import REASONS, TO_THE_END
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import ReviewState
 from services.redaction.domain.residual import Answer, RiskKind
@@ -66,6 +66,10 @@ RISKS = {
     RiskKind.ABOUT_BOTH: "This may be about the requester and somebody else",
     RiskKind.PROFESSIONAL: "A professional is named",
 }
+_WHOLE_FILE = {
+    RiskKind.WITHHELD_ELSEWHERE: "A withheld file is repeated",
+    RiskKind.SECRET_SHOWN: "A file that is withheld can be seen here",
+}
 _GROUPS = {
     RiskKind.ABOUT_ANOTHER: "Sentences about other people",
     RiskKind.ABOUT_BOTH: "Sentences that may be about the requester and somebody else",
@@ -104,6 +108,8 @@ class ShownRisk:
     audiences: tuple[str, ...]
     note: str
     readings: tuple[tuple[str, _Places], ...] = ()
+    file: str = ""
+    """What the file is called, if the question is about all of it: it may have no words."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -324,6 +330,11 @@ def _shown_risk(
 ) -> ShownRisk:
     places = one.risk.places[:PLACES_SHOWN]
     note = next((desk.note(answer) for answer in one.answers.values() if answer.sealed_note), "")
+    named = tuple(audience_named(text) for text in one.audiences)
+    if places == ((0, TO_THE_END),):
+        title = _WHOLE_FILE.get(one.risk.kind, RISKS[one.risk.kind])
+        file = withhold.name_file(desk.item(one.risk.item))
+        return ShownRisk(one, title, (), 0, named, note, file=file)
     readers: dict[_Places, list[str]] = {}
     for whom in one.audiences:
         # The recipient reads "[Withheld]", by which nobody could judge the passage.
@@ -339,7 +350,7 @@ def _shown_risk(
         places=next(iter(readers)),
         readings=tuple((name_audiences(whom), shown) for shown, whom in readers.items()),
         more=len(one.risk.places) - len(places),
-        audiences=tuple(audience_named(text) for text in one.audiences),
+        audiences=named,
         note=note,
     )
 

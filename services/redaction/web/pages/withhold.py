@@ -143,7 +143,7 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
     form = _form_for(review)
     shown = []
     for one in passages:
-        words, where = "", "The whole document" if one.whole else _file_called(items[one.item])
+        words, where = "", "The whole document" if one.whole else name_file(items[one.item])
         if not one.takes_file:
             words = " ".join(reading(one.item).text[one.start : one.end].split())
             page = views.page_of(reading(one.item), one.start)
@@ -167,7 +167,8 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
     return shown
 
 
-def _file_called(item: Item) -> str:
+def name_file(item: Item) -> str:
+    """What a file is called within its document, such as "Attachment 2"."""
     return "Main file" if item.path == "0" else f"Attachment {item.path[2:]}"
 
 
@@ -198,7 +199,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         review=review,
         called=documents_named(desk, review.case)[document],
         withheld=shown_passages(desk, document),
-        files={one.id: _file_called(one) for one in files} if len(files) > 1 else {},
+        files={one.id: name_file(one) for one in files} if len(files) > 1 else {},
         recipients=_recipients(desk, review),
         reasons=REASONS,
         action=_form_for(review),

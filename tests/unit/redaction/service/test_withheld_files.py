@@ -178,6 +178,9 @@ def test_a_photograph_that_the_second_reader_withholds_is_withheld_in_its_twin(s
         site.approve("doc-2", FATHER)
     asked = site.browser(APPROVER).get(f"/documents/doc-2/release?audience={FATHER}")
     assert "Withheld from Father in Document 1" in asked
+    assert "Main file, all of it" in site.browser(APPROVER).post(
+        "/documents/doc-2/approval", "/documents/doc-2/approval", 200, audience=FATHER
+    )
 
 
 def test_a_picture_inside_a_repeated_passage_is_withheld_though_its_bytes_differ(site):
