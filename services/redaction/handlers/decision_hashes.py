@@ -9,7 +9,6 @@ from services.redaction.domain.decisions import decisions_hash
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.records import (
     Edition,
-    EditionState,
     Item,
     PageCheck,
     Proposal,
@@ -20,6 +19,7 @@ from services.redaction.domain.second_reading import Requester
 from services.redaction.handlers.authorship import addressee_of
 from services.redaction.handlers.requesters import is_requester
 from services.redaction.handlers.reviews import find_typed_titles
+from services.redaction.handlers.withdrawals import LIVE
 from services.redaction.handlers.withholding import withheld_hash
 from shared.domain.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
@@ -68,8 +68,7 @@ def is_for_requester(item: Item, audience: str, uow: UnitOfWork) -> bool:
         return False
     if is_requester(item.case, audience, uow):
         return not addressee_of(item.document, uow)
-    live = (EditionState.APPROVED, EditionState.PROVED)
-    copies = uow.find(Edition, item=item.id, audience=audience, state=live)
+    copies = uow.find(Edition, item=item.id, audience=audience, state=LIVE)
     return any(is_requesters_copy(one, uow) for one in copies)
 
 

@@ -12,7 +12,6 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.reading_json import from_bytes
 from services.redaction.domain.records import (
     Edition,
-    EditionState,
     Item,
     PageCheck,
     Proposal,
@@ -23,7 +22,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.checked_pages import reopen_twins
-from services.redaction.handlers.withdrawals import withdraw_editions
+from services.redaction.handlers.withdrawals import LIVE, withdraw_editions
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
@@ -126,7 +125,7 @@ def on_membership_granted(event: Event, uow: UnitOfWork) -> None:
 
 def _is_waiting(case: str, state: ReviewState, uow: UnitOfWork) -> bool:
     """Whether a document of the case waits in a state; one that was approved waits for nobody."""
-    approved = uow.find(Edition, case=case, state=(EditionState.APPROVED, EditionState.PROVED))
+    approved = uow.find(Edition, case=case, state=LIVE)
     done = {one.document for one in approved} if state is ReviewState.SUBMITTED else set()
     return any(one.id not in done for one in uow.find(Review, case=case, state=state))
 
