@@ -164,6 +164,8 @@ class SpotKind(StrEnum):
     SIGNATURE = "signature"
     LOGO = "logo"
     TEXT = "text"  # that lies upside down or on its side
+    UNREAD = "not read"  # a line of print or handwriting that recognition found and cannot read
+    CODE = "code"  # a bar code or a QR code
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,6 +196,8 @@ class Reading:
     in the text where the second page and each later one began, for a file without ``pages`` that
     says so. ``blacked_out`` are words that the sender covered or marked for redaction, in order.
     ``page_breaks`` are places where a page is known to begin, even if its number is not.
+    ``handwritten`` are words recognised in handwriting and ``doubtful`` words that recognition is
+    not sure of, both in order. They serve detection and search, and are not the record's words.
     """
 
     file_type: str
@@ -208,3 +212,5 @@ class Reading:
     page_starts: tuple[int, ...] = ()
     blacked_out: tuple[tuple[int, int], ...] = ()
     page_breaks: tuple[int, ...] = ()
+    handwritten: tuple[tuple[int, int], ...] = ()
+    doubtful: tuple[tuple[int, int], ...] = ()

@@ -27,7 +27,7 @@ def to_bytes(reading: Reading) -> bytes:
         its_raw["words"] = list(page.words)
         if not page.tilt:  # the version before reads such a page; a levelled one it must not
             del its_raw["tilt"]
-    for name in ("bold", "page_starts", "blacked_out", "page_breaks"):
+    for name in ("bold", "page_starts", "blacked_out", "page_breaks", "handwritten", "doubtful"):
         if not raw[name]:
             del raw[name]
     return json.dumps(raw, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
@@ -51,6 +51,8 @@ def from_bytes(data: bytes) -> Reading:
         page_starts=tuple(raw.get("page_starts", ())),
         page_breaks=tuple(raw.get("page_breaks", ())),
         blacked_out=tuple((start, end) for start, end in raw.get("blacked_out", ())),
+        handwritten=tuple((start, end) for start, end in raw.get("handwritten", ())),
+        doubtful=tuple((start, end) for start, end in raw.get("doubtful", ())),
     )
 
 

@@ -1,0 +1,39 @@
+"""What an edition did to a page of its source, for the verifier to check by pixels.
+
+All boxes are left, top, right and bottom in pixels of the upright page, right and bottom excluded.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+PixelBox = tuple[int, int, int, int]
+
+
+class Move(NamedTuple):
+    """Ink of the source that was shifted, unscaled, to close a line up around a label."""
+
+    box: PixelBox
+    across: int
+    down: int = 0
+
+
+class Written(NamedTuple):
+    """New ink and what it says: a label, or on a page of text a word of the file's own text."""
+
+    box: PixelBox
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class PageChanges:
+    """In order: ``covers`` are painted over, ``moves`` put back elsewhere, ``written`` added.
+
+    A cover has one colour, but for a frame and for rules that run through it from side to side.
+    """
+
+    number: int
+    covers: tuple[PixelBox, ...] = ()
+    moves: tuple[Move, ...] = ()
+    written: tuple[Written, ...] = ()
