@@ -16,12 +16,8 @@ from services.redaction.handlers.chronology_files import (
     is_outdated,
 )
 from services.redaction.handlers.decision_hashes import is_as_approved
-from services.redaction.handlers.editions import (
-    Workshop,
-    edition_context,
-    reserved_labels,
-    wanted_for,
-)
+from services.redaction.handlers.edition_plans import wanted_for
+from services.redaction.handlers.editions import Workshop, edition_context, reserved_labels
 from services.redaction.handlers.registers import linked_part
 from services.redaction.handlers.reviews import open_reading
 from shared.contracts.envelope import Event

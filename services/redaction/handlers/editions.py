@@ -13,7 +13,6 @@ from functools import partial
 from typing import Protocol
 
 from services.redaction.domain.chronology_records import ChronologyFile
-from services.redaction.domain.decisions import accepted_spans, span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION, replacements
 from services.redaction.domain.reading import EditionKind, Reading
@@ -22,45 +21,35 @@ from services.redaction.domain.records import (
     Edition,
     EditionState,
     Item,
-    PageCheck,
-    Proposal,
-    ProposalState,
-    Region,
     Review,
     ReviewState,
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import EditionSummary
-from services.redaction.domain.spans import BY_SENDER, Replacement
+from services.redaction.domain.spans import Replacement
 from services.redaction.editions.kept import KeptMention
-from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
 from services.redaction.engine.page_cache import share_page_cache
 from services.redaction.engine.signing import SignPdf
-from services.redaction.handlers.action_dates import drop_action_dates
 from services.redaction.handlers.approvals import retire_earlier
-from services.redaction.handlers.authorship import addressee_of
 from services.redaction.handlers.case_secrets import get_version
 from services.redaction.handlers.decision_hashes import item_decisions
+from services.redaction.handlers.edition_plans import wanted_for
 from services.redaction.handlers.edition_summaries import summarise_edition
 from services.redaction.handlers.file_titles import CheckTitle, choose_title
 from services.redaction.handlers.labels import open_labels, reserving
-from services.redaction.handlers.registers import linked_part, open_register
+from services.redaction.handlers.registers import linked_part
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.secret_origins import announce_secrets
-from services.redaction.handlers.secret_questions import load_file_secrets
-from services.redaction.handlers.subject_access import open_to_requester
 from services.redaction.handlers.unlocked_copies import UNLOCKED
 from services.redaction.handlers.withdrawals import announce_end
-from services.redaction.handlers.withholding import passages_of, withheld_from
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
 from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.contracts.envelope import Event, canonical
-from shared.domain.audience import Audience, AudienceKind
-from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
+from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.edition_titles import seal_title
 from shared.ports.clock import Clock
@@ -68,12 +57,10 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
-from shared.web.titles import titles_of
 
 _BUILDER = Actor("redaction", "build-edition")
 _MOST_PLACES = 50
 _FOUND_AS = {"withheld": "withheld passage", "secret": "words withheld or taken out elsewhere"}
-_TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
 _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
 
 
@@ -267,63 +254,6 @@ def preview_file(
     render = _renderer(item, vault, sandbox, actor, pipeline.DPI, pages)
     made = pipeline.build(reading, wanted, labeller, render)
     return made, pipeline.edition_type(reading, wanted)
-
-
-def wanted_for(
-    item: Item,
-    reading: Reading,
-    audience: Audience,
-    units: UnitOfWorkFactory,
-    vault: Vault,
-    actor: Actor,
-    *,
-    open_too: bool = False,
-    as_relative: bool = False,
-) -> pipeline.Wanted:
-    """All that decides one edition; with ``open_too``, what is undecided counts as taken out.
-
-    With ``as_relative``, a subject access requester reads no more than any relative.
-    """
-    with units() as uow:
-        review = uow.get(Review, item.document)
-        record = uow.get(CaseRegister, item.case)
-        passages = passages_of(review, uow)
-        files = {one.id: one for one in current_items(review, uow)}
-        proposals = uow.find(Proposal, item=item.id)
-        regions = uow.find(Region, item=item.id)
-        checks = uow.find(PageCheck, item=item.id)
-        title = LETTER_TITLE if addressee_of(review.id, uow) else "Redacted document"
-        if (named := titles_of([review.id], uow)[review.id]).purpose in _TITLED:
-            title = named.title
-
-    def text_of(file: str) -> str:
-        return (reading if file == item.id else open_reading(files[file], vault, actor)).text
-
-    register = open_register(record, vault, actor).register
-    undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
-    withheld = withheld_from(audience, item.id, passages, register, text_of)
-    secrets = None if open_too else load_file_secrets(item, reading.text, register, units, vault)
-    spans = sorted([*accepted_spans(proposals), *undecided])
-    if (named.purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
-        spans = drop_action_dates(spans, reading, review, register, units, vault)
-    wanted = pipeline.Wanted(
-        audience=audience,
-        register=register,
-        spans=spans,
-        # Its recipients know it by its number in their own bundle; ours would only mislead them.
-        title=title if item.path == "0" else "Redacted attachment",
-        regions=[Box(r.page, r.x0, r.y0, r.x1, r.y1, r.label) for r in regions],
-        reviewed=[check.page for check in checks],
-        kept=[
-            (p.start, p.end)
-            for p in proposals
-            if p.state is ProposalState.REJECTED and p.detector != BY_SENDER
-        ],
-        withheld=withheld,
-        held_back=[one.path[2:] for one in files.values() if one.state == "quarantined"],
-        secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
-    )
-    return wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
 
 
 def reserved_labels(

@@ -11,6 +11,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item
 from services.redaction.engine import pipeline
 from services.redaction.handlers import editions
+from services.redaction.handlers.edition_plans import wanted_for
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import (
     audience_named,
@@ -72,7 +73,7 @@ def is_paged(desk: Desk, item: Item, reading: Reading, audience: Audience) -> bo
     """Whether this recipient's copy is made of the source's own pages."""
     if not reading.pages:
         return False
-    wanted = editions.wanted_for(item, reading, audience, desk.units, desk.vault, _actor())
+    wanted = wanted_for(item, reading, audience, desk.units, desk.vault, _actor())
     return pipeline.is_paged(reading, wanted)
 
 
