@@ -14,6 +14,7 @@ from services.redaction.chronology.paragraphs import PART, SHEET_ROW, TEXT
 from services.redaction.chronology.rows import Flag, Reason, Rows, rows_of, take_in
 from services.redaction.chronology.tables import Table, fold_cells, is_example
 from services.redaction.chronology.when import find_date
+from services.redaction.domain.guesses import HANDWRITING
 
 _FORM_WORDS = 7  # of the value beside a label
 
@@ -42,7 +43,9 @@ def account_for(
     for at in order:
         if at in used or fold_cells(plain[at].cells) in headings:
             continue
-        if at in loose or (at in own and lines[at].table == TEXT):
+        if any(HANDWRITING in one for one in lines[at].cells):
+            listed[at] = Reason.HANDWRITTEN
+        elif at in loose or (at in own and lines[at].table == TEXT):
             listed[at] = Reason.LOOSE
         elif at in empty:
             listed[at] = Reason.EMPTY_SHEET

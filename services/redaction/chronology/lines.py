@@ -15,6 +15,7 @@ from services.redaction.chronology.columns import Column, are_headings, by_headi
 from services.redaction.chronology.paragraphs import TEXT, find_paragraphs
 from services.redaction.chronology.when import strip_remarks
 from services.redaction.detectors.cells.rows import rows_of, with_cells
+from services.redaction.domain.guesses import make_quoter
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from shared.heap import collector_paused
 
@@ -110,6 +111,7 @@ def _make_lines(reading: Reading, rows: Iterable[tuple[Block, bool]]) -> list[Li
         [0, *reading.page_starts] if reading.page_starts else []
     )
     text, blocks = reading.text, [one.start for one in reading.blocks]
+    quote = make_quoter(reading)
     hidden = {
         after.table
         for one, after in pairwise(reading.blocks)
@@ -117,7 +119,7 @@ def _make_lines(reading: Reading, rows: Iterable[tuple[Block, bool]]) -> list[Li
     }
     return [
         Line(
-            [text[start:end].strip() for start, end in row.cells],
+            [quote(start, end).strip() for start, end in row.cells],
             row.table,
             bisect_right(starts, row.start),
             bisect_right(blocks, row.start) - 1,

@@ -18,8 +18,9 @@ REASONS = {
     Reason.TITLE: "Read as a title, an instruction, an unused row or text around the table",
     Reason.OTHER_TABLE: "Not in a table that was taken for a chronology",
     Reason.EMPTY_SHEET: "Nothing was read on this sheet",
+    Reason.HANDWRITTEN: "It has handwriting and may be an event: read it on its page",
 }
-DOUBTED = frozenset({Reason.DATED, Reason.LOOSE})
+DOUBTED = frozenset({Reason.DATED, Reason.LOOSE, Reason.HANDWRITTEN})
 _WITHHELD = "Not taken as an event"
 
 

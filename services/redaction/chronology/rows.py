@@ -92,6 +92,7 @@ class Reason(StrEnum):
     TITLE = "title"
     OTHER_TABLE = "other-table"
     EMPTY_SHEET = "empty-sheet"
+    HANDWRITTEN = "handwritten"
 
 
 FLAGS = {

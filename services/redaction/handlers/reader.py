@@ -8,11 +8,13 @@ withdrawn, replaced or held back does not open at all.
 from __future__ import annotations
 
 import io
+from collections.abc import Callable
 from dataclasses import dataclass
 from enum import StrEnum
 
 from PIL import Image
 
+from services.redaction.domain.guesses import make_quoter
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -40,6 +42,7 @@ from shared.web.titles import DocumentTitle, titles_of
 
 _BLOCKS_AT_ONCE = 200
 _DPI = 120
+_Quote = Callable[[int, int], str]
 
 
 class View(StrEnum):
@@ -172,32 +175,32 @@ def _flowing(reading: Reading, asked: int) -> Screen:
     blocks = reading.blocks[wanted.start : wanted.stop]
     before = reading.blocks[: wanted.start]
     heads = [one for one in before if one.header and one.table == blocks[0].table][:1]
-    return Screen(number, count, (Section(0, _passages(reading, [*heads, *blocks])),))
+    return Screen(number, count, (Section(0, _passages(make_quoter(reading), [*heads, *blocks])),))
 
 
 def _paged(reading: Reading, wanted: range) -> tuple[Section, ...]:
     """These pages; the last one is followed by what stands on none, such as comments."""
-    sections = []
+    sections, quote = [], make_quoter(reading)
     for page in reading.pages[wanted.start : wanted.stop]:
         blocks = [one for one in reading.blocks if page.start <= one.start < page.end]
-        sections.append(Section(page.number, _passages(reading, blocks), picture=True))
+        sections.append(Section(page.number, _passages(quote, blocks), picture=True))
     if wanted.stop == len(reading.pages):
         first, last = reading.pages[0].start, max(page.end for page in reading.pages)
-        rest = _passages(reading, [one for one in reading.blocks if not first <= one.start < last])
+        rest = _passages(quote, [one for one in reading.blocks if not first <= one.start < last])
         sections += [Section(0, rest)] if rest else []
     return tuple(sections)
 
 
-def _passages(reading: Reading, blocks: list[Block]) -> tuple[Passage, ...]:
-    found = (_passage(reading.text, block) for block in blocks)
+def _passages(quote: _Quote, blocks: list[Block]) -> tuple[Passage, ...]:
+    found = (_passage(quote, block) for block in blocks)
     return tuple(one for one in found if any(map(str.strip, one.cells)))
 
 
-def _passage(text: str, block: Block) -> Passage:
+def _passage(quote: _Quote, block: Block) -> Passage:
     if block.kind is BlockKind.ROW:
-        cells = tuple(text[start:end] for start, end in block.cells)
+        cells = tuple(quote(start, end) for start, end in block.cells)
         return Passage("head-row" if block.header else "row", cells, block.table)
-    said = text[block.start : block.end]
+    said = quote(block.start, block.end)
     if block.kind is BlockKind.LIST_ITEM:
         said = said.removeprefix("• ")
     return Passage("heading" if block.kind is BlockKind.PART else str(block.kind), (said,))
