@@ -181,14 +181,17 @@ def _consumers(
         "case.details-entered": partial(
             registers.on_details_entered, vault=vault, clock=workshop.clock
         ),
-        "document.accepted": partial(
-            readings.on_document_accepted,
-            units=units,
-            vault=vault,
-            read=read,
-            read_table=partial(read, hint="csv"),
-            detect=detect,
-            certain=CERTAIN,
+        **dict.fromkeys(
+            ("document.accepted", "reading.requested"),
+            partial(
+                readings.on_document_accepted,
+                units=units,
+                vault=vault,
+                read=read,
+                read_table=partial(read, hint="csv"),
+                detect=detect,
+                certain=CERTAIN,
+            ),
         ),
         "document.named": titles.on_document_named,
         "deadline.changed": deadlines.on_deadline_changed,

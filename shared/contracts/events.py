@@ -28,7 +28,7 @@ def is_quick(queue: str) -> bool:
     return queue.endswith(f".{_QUICK}")
 
 
-UNORDERED = frozenset({"document.accepted", "edition.approved"})
+UNORDERED = frozenset({"document.accepted", "reading.requested", "edition.approved"})
 """Slow work on one file. It neither waits for other messages of its case nor holds them up."""
 
 
@@ -431,6 +431,7 @@ _event(
     **_SCHEDULE,
     taken_out=fields.List(_id(), required=True),
 )
+_event("reading.requested", "redaction", ("redaction.work",), document=_id(), version=_count())
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 _event(

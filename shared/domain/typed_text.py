@@ -286,6 +286,7 @@ _INPUTS = {
         redaction/DecideValueSchema proposal
         redaction/EntrySchema keep_for
         redaction/PreviewSchema audience item
+        redaction/RegionSchema mark
         redaction/RelabelSchema into stranger
         redaction/RelabellingSchema into stranger
         redaction/RowMarkSchema key

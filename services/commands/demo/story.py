@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import io
+import secrets
 import zipfile
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -327,6 +328,7 @@ class Story:
                     officer.api("POST", f"{place}/decisions/rest")
                     self._cover_spots(officer, place)
                     self._withhold_unread(officer, place)
+                    self._confirm_handwriting(officer, place)
                     officer.attempt("POST", f"{place}/submission")
                 return state() == "submitted"
 
@@ -354,6 +356,19 @@ class Story:
                 officer.submit(
                     page, f"{page}/items/{item['id']}/pages/{number}/checked", withhold="yes"
                 )
+
+    @staticmethod
+    def _confirm_handwriting(officer: Player, place: str) -> None:
+        """Confirm every page on which the reader found handwriting."""
+        for item in officer.api("GET", place)["items"]:
+            for number in item["handwritten_pages"] or ():
+                change = {
+                    "key": secrets.token_hex(8),
+                    "op": "checked",
+                    "item": item["id"],
+                    "page": number,
+                }
+                officer.api("POST", f"{place}/changes", json={"changes": [change]})
 
     def try_own_approval(self) -> None:
         """Nobody approves their own work, and nothing is shared before approval."""
@@ -398,9 +413,15 @@ class Story:
     def _answer_risks(self, approver: Player, place: str) -> None:
         """Say of everything that remains visible why it may stand."""
         asked = approver.api("GET", f"{place}/risks", params={"audience": list(self.audiences)})
-        waiting = [one["id"] for one in asked["risks"] if one["open_for"]]
+        waiting = [one for one in asked["risks"] if one["open_for"]]
         if waiting:
-            given = [{"risk": risk, "reason": "needed-for-learning"} for risk in waiting]
+            given = [
+                {
+                    "risk": one["id"],
+                    "reason": "page-confirmed" if one["page"] else "needed-for-learning",
+                }
+                for one in waiting
+            ]
             body = {"audiences": list(self.audiences), "answers": given}
             approver.api("POST", f"{place}/risks", json=body)
 

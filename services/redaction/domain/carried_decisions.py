@@ -3,17 +3,32 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
 
 from services.redaction.domain.copies import PagedWords, Run
-from services.redaction.domain.decisions import carry_forward, proposal_id, span_of
+from services.redaction.domain.decisions import carry_forward, places_of, proposal_id, span_of
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
 
 _CONTEXT = 3  # equal words on each side of what was kept
 _GIVEN = "label entry candidates reason detector confidence state decided_by decided_at".split()
+
+
+def list_pages_with_lost_words(
+    old: Reading, places: Sequence[tuple[int, int]], new: Reading
+) -> list[int]:
+    """The pages on which a new reading of a file has the words at ``places`` less often."""
+    lost = []
+    for one, two in zip(old.pages, new.pages, strict=False):
+        here = Counter(old.text[a:b] for a, b in set(places) if one.start <= a < one.end)
+        text = new.text[two.start : two.end]
+        if any(len(places_of(text, words)) < count for words, count in here.items()):
+            lost.append(two.number)
+    return lost
 
 
 class MarkIndex:

@@ -78,8 +78,8 @@ def _hides_as_well(own: Proposal, theirs: Proposal) -> bool:
     return always or own.category == theirs.category
 
 
-def _locate_box(box: Region) -> tuple[int, float, float, float, float]:
-    return box.page, box.x0, box.y0, box.x1, box.y1
+def _locate_box(box: Region) -> tuple[object, ...]:
+    return box.page, box.x0, box.y0, box.x1, box.y1, box.entry  # a relative reads their own entry
 
 
 def _find_passage(passage: Passage, copy: PageCopy) -> list[Range]:

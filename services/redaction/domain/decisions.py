@@ -316,21 +316,27 @@ def decisions_hash(
             for p in proposals
             if p.state is ProposalState.ACCEPTED
         ),
-        "regions": sorted([r.page, r.x0, r.y0, r.x1, r.y1, r.label] for r in regions),
+        "regions": sorted(map(_describe_box, regions)),
         "checked": sorted(check.page for check in checks),
         "versions": list(versions),
     }
     return hashlib.sha256(canonical(body)).hexdigest()
 
 
+def _describe_box(box: Region) -> list[float | str]:
+    """One without an entry or a mark reads as in the hashes that earlier releases stored."""
+    whose = [box.entry or "", box.mark or ""] if box.entry or box.mark else []
+    return [box.page, box.x0, box.y0, box.x1, box.y1, box.label, *whose]
+
+
 def unread_unchecked(items: Iterable[Item], checks: Iterable[PageCheck]) -> list[tuple[Item, int]]:
-    """Pages that neither a machine nor a person has looked at; not of files held back."""
+    """Pages, handwritten or not read, that no officer has confirmed; not of files held back."""
     seen = {(check.item, check.page) for check in checks}
     return [
         (item, page)
         for item in items
         if item.state == "read"
-        for page in item.unread_pages
+        for page in item.pages_to_check
         if (item.id, page) not in seen
     ]
 
@@ -356,14 +362,15 @@ def require_submittable(
     if pages:
         raise Conflict(
             "pages-not-checked",
-            "Look at every page that could not be read by machine and say so, or withhold it.",
+            "Look at every page that is handwritten or could not be read by machine, and confirm "
+            "it or cover it.",
             pages=pages,
         )
     regions = sum(1 for spot in spots if spot.state is SpotState.OPEN)
     if regions:
         raise Conflict(
             "spots-open",
-            "Cover or leave every picture and every piece of handwriting that was pointed out.",
+            "Cover or leave every picture, code and unread line that was pointed out.",
             spots=regions,
         )
 

@@ -119,6 +119,8 @@ class Review:
     revision: int = 0
     carried_from: str | None = None
     """The earlier document whose decisions it took over when it was read."""
+    sent_version: int | None = None
+    """The version that its agency sent, once reading it again has counted ``version`` on."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +142,14 @@ class Item:
     unread_pages: tuple[int, ...]
     state: str
     reason: str
+    handwritten_pages: tuple[int, ...] | None = None
+    sent_version: int | None = None
+    """As in its ``Review``."""
+
+    @property
+    def pages_to_check(self) -> tuple[int, ...]:
+        """The pages that an officer must confirm: those with handwriting, and those not read."""
+        return tuple(sorted({*self.unread_pages, *(self.handwritten_pages or ())}))
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,7 +185,11 @@ class Proposal:
 
 @dataclass(frozen=True, slots=True)
 class Region:
-    """A box a person drew on a page, in points from the top left; ``label`` is written on it."""
+    """A box a person drew on a page, in points from the top left; ``label`` is written on it.
+
+    ``entry`` is the register label of whom it hides. A box with a ``mark`` covers that proposal in
+    place of the boxes of its words. ``domain.boxes`` says what either means for an audience.
+    """
 
     id: str
     item: str
@@ -189,11 +203,13 @@ class Region:
     label: str
     drawn_by: str
     drawn_at: datetime
+    entry: str | None = None
+    mark: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class PageCheck:
-    """A person looked at a page that no machine could read. ``id`` is ``item:page``."""
+    """An officer confirmed one of an item's ``pages_to_check``. ``id`` is ``item:page``."""
 
     id: str
     item: str

@@ -7,9 +7,11 @@ same. This module does no I/O.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Region, Spot, SpotState
 
 
@@ -26,6 +28,20 @@ def same_pages(old: Sequence[str], new: Sequence[str]) -> frozenset[int]:
     """The numbers of the pages whose marks are equal and not empty."""
     pairs = enumerate(zip(old, new, strict=False), start=1)
     return frozenset(number for number, (one, two) in pairs if one and one == two)
+
+
+def list_pages_lying_alike(old: Reading, new: Reading) -> frozenset[int]:
+    """The pages that two readings of one file describe with the same size, turn and tilt.
+
+    A box then covers the same ink to within a point.
+    """
+    return frozenset(
+        two.number
+        for one, two in zip(old.pages, new.pages, strict=False)
+        if one.turned == two.turned
+        and math.dist((one.width, one.height), (two.width, two.height)) < 1
+        and math.radians(abs(one.tilt - two.tilt)) * math.hypot(two.width, two.height) / 2 < 1
+    )
 
 
 def cover_of(spot: Spot) -> Region:

@@ -31,6 +31,8 @@ from shared.domain.errors import Conflict, Invalid
 class RiskKind(StrEnum):
     """What remains visible."""
 
+    HANDWRITING = "handwriting"
+    UNREAD_LINES = "unread-lines"
     REGISTERED_KEPT = "registered-kept"
     COMBINATION = "combination"
     BIRTH_DATE = "birth-date"
@@ -64,13 +66,15 @@ class Answer(StrEnum):
     REASONABLE = "reasonable-to-disclose"
     CONSENT = "consent-given"
     THEIRS = "about-the-requester"
+    CONFIRMED = "page-confirmed"
 
 
 @dataclass(frozen=True, slots=True)
 class Risk:
     """One line of the list: what, in which file, and where it stands in its text.
 
-    ``source`` says in words which of the case's secrets it is about, if any.
+    ``source`` says in words which of the case's secrets it is about, if any. A question
+    about a whole ``page`` has no places, and is put with the copy of the audience ``shown_as``.
     """
 
     id: str
@@ -78,6 +82,8 @@ class Risk:
     kind: RiskKind
     places: tuple[tuple[int, int], ...]
     source: str = ""
+    page: int = 0
+    shown_as: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, cast
 
+from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
     by_hand,
     is_overtaken,
@@ -21,6 +22,7 @@ from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
+    PageCheck,
     Proposal,
     ProposalState,
     Region,
@@ -336,21 +338,63 @@ def _region(work: _Work, change: Change) -> Region:
 
 
 def _box(work: _Work, change: Change) -> int:
-    proposals.draw_region(_region(work, change), uow=work.uow)
+    box = _name_box(work, _region(work, change))
+    if change.get("mark"):
+        box = _replace_mark(work, box, change["mark"])
+    proposals.draw_region(box, uow=work.uow)
+    return 1
+
+
+def _name_box(work: _Work, box: Region) -> Region:
+    """The box as that of the register's entry whose label it has, if any."""
+    entry = work.open_register().entry(box.label) if box.label else None
+    return replace(box, entry=entry.label if entry else None)
+
+
+def _replace_mark(work: _Work, box: Region, key: str) -> Region:
+    """The box as the cover of a mark on handwriting, which is thereby taken out."""
+    [mark], file = work.marks([key]), work.file(box.item)
+    here = (mark.item, file.pagination.number_at(mark.start)) == (box.item, box.page)
+    if not here or not is_handwritten(mark, file.reading):
+        raise Invalid(
+            "mark-not-handwritten",
+            "A box can take the place only of a mark on handwriting on the same page.",
+        )
+    if work.theirs(mark) and mark.state is ProposalState.REJECTED:
+        raise Conflict("box-changed", "A colleague has kept these words. Look at them again.")
+    proposals.set_state([mark], ProposalState.ACCEPTED, work.by.person, work.uow, work.by.clock)
+    work.uow.remove(PageCheck, proposals.check_id(box.item, box.page))
+    return replace(box, mark=mark.id, label="", entry=None)
+
+
+def _find_box(work: _Work, change: Change) -> Region:
+    for box in work.uow.find(Region, id=change["box"], document=work.review.id):
+        return box
+    raise Conflict("box-changed", "This box was moved or removed meanwhile. Look at it again.")
+
+
+def _label_box(work: _Work, change: Change) -> int:
+    """Give a box a label; one that took the place of a mark has the mark's."""
+    box, by = _find_box(work, change), work.by
+    if box.mark and work.uow.count(Proposal, id=box.mark, item=box.item):
+        return _label(work, {"marks": [box.mark], "label": change["label"], "everywhere": False})
+    labelled = replace(box, label=change["label"], drawn_by=by.person, drawn_at=by.clock.now())
+    work.uow.save(_name_box(work, labelled))
     return 1
 
 
 def _move_box(work: _Work, change: Change) -> int:
     """Put a box with other edges, whose id is the change's key, in the place of one."""
-    for old in work.uow.find(Region, id=change["box"], document=work.review.id):
-        _unbox(work, change)
-        return _box(work, {**change, "item": old.item, "page": old.page, "label": old.label})
-    raise Conflict("box-changed", "This box was moved or removed meanwhile. Look at it again.")
+    old = _find_box(work, change)
+    new = _region(work, {**change, "item": old.item, "page": old.page, "label": old.label})
+    _unbox(work, change)
+    proposals.draw_region(replace(new, entry=old.entry, mark=old.mark), uow=work.uow)
+    return 1
 
 
 def _cover(work: _Work, change: Change) -> int:
     _box(work, change)
-    if change["page"] in work.file(change["item"]).item.unread_pages:
+    if change["page"] in work.file(change["item"]).item.pages_to_check:
         _checked(work, change)
     return 1
 
@@ -442,6 +486,12 @@ def _undo(work: _Work, change: Change) -> int:
             return _withhold(work, {**row["before"], "key": row["id"]})
         if row["kind"] == renaming.UNDO_KIND:
             work.renamed += work.start_renaming().undo(row)
+    if all(row["kind"] != PageCheck.__name__ for row in found[0].rows):
+        drawn = (
+            r["after"] for r in found[0].rows if r["kind"] == Region.__name__ and not r["before"]
+        )
+        for box in drawn:  # the page was confirmed with it
+            work.uow.remove(PageCheck, proposals.check_id(box["item"], box["page"]))
     changed, left = undo((r for r in found[0].rows if r["kind"] != renaming.UNDO_KIND), work.uow)
     work.conflicts += left
     return changed
@@ -455,6 +505,7 @@ _OPERATIONS: Mapping[str, Callable[[_Work, Change], int]] = {
     "select": _select,
     "box": _box,
     "move-box": _move_box,
+    "label-box": _label_box,
     "cover": _cover,
     "unbox": _unbox,
     "spots": _spots,

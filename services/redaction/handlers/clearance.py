@@ -1,7 +1,8 @@
 """What an approver must see before a document goes out, and what they answered.
 
 Three lists, made from the documents as they stand. *Residual risks*: what remains visible in the
-edition of an audience; each wants an answer. *Clashes*: a value taken out here that can be read in
+edition of an audience, and the pages that only a person can read; each wants an answer.
+*Clashes*: a value taken out here that can be read in
 a near copy of the same text elsewhere in the case, or the other way round; they block approval.
 *Two ways*: the same value taken out of one document and kept in another, without a near copy.
 
@@ -45,6 +46,11 @@ from services.redaction.domain.residual import (
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.reported_speech import reported
+from services.redaction.handlers.page_questions import (
+    PAGE_KINDS,
+    ask_about_pages,
+    list_pages_to_confirm,
+)
 from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.requesters import list_requesters
 from services.redaction.handlers.reviews import (
@@ -62,11 +68,12 @@ from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Actor, Vault
+from shared.ports.vault import Actor, LogEntry, Vault
 
 NOTE = "redaction-risk-note"
 MAX_NOTE = 500
 _AT_ONCE = 500
+_CONFIRM = "Look at this page as the recipient will get it, then answer page-confirmed."
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,12 +194,14 @@ def look(
         items = {one.id: one for one in current_items(review, uow)}
         requesters = frozenset(list_requesters(case, uow))
         has_secrets = bool(list_secrets(case, uow))
+        pages = {file.item: list_pages_to_confirm(file.item, uow) for file in mine if audiences}
     shelf = _Shelf(vault, actor, {})
     risks: tuple[AskedRisk, ...] = ()
     kept = any(one.state is ProposalState.REJECTED for file in mine for one in file.proposals)
     if any(has_secrets or kept or asked(one) for one in audiences):
         known = register or open_register(record, vault, actor).register
         risks = _risks(mine, audiences, known, answers, shelf, passages, items, units)
+    risks = (*_ask_about_pages(pages, audiences, answers, shelf, units), *risks)
     clashes = [clash for pair in near for clash in _clashes(*pair, shelf)]
     return Clearance(
         document,
@@ -278,6 +287,25 @@ def _risks(
     )
 
 
+def _ask_about_pages(
+    pages: Mapping[Item, dict[int, RiskKind]],
+    audiences: Sequence[Audience],
+    answers: Sequence[RiskAnswer],
+    shelf: _Shelf,
+    units: UnitOfWorkFactory,
+) -> list[AskedRisk]:
+    """A page's answer holds for all whom its question is for, whoever it was given for."""
+    given = {one.risk: one for one in answers}
+    return [
+        AskedRisk(risk, whom, dict.fromkeys(whom, given[risk.id]) if risk.id in given else {})
+        for item, its in pages.items()
+        if its
+        for risk, whom in ask_about_pages(
+            item, shelf.reading(item), its, audiences, answers, units, shelf.vault, shelf.actor
+        )
+    ]
+
+
 @dataclass(frozen=True, slots=True)
 class Answered:
     """One answer as given: the risk, the reason's code, and what was written beside it."""
@@ -313,11 +341,15 @@ def answer_risks(
         note = one.note.strip()
         sealed = vault.seal_value(review.case, NOTE, note.encode()) if note else b""
         risk, reason = known[one.risk], answer_of(one.reason)
-        if risk.risk.kind is RiskKind.WITHHELD_ELSEWHERE:
+        if bool(risk.risk.page) != (reason is Answer.CONFIRMED):
+            raise Invalid("risk-answer", _CONFIRM if risk.risk.page else "Choose another reason.")
+        if risk.risk.page:
+            _log_confirmation(review, risk.risk, person, vault)
+        elif risk.risk.kind is RiskKind.WITHHELD_ELSEWHERE:
             reason = Answer.WITHHELD  # a second reader alone cannot show it
         elif reason is Answer.WITHHELD:
             raise Invalid("risk-answer", "This is not withheld. Withhold it, or choose a reason.")
-        for audience in risk.audiences:
+        for audience in [risk.risk.shown_as] if risk.risk.page else risk.audiences:
             answer = RiskAnswer(
                 id=f"{_short(f'{review.id}.{review.version}.{audience}')}.{one.risk}",
                 document=review.id,
@@ -333,6 +365,14 @@ def answer_risks(
             )
             changed += _keep(answer, uow)
     return changed
+
+
+def _log_confirmation(review: Review, risk: Risk, person: str, vault: Vault) -> None:
+    facts: dict[str, str | int] = {
+        "actor": person, "document": review.id, "item": risk.item, "page": risk.page,
+        "risk": risk.id,
+    }  # fmt: skip
+    vault.log(LogEntry(f"page.{risk.id}.{_short(person)}", "page-confirmed", review.case, facts))
 
 
 def _keep(answer: RiskAnswer, uow: UnitOfWork) -> int:
@@ -379,7 +419,8 @@ def require_clear(
     hashes = {}
     for audience in map(str, audiences):
         risks = set(clearance.risks_for(audience))
-        answers = [one for one in given if one.audience == audience and one.risk in risks]
+        theirs = (one for one in given if one.audience == audience or one.kind in PAGE_KINDS)
+        answers = [one for one in theirs if one.risk in risks]
         require_answered(risks, [one.risk for one in answers])
         hashes[audience] = answers_hash(answers)
     return hashes

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
+
+from services.redaction.domain.boxes import place_boxes
 from services.redaction.domain.decisions import accepted_spans, span_of
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -18,6 +22,7 @@ from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
 from services.redaction.handlers.action_dates import drop_action_dates
 from services.redaction.handlers.authorship import addressee_of
+from services.redaction.handlers.labels import reserving
 from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.reviews import current_items, open_reading
 from services.redaction.handlers.secret_questions import load_file_secrets
@@ -75,7 +80,6 @@ def wanted_for(
         spans=spans,
         # Its recipients know it by its number in their own bundle; ours would only mislead them.
         title=title if item.path == "0" else "Redacted attachment",
-        regions=[Box(r.page, r.x0, r.y0, r.x1, r.y1, r.label) for r in regions],
         reviewed=[check.page for check in checks],
         kept=[
             (p.start, p.end)
@@ -86,4 +90,12 @@ def wanted_for(
         held_back=[one.path[2:] for one in files.values() if one.state == "quarantined"],
         secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
     )
-    return wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
+    wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
+    if not regions:
+        return wanted
+    place = partial(
+        place_boxes, regions, proposals, reading.text, wanted.spans, audience, wanted.register
+    )
+    boxes, spans = reserving(item.case, place, units=units, vault=vault)
+    drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]
+    return replace(wanted, regions=drawn, spans=spans)

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import in_doubt
 from services.redaction.domain.groups import NAMED, Group, grouped
 from services.redaction.domain.labels import Labeller
@@ -159,6 +160,8 @@ def _mark(
     }
     if proposal.detector in {BY_HAND, BY_SENDER}:
         mark["added_by"] = proposal.detector
+    if is_handwritten(proposal, file.reading):
+        mark["handwritten"] = True
     if proposal.candidates:
         mark["candidates"] = proposal.candidates
     if label in may_be:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import accepted_spans
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import (
@@ -16,7 +17,7 @@ from services.redaction.domain.passages import (
     withheld_in,
 )
 from services.redaction.domain.policy import replacements
-from services.redaction.domain.records import Edition, Item, Proposal
+from services.redaction.domain.records import Edition, Item, Proposal, Region
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span
 from services.redaction.handlers.reviews import open_reading
@@ -34,6 +35,7 @@ class SharedFile:
     editions: Sequence[Edition]
     proposals: Sequence[Proposal]
     passages: Sequence[Passage]
+    boxes: Sequence[Region] = ()
 
     def written_otherwise(
         self,
@@ -48,6 +50,9 @@ class SharedFile:
         taken = accepted_spans(self.proposals)
         if spans == taken and new_labels is None:
             return
+        relabelled = any(
+            get_label(box, labels) != get_label(box, new_labels or labels) for box in self.boxes
+        )
         for edition in self.editions:
             audience = Audience.parse(edition.audience)
             theirs = [
@@ -65,7 +70,8 @@ class SharedFile:
             after = replacements(
                 text, taken if spans is None else spans, audience, register, labeller
             )
-            if with_withheld(text, before, withheld) != with_withheld(text, after, withheld):
+            was, now = (with_withheld(text, made, withheld) for made in (before, after))
+            if relabelled or was != now:
                 yield edition
 
 
@@ -80,6 +86,7 @@ def shared_files(uow: UnitOfWork, **where: Any) -> list[SharedFile]:
             by_item[item.id],
             uow.find(Proposal, item=item.id),
             uow.find(Passage, document=item.document, version=item.version),
+            uow.find(Region, item=item.id),
         )
         for item in (uow.get(Item, key) for key in by_item)
     ]

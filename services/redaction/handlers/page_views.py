@@ -53,7 +53,8 @@ def views_of(review: Review, uow: UnitOfWork) -> list[tuple[Item, PageViews]]:
 
 def list_checked_elsewhere(review: Review, uow: UnitOfWork) -> set[tuple[str, int]]:
     """Files and pages that are the same in a document which an officer checked and submitted."""
-    return {(one.item, one.page) for one in list_checked(review, uow)}
+    current = {item.id for item in current_items(review, uow)}
+    return {(one.item, one.page) for one in list_checked(review, uow) if one.item in current}
 
 
 def unseen(review: Review, uow: UnitOfWork) -> list[tuple[Item, int]]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.decisions import is_overtaken, places_of, proposed, reaches
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import (
     Item,
     PageCheck,
@@ -196,7 +196,7 @@ def draw_region(region: Region, *, uow: UnitOfWork) -> None:
 
 
 def remove_region(document: str, region: str, *, uow: UnitOfWork) -> None:
-    """Take a drawn box away again; a page that no machine could read must be looked at again."""
+    """Take a drawn box away again; a page that was confirmed must be confirmed again."""
     open_review(document, uow)
     found = uow.get(Region, region)
     if found.document != document:
@@ -236,6 +236,8 @@ def decide_spots(
         )
         uow.save(decided)
         uow.remove(Region, cover_id(spot.id))
+        if spot.state is SpotState.COVERED:
+            uow.remove(PageCheck, check_id(spot.item, spot.page))
         if state is SpotState.COVERED:
             uow.add(cover_of(decided))
     return len(wanted)
@@ -244,18 +246,24 @@ def decide_spots(
 def check_page(
     document: str, item: str, page: int, *, person: str, uow: UnitOfWork, clock: Clock
 ) -> None:
-    """Record that a person looked at a page that no machine could read."""
+    """Record that a person confirmed a page that is handwritten or that no machine could read.
+
+    Its unread lines that nobody has decided are thereby left to be seen.
+    """
     open_review(document, uow)
     found = uow.get(Item, item)
-    if found.document != document or page not in found.unread_pages:
+    if found.document != document or page not in found.pages_to_check:
         raise Invalid("page-not-listed", "This page does not wait for a person's look.")
     key = check_id(item, page)
     if not uow.find(PageCheck, id=key):
         uow.add(PageCheck(key, item, document, page, person, clock.now()))
+    waiting = uow.find(Spot, item=item, page=page, state=SpotState.OPEN)
+    for line in (one for one in waiting if one.kind == SpotKind.UNREAD):
+        uow.save(replace(line, state=SpotState.LEFT, decided_by=person, decided_at=clock.now()))
 
 
 def withhold_page(region: Region, *, uow: UnitOfWork, clock: Clock) -> None:
-    """Cover a whole page that no machine could read, and count it as looked at; twice is once."""
+    """Cover a whole page that waits to be confirmed, and count it as looked at; twice is once."""
     check_page(
         region.document, region.item, region.page, person=region.drawn_by, uow=uow, clock=clock
     )

@@ -18,6 +18,7 @@ from typing import Protocol
 from services.redaction.chronology.lines import row_blocks
 from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.carried_decisions import list_pages_with_lost_words
 from services.redaction.domain.decisions import (
     carry_forward,
     places_of,
@@ -29,6 +30,7 @@ from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.reading_json import to_bytes
+from services.redaction.domain.recognised import list_handwritten_pages
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
@@ -41,7 +43,7 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.domain.regions import carried_regions, same_pages
+from services.redaction.domain.regions import carried_regions, list_pages_lying_alike, same_pages
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import BY_HAND, Category, Detect, Reason, Span
 from services.redaction.domain.workbench_records import PageViews
@@ -80,8 +82,8 @@ MAX_DEPTH = 4
 MAX_ITEMS = 200
 TABLE_ENDINGS = (".csv", ".tsv")
 READER = Actor("redaction", "read")
-READERS = 3
-"""Raised when the readers hand out other files than before, or in another order.
+READERS = 4
+"""Raised when the readers hand out other files than before, or recognise pages otherwise.
 
 What an attempt has sealed stands for the next one. One of a version before, cut off by an upgrade,
 must not lend its files to what reads otherwise.
@@ -110,6 +112,8 @@ class ReadItem:
     item: Item
     reading: Reading | None
     digest: str | None = None
+    same_pages: frozenset[int] | None = None
+    """Of a file that was read again: the pages that lie as they did, so that boxes still fit."""
 
 
 @dataclass(slots=True)
@@ -148,9 +152,12 @@ def on_document_accepted(
     the whole case, else as on the same page of another document, else taken out if it matches the
     register with the confidence ``certain``. Other documents of the case are read meanwhile.
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
+    It also takes ``reading.requested``, by which an officer has the same original read again.
     """
     review = retry_transaction(partial(_begin, event, units), is_race=is_lost_race)
-    if review.state is not ReviewState.WAITING:
+    if review.state is not ReviewState.WAITING or (
+        review.sent_version and review.version != event.body["version"]
+    ):
         return
     report = _progress_reporter(review, units)
     recall = partial(find_recognised_reading, event.case, units=units, vault=vault)
@@ -162,6 +169,7 @@ def on_document_accepted(
     prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
     texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
     withheld = _withheld_before(review, found, units, vault)
+    found = _compare_with_last_reading(review, found, units, vault)
     with units() as early:
         known, version = list_secrets(event.case, early), get_version(event.case, early)
         others = list_printed_files(event.case, early)
@@ -202,7 +210,7 @@ def on_document_accepted(
         if withheld or get_version(event.case, uow) != version:
             announce_secrets(event.case, uow)
         if has_rows:
-            body = {"document": review.id, "request": event.body["request"]}
+            body = {"document": review.id, "request": event.body.get("request", "")}
             rows = f"{review.id}.rows"
             uow.emit("chronology.requested", case=review.case, aggregate=rows, body=body)
 
@@ -296,7 +304,8 @@ def _read_tree(
     Files beyond the bounds are listed as quarantined, each of them, and not opened; so is one that
     holds more than there is room for beside the others.
     """
-    original = ObjectContext(review.case, review.id, review.version, "original")
+    sent = review.sent_version or review.version
+    original = ObjectContext(review.case, review.id, sent, "original")
     waiting = [(review.object, original, "0")]
     tables = {"0"} if review.file_type == "csv" else set()
     room = _Room(MAX_TEXT, MAX_BLOCKS)
@@ -321,7 +330,7 @@ def _read_tree(
         source = vault.open(object_id, context, READER)
         digest = _make_digest(review.case, vault.describe(object_id).sha256, table=path in tables)
         try:
-            if (reading := recall(digest)) is None:
+            if review.sent_version or (reading := recall(digest)) is None:
                 with measured("read") as read_pages_of:
                     reader = read_table if path in tables else read
                     reading = reader(source, on_progress=report, on_attachment=keep).reading
@@ -376,6 +385,8 @@ def _kept(
         unread_pages=tuple(p.number for p in reading.pages if p.source is PageSource.NONE),
         state="read" if reading.text or reading.pages else "container",
         reason="",
+        handwritten_pages=list_handwritten_pages(reading),
+        sent_version=review.sent_version,
     )
     vault.seal(item.reading, reading_context(item), [to_bytes(reading)], READER)
     # What stands sealed decides, should an earlier attempt have died after sealing.
@@ -401,6 +412,7 @@ def _quarantined(
         unread_pages=(),
         state="quarantined",
         reason=reason,
+        sent_version=review.sent_version,
     )
 
 
@@ -501,6 +513,33 @@ def _withheld_before(
     )
 
 
+def _compare_with_last_reading(
+    review: Review, found: list[ReadItem], units: UnitOfWorkFactory, vault: Vault
+) -> list[ReadItem]:
+    """The files of a document that was read again, each with what its last reading can give it."""
+    if not review.sent_version:
+        return found
+    with units() as uow:
+        earlier = {one.path: one for one in _earlier_items(review, uow) if one.reading}
+        ids = tuple(one.id for one in earlier.values())
+        added = uow.find(Proposal, item=ids, detector=BY_HAND, state=ProposalState.ACCEPTED)
+    compared = []
+    for entry in found:
+        item, before = entry.item, earlier.get(entry.item.path)
+        if before is None or entry.reading is None or not entry.reading.pages:
+            compared.append(entry)
+            continue
+        old = open_reading(before, vault, READER)
+        places = [(one.start, one.end) for one in added if one.item == before.id]
+        lost = list_pages_with_lost_words(old, places, entry.reading)
+        again = (f"take-out-your-words-again-on-page-{page}" for page in lost)
+        warned = replace(item, warnings=(*item.warnings, *again))
+        compared.append(
+            replace(entry, item=warned, same_pages=list_pages_lying_alike(old, entry.reading))
+        )
+    return compared
+
+
 def _by_hand(proposal: Proposal, text: str) -> ByHand:
     return ByHand(
         text[proposal.start : proposal.end],
@@ -524,8 +563,19 @@ def _earlier_items(review: Review, uow: UnitOfWork) -> list[Item]:
         before = next((one.replaces for one in uow.find(Review, id=before)), "")
     if not found and review.replaces:
         found = _find_by_reference(review, uow)
-    newest = max((one.version for one in found), default=0)
-    return [one for one in found if one.version == newest]
+    failed = {
+        _rank_version(one)
+        for one in found
+        if one.sent_version and one.path == "0" and not one.reading
+    }
+    found = [one for one in found if _rank_version(one) not in failed]  # those have no decisions
+    newest = max(map(_rank_version, found), default=None)
+    return [one for one in found if _rank_version(one) == newest]
+
+
+def _rank_version(file: Item | Review) -> tuple[int, int]:
+    """By what its agency sent, then by how often that was read again."""
+    return file.sent_version or file.version, file.version
 
 
 def _find_by_reference(review: Review, uow: UnitOfWork) -> list[Item]:
@@ -538,7 +588,7 @@ def _find_by_reference(review: Review, uow: UnitOfWork) -> list[Item]:
     items = (
         uow.find(Item, document=tuple(one.id for one in named), order_by="path") if named else []
     )
-    return [one for one in items if one.version < review.version]
+    return [one for one in items if _rank_version(one) < _rank_version(review)]
 
 
 def _settle(
@@ -571,7 +621,9 @@ def _settle(
     reason = unreadable([entry.item for entry in found])
     state = ReviewState.QUARANTINED if reason else ReviewState.PROPOSED
     read = replace(current, state=state, reason=reason, register_version=register_version)
-    uow.save(replace(read, carried_from=earlier[-1].document if earlier else ""))
+    if not review.sent_version:
+        read = replace(read, carried_from=earlier[-1].document if earlier else "")
+    uow.save(read)
     if uow.get(CaseRegister, review.case).version != register_version:
         # The register changed while this was read, and its event may have gone by already.
         newest = {"version": uow.get(CaseRegister, review.case).version}
@@ -617,6 +669,7 @@ def _with_regions(
         return entry.item
     old, new = uow.find(ItemPrint, id=before.id), prints.get(entry.item.id)
     same = same_pages(old[0].pages, new.pages) if old and new else frozenset()
+    same = same if entry.same_pages is None else entry.same_pages
     known = uow.find(Spot, item=before.id)
     drawn = uow.find(Region, item=before.id, order_by="id")
     carried = carried_regions(entry.item, spots, known, drawn, same)

@@ -16,6 +16,7 @@ from services.redaction.domain.records import (
     Edition,
     Proposal,
     ProposalState,
+    Region,
     Review,
     ReviewState,
 )
@@ -144,5 +145,6 @@ def _outcome(
     after = Labeller(before.assigned)
     after.avoid(entry.label for entry in register.entries)
     change.apply(after)
-    files = shared_files(uow, document=change.of.documents)
+    boxed = uow.tally(Region, ("document",), case=record.id)  # a box may have anybody's label
+    files = shared_files(uow, document=(*change.of.documents, *(key for (key,) in boxed)))
     return after, labelled_otherwise(files, register, before, after, vault, actor)

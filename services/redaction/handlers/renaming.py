@@ -10,9 +10,17 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain import person_labels
+from services.redaction.domain.boxes import get_label
 from services.redaction.domain.labels import Labeller, normal
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.records import CaseRegister, Item, Proposal, Review, ReviewState
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    Proposal,
+    Region,
+    Review,
+    ReviewState,
+)
 from services.redaction.domain.register import Register
 from services.redaction.handlers.labels import open_labels, proposal_labels
 from services.redaction.handlers.open_files import OpenFile
@@ -121,4 +129,6 @@ class Renaming:
 
     def _read_labels(self, item: Item, labeller: Labeller) -> dict[str, str]:
         found = self.uow.find(Proposal, item=item.id)
-        return proposal_labels(self.open(item).reading.text, found, self.register, labeller)
+        labels = proposal_labels(self.open(item).reading.text, found, self.register, labeller)
+        boxes = self.uow.find(Region, item=item.id)
+        return labels | {box.id: get_label(box, labeller) for box in boxes}

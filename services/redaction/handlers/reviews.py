@@ -44,8 +44,9 @@ def reading_context(item: Item) -> ObjectContext:
 
 def source_context(item: Item) -> ObjectContext:
     """What the sealed file of an item is bound to."""
-    place = item.document if item.path == "0" else f"{item.document}.{item.path}"
-    return ObjectContext(item.case, place, item.version, item.kind)
+    if item.path == "0":
+        return ObjectContext(item.case, item.document, item.sent_version or item.version, item.kind)
+    return ObjectContext(item.case, f"{item.document}.{item.path}", item.version, item.kind)
 
 
 def open_reading(item: Item, vault: Vault, actor: Actor) -> Reading:

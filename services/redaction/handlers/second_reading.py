@@ -107,6 +107,7 @@ def decisions_of(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
     ]
     lines += [
         f"box|{one.item}|{one.page}|0|{one.x0:.0f},{one.y0:.0f},{one.x1:.0f},{one.y1:.0f}"
+        + (f",{one.entry}" if one.entry else "")
         for one in uow.find(Region, item=items)
     ]
     lines += [

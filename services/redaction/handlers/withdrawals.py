@@ -6,12 +6,14 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
+from services.redaction.domain.boxes import follow_entry
 from services.redaction.domain.policy import no_longer_kept, outdates_dates
 from services.redaction.domain.records import (
     Edition,
     EditionState,
     Proposal,
     ProposalState,
+    Region,
     Review,
     ReviewState,
 )
@@ -60,6 +62,8 @@ def withdraw_outdated(case: str, before: Register, after: Register, uow: UnitOfW
     there, because the register changed.
     """
     withdrawn = showing_more(case, before, after, uow)
+    for box in _relabel_boxes(case, before, after, uow):
+        uow.save(box)
     gone = {edition.id for edition in withdrawn}
     behind = [
         one for one in showing_more(case, after, before, uow, gone_too=False) if one.id not in gone
@@ -76,7 +80,8 @@ def showing_more(
     """The proved editions that show by one register what the other hides from their audience.
 
     That is what is no longer kept for it (``gone_too``: also of entries that are no more), and
-    dates that are written coarser or counted from another day.
+    dates that are written coarser or counted from another day. With ``gone_too`` it is also a box
+    whose label is no longer that person's.
     """
 
     @cache
@@ -87,13 +92,31 @@ def showing_more(
         return labels, outdates_dates(before, after, reader)
 
     found = []
+    relabelled = {box.item for box in _relabel_boxes(case, before, after, uow) if gone_too}
     for edition in uow.find(Edition, case=case, state=EditionState.PROVED):
         labels, dates = hidden(edition.audience)
         out = (ProposalState.ACCEPTED, ProposalState.OPEN)
         taken = partial(uow.count, Proposal, item=edition.item, state=out)
-        if (labels and taken(entry=labels)) or (dates and taken(category=str(Category.DATE))):
+        if (
+            edition.item in relabelled
+            or (labels and taken(entry=labels))
+            or (labels and uow.count(Region, item=edition.item, entry=labels))
+            or (dates and taken(category=str(Category.DATE)))
+        ):
             found.append(edition)
     return found
+
+
+def _relabel_boxes(case: str, before: Register, after: Register, uow: UnitOfWork) -> list[Region]:
+    """The boxes of entries that have another label now, or are gone, as they are to be."""
+    now = {one.label: follow_entry(one.label, before, after) for one in before.entries}
+    changed = {old: new for old, new in now.items() if old != new}
+    boxes = uow.find(Region, case=case, entry=tuple(changed)) if changed else []
+    return [
+        replace(box, label=label, entry=label or None)
+        for box in boxes
+        for label in [changed[box.entry or ""]]
+    ]
 
 
 def withdraw_for_approval(

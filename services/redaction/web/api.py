@@ -16,6 +16,7 @@ from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.clearance import MAX_NOTE, Answered, Clearance
 from services.redaction.web.desk import Desk, Sight
+from services.redaction.web.pages.named import SPOT_NAMES
 from services.redaction.web.views import previewed
 from shared.domain.audience import TYPED_LABEL, Audience
 from shared.domain.policy import Action
@@ -61,6 +62,7 @@ class ItemSchema(Schema):
     pages = fields.Integer()
     warnings = fields.List(fields.String())
     unread_pages = fields.List(fields.Integer())
+    handwritten_pages = fields.List(fields.Integer(), allow_none=True)
     state = fields.String()
     reason = fields.String()
 
@@ -106,7 +108,8 @@ class SpotSchema(Schema):
     y0 = fields.Float()
     x1 = fields.Float()
     y1 = fields.Float()
-    kind = fields.String()
+    kind = fields.String(metadata={"description": f"One of: {', '.join(SPOT_NAMES)}."})
+    name = fields.Function(lambda spot: SPOT_NAMES[spot.kind], metadata={"type": "string"})
     state = fields.String()
 
 
@@ -118,6 +121,7 @@ class DocumentSchema(Schema):
     proposals = fields.List(fields.Nested(ProposalSchema))
     editions = fields.List(fields.Nested(EditionSchema))
     spots = fields.List(fields.Nested(SpotSchema))
+    can_read_again = fields.Boolean()
 
 
 def _state() -> fields.Field[Any]:
@@ -229,6 +233,10 @@ class RiskSchema(Schema):
     id = fields.String(attribute="risk.id")
     item = fields.String(attribute="risk.item")
     kind = fields.String(attribute="risk.kind")
+    page = fields.Integer(attribute="risk.page", metadata={"description": "To confirm, or 0."})
+    shown_as = fields.String(
+        attribute="risk.shown_as", metadata={"description": "Whose copy of that page to look at."}
+    )
     places = fields.List(fields.List(fields.Integer()), attribute="risk.places")
     audiences = fields.List(fields.String())
     open_for = fields.List(fields.String())
@@ -432,6 +440,13 @@ def _deciding_routes(api: Any, desk: Desk) -> None:
     def add_words(body: dict[str, Any], document: str) -> dict[str, int]:
         """Take out words that nobody proposed."""
         return {"changed": desk.add_words(document, **body)}
+
+    @api.post("/documents/<document>/readings")
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    @api.response(202)
+    def read_again(document: str) -> None:
+        """Have scanned pages read by today's reader. The document's copies are withdrawn."""
+        desk.read_again(document)
 
 
 def _clearing_routes(api: Any, desk: Desk) -> None:

@@ -34,6 +34,7 @@ from services.redaction.handlers import (
     editions,
     page_views,
     proposals,
+    reading_requests,
     registers,
     relatives,
     requesters,
@@ -73,6 +74,11 @@ class Sight:
     checks: tuple[PageCheck, ...]
     editions: tuple[Edition, ...]
     spots: tuple[Spot, ...] = ()
+
+    @property
+    def can_read_again(self) -> bool:
+        """Whether today's reader may make more of its pages."""
+        return reading_requests.can_read_again(self.review, self.items)
 
 
 @dataclass(frozen=True, slots=True)
@@ -339,12 +345,18 @@ class Desk:
         self.apply_change(region.document, "withhold-page", **asdict(region))
 
     def check_page(self, document: str, item: str, page: int) -> None:
-        """Say that a page was looked at."""
+        """Confirm a page that is handwritten or was not read."""
         self.apply_change(document, "checked", item=item, page=page)
 
     def decide_spots(self, document: str, spots: Sequence[str], state: SpotState) -> int:
         """Cover or leave regions that were pointed out."""
         return self.apply_change(document, "spots", spots=spots, state=state).changed
+
+    def read_again(self, document: str) -> None:
+        """Have a document read by today's reader; its copies are withdrawn."""
+        reading_requests.request_reading(
+            document, person=identity().actor, units=self.units, vault=self.vault
+        )
 
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:

@@ -11,7 +11,9 @@ from typing import Any
 
 from PIL import Image
 
+from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import places_of
+from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.pagination import ShownPage
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
@@ -32,6 +34,7 @@ from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.handlers import case_places, changes
 from services.redaction.handlers.copies import CopiedPage, describe_copies
+from services.redaction.handlers.labels import open_labels
 from services.redaction.handlers.marks import Marks
 from services.redaction.handlers.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.page_views import views_of
@@ -40,7 +43,12 @@ from services.redaction.handlers.reviews import current_spots
 from services.redaction.handlers.secret_questions import describe_repeats
 from services.redaction.handlers.withholding import passages_of
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages.named import KINDS_OF_FINDING, recipients_of
+from services.redaction.web.pages.named import (
+    KINDS_OF_FINDING,
+    SPOT_NAMES,
+    list_people,
+    recipients_of,
+)
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -148,8 +156,12 @@ class Workbench:
             "groups": [],
             "marks": [],
             "labels": [],
-            "boxes": [_some(one, (*_BOX, "label")) for one in rows.boxes],
-            "spots": [_some(one, (*_BOX, "kind", "state")) for one in rows.spots],
+            "people": list_people(self._register(rows.register)),
+            "boxes": self._describe_boxes(rows),
+            "spots": [
+                _some(one, (*_BOX, "kind", "state")) | {"name": SPOT_NAMES[one.kind]}
+                for one in rows.spots
+            ],
             "withheld": [
                 _some(one, _PASSAGE) | {"source": rows.sources.get(one.id, "")}
                 for one in rows.passages
@@ -242,6 +254,16 @@ class Workbench:
                 result["changed"] += sum(len(one.marks) for one in hits)
         return result
 
+    def _describe_boxes(self, rows: _Rows) -> list[Json]:
+        labelled = any(one.label and not one.entry for one in rows.boxes)
+        labeller = open_labels(rows.register, self._desk.vault) if labelled else Labeller()
+        return [
+            _some(one, _BOX)
+            | {"label": get_label(one, labeller)}
+            | {name: value for name, value in _some(one, ("entry", "mark")).items() if value}
+            for one in rows.boxes
+        ]
+
     def _open(self, item: Item, pages: str = "") -> OpenFile:
         return self._files.open(item, Actor(identity().actor, "review", pages))
 
@@ -307,6 +329,7 @@ def _item(file: OpenFile, views: PageViews, rows: _Rows) -> Json:
                 "start": page.start,
                 "end": page.end,
                 "unread": page.number in item.unread_pages,
+                "handwritten": page.number in (item.handwritten_pages or ()),
                 "checked": page.number in checked,
                 "seen": page.number in seen,
                 "repeats": (copy := rows.copies.get((item.id, page.number))) and asdict(copy),

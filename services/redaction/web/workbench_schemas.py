@@ -75,8 +75,9 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
         "label": _label(required=False),
         "everywhere": _EVERYWHERE,
     },
-    "box": {"item": _ITEM, "page": _PAGE, **_EDGES, "label": _label(required=False)},
+    "box": {"item": _ITEM, "page": _PAGE, **_EDGES, "label": _label(required=False), "mark": _id()},
     "move-box": {"box": _id(required=True), **_EDGES},
+    "label-box": {"box": _id(required=True), "label": _label(required=True)},
     "cover": {"item": _ITEM, "page": _PAGE},
     "unbox": {"box": _id(required=True)},
     "spots": {
@@ -184,7 +185,7 @@ class WorkbenchSchema(Schema):
     items = _shape(
         "File", "id name", "", "paged",
         pages=_shape(
-            "FilePage", "", "number start end", "unread checked seen",
+            "FilePage", "", "number start end", "unread handwritten checked seen",
             width=fields.Float(), height=fields.Float(),
             repeats=fields.Nested(RepeatsSchema, allow_none=True),
         ),
@@ -196,18 +197,19 @@ class WorkbenchSchema(Schema):
         "Mark",
         "id item category label state added_by",
         "page start end",
-        "doubt mine case_label registered",
+        "doubt mine case_label registered handwritten",
         candidates=_TEXTS,
         may_be=_shape("KnownPerson", "label name"),
     )
-    boxes = _shape("Box", "id item label", "page", "", **_EDGES)
-    spots = _shape("Spot", "id item kind state", "page", "", **_EDGES)
+    boxes = _shape("Box", "id item label entry mark", "page", "", **_EDGES)
+    spots = _shape("Spot", "id item kind name state", "page", "", **_EDGES)
     withheld = _shape(
         "Passage", "id item reason source", "start end", "whole lost implied", audiences=_TEXTS
     )
     doubts = fields.Integer()
     recipients = _shape("Recipient", "audience name")
     labels = _TEXTS
+    people = _TEXTS
     categories = _shape("Category", "value name")
     readers = _shape("Readers", "category", exact=_TEXTS, broad=_TEXTS)
     withhold_reasons = _shape("Reason", "value name")

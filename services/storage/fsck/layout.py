@@ -151,6 +151,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "chronology.requested": ("redaction.work",),
     "services.asked": ("redaction.facts",),
     "document.accepted": ("redaction.work", "notification.work"),
+    "reading.requested": ("redaction.work",),
     "document.named": ("redaction.facts", "storage.facts"),
     "document.written": ("redaction.facts",),
     "document.progress": ("intake.facts",),

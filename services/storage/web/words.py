@@ -84,6 +84,8 @@ KINDS = {
     "export.finished": "Export finished",
     "log.exported": "Log downloaded",
     "review-sent-back": "Document sent back for more decisions",
+    "reading-requested": "Document to be read again",
+    "page-confirmed": "Page with handwriting confirmed by a second reader",
     "child-name-shown": "A relative may read a child's name",
     "child-name-hidden": "A relative may no longer read a child's name",
     "label-changed": "Label changed for the whole case",

@@ -89,11 +89,32 @@ function goToDecision() {
   if (place?.dataset.item === bench.view.item && form.offsetLeft) bench.choose(readPlace(place)); // only while both can be seen
 }
 
+// A page that is to be confirmed opens large, the original beside the copy. Confirming leads to the next.
+function comparePage(section) {
+  const [dialog, pictures] = [part("compare"), section.querySelector("[data-pictures]")];
+  const choice = section.querySelector(REASONS);
+  part("compare-heading").textContent = section.dataset.confirm;
+  part("compare-pages").replaceChildren(pictures);
+  for (const picture of pictures.querySelectorAll("img")) picture.loading = "eager";
+  dialog.returnValue = "";
+  dialog.onclose = () => {
+    section.querySelector("h2").after(pictures);
+    if (dialog.returnValue !== "confirm") return choice.focus();
+    document.getElementById(choice.id).checked = true; // the questions may have been fetched anew
+    goToDecision();
+    const next = unanswered()?.closest("[data-confirm]");
+    if (next) comparePage(next);
+  };
+  dialog.showModal();
+  dialog.scrollTop = 0;
+}
+
 // A key gives only an answer that can be seen; else it first brings the question into view.
 function answer(number) {
   const active = document.activeElement;
   const first = active.matches(REASONS) ? active : unanswered();
   if (!first) return;
+  if (first.closest("[data-confirm]")) return comparePage(first.closest("[data-confirm]"));
   const choice = document.getElementsByName(first.name)[number - 1];
   if (!choice) return;
   const box = choice.labels[0].getBoundingClientRect();
@@ -131,7 +152,7 @@ const KEYS = {
 function findAction(event) {
   const key = readKey(event);
   if (event.repeat && key === "Enter") return () => null; // held down, it would approve what comes next
-  if (event.altKey || part("help").open) return null;
+  if (event.altKey || document.querySelector("dialog[open]")) return null;
   if (event.target.matches(TYPING)) return key === "Escape" && (() => part("pages").focus());
   if (event.ctrlKey || event.metaKey) return key === "f" && KEYS["/"];
   if (!keys.checked || (event.repeat && !REPEATING.includes(key))) return null;
@@ -141,6 +162,12 @@ function findAction(event) {
 form.addEventListener("submit", choose);
 form.addEventListener("change", (event) => event.target.name === "audience" && refresh());
 form.addEventListener("click", ({ target }) => target.matches("[data-end]") && bench.choose(readPlace(target)));
+form.addEventListener("click", (event) => {
+  const section = event.target.closest("[data-pictures] a")?.closest("[data-confirm]");
+  if (!section) return;
+  event.preventDefault();
+  comparePage(section);
+});
 keys.checked = !localStorage.getItem(KEYS_OFF);
 keys.addEventListener("change", () => (keys.checked ? localStorage.removeItem(KEYS_OFF) : localStorage.setItem(KEYS_OFF, "1")));
 document.addEventListener("keydown", (event) => {

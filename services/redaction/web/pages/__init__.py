@@ -5,7 +5,16 @@ from __future__ import annotations
 from flask import Blueprint
 
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages import people, queue, read, register, release, review, schedule
+from services.redaction.web.pages import (
+    people,
+    queue,
+    read,
+    read_again,
+    register,
+    release,
+    review,
+    schedule,
+)
 
 
 def blueprint(desk: Desk) -> Blueprint:
@@ -17,5 +26,6 @@ def blueprint(desk: Desk) -> Blueprint:
     review.add(pages, desk)
     release.add(pages, desk)
     read.add(pages, desk)
+    read_again.add(pages, desk)
     schedule.add(pages, desk)
     return pages

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Review
+from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.handlers.deadlines import FOI, is_running
 from services.redaction.handlers.reviews import name_documents
@@ -23,6 +25,17 @@ from shared.web.titles import titles_of
 
 _FIXED = (AudienceKind.REVIEWER, AudienceKind.PANEL, AudienceKind.PARTNER)
 KINDS_OF_FINDING = {str(one): str(one).replace("-", " ").capitalize() for one in Category}
+SPOT_NAMES: dict[str, str] = {
+    SpotKind.PICTURE: "A picture",
+    SpotKind.FACE: "A face",
+    SpotKind.HANDWRITING: "Handwriting",
+    SpotKind.TEXT: "Text upside down or on its side",
+    SpotKind.SIGNATURE: "A signature",
+    SpotKind.LOGO: "A logo",
+    SpotKind.UNREAD: "A line that could not be read",
+    SpotKind.CODE: "A bar code or QR code",
+    "personal detail": "Something that matches the register",
+}
 _FOUND = {
     BY_HAND: "added by a person",
     BY_SENDER: "the sender hid it",
@@ -36,6 +49,11 @@ _FOUND = {
 def how_found(detector: str) -> str:
     """Why something is proposed, whatever the detector is called."""
     return _FOUND.get(detector, "found from the wording")
+
+
+def list_people(register: Register) -> list[str]:
+    """The labels of the registered people, in the register's order."""
+    return [one.label for one in register.entries if one.kind is EntryKind.PERSON]
 
 
 def documents_named(desk: Desk, case: str) -> dict[str, str]:

@@ -8,11 +8,11 @@ from typing import Any
 from flask import Blueprint, Response, render_template, request, url_for
 
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Item
+from services.redaction.domain.records import Item, Region
 from services.redaction.engine import pipeline
 from services.redaction.handlers import editions
 from services.redaction.handlers.edition_plans import wanted_for
-from services.redaction.web.desk import Desk
+from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import (
     audience_named,
     documents_named,
@@ -75,6 +75,18 @@ def is_paged(desk: Desk, item: Item, reading: Reading, audience: Audience) -> bo
         return False
     wanted = wanted_for(item, reading, audience, desk.units, desk.vault, _actor())
     return pipeline.is_paged(reading, wanted)
+
+
+def list_boxes(
+    desk: Desk, sight: Sight, item: Item, reading: Reading, audience: Audience
+) -> list[Region]:
+    """The boxes that cover something in this recipient's copy, with what is written on them."""
+    stored = {(b.page, b.x0, b.y0, b.x1, b.y1): b for b in sight.regions if b.item == item.id}
+    if not stored:
+        return []
+    wanted = wanted_for(item, reading, audience, desk.units, desk.vault, _actor(), open_too=True)
+    drawn = {(b.page, b.x0, b.y0, b.x1, b.y1): b.label for b in wanted.regions}
+    return [replace(box, label=drawn[place]) for place, box in stored.items() if place in drawn]
 
 
 def _audience() -> Audience:

@@ -45,6 +45,8 @@ PLACES_SHOWN = 8
 RISKS_SHOWN = 100
 """How many are asked about at a time; the next follow when these are answered."""
 RISKS = {
+    RiskKind.HANDWRITING: "A page has handwriting",
+    RiskKind.UNREAD_LINES: "A page shows lines that no machine could read",
     RiskKind.REGISTERED_KEPT: "A name or detail on the register was kept",
     RiskKind.COMBINATION: "A rare fact, a place and a time stand close together",
     RiskKind.BIRTH_DATE: "An exact age beside a day gives the date of birth away",
@@ -91,7 +93,8 @@ ANSWERS = (
     (str(Answer.PUBLISHED), "It is public already"),
     (str(Answer.NOBODY), "It identifies nobody here"),
 )
-_IN_WORDS = dict(ANSWERS + _CONFIRMATIONS + _DISCLOSURES)
+_PAGE_ANSWERS = ((str(Answer.CONFIRMED), "I have read it, and it may go like this"),)
+_IN_WORDS = dict(ANSWERS + _CONFIRMATIONS + _DISCLOSURES + _PAGE_ANSWERS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +113,8 @@ class ShownRisk:
     readings: tuple[tuple[str, _Places], ...] = ()
     file: str = ""
     """What the file is called, if the question is about all of it: it may have no words."""
+    shown_as: str = ""
+    """Whose copy of a page is shown beside its original."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -247,7 +252,11 @@ def _answer(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) ->
     if f"reason-{key}" not in typed and key not in shown:
         return []
     reason, note = typed.get(f"reason-{key}", ""), typed.get(f"note-{key}", "")
-    if reason not in {value for value, _ in ANSWERS + _CONFIRMATIONS if value}:
+    if one.risk.page and reason != Answer.CONFIRMED:
+        errors[f"reason-{key}"] = f"Confirm page {one.risk.page}, or send the document back"
+    elif not one.risk.page and reason not in {
+        value for value, _ in ANSWERS + _CONFIRMATIONS if value
+    }:
         errors[f"reason-{key}"] = f"Choose a reason: {RISKS[one.risk.kind].lower()}"
     elif len(note) > MAX_NOTE:
         errors[f"note-{key}"] = f"A note may have up to {MAX_NOTE} characters"
@@ -258,7 +267,10 @@ def questions(desk: Desk, looked: Clearance, form: Form) -> dict[str, Any]:
     """The context of ``redaction/_questions.html``, besides ``review`` and ``approving``."""
     shown = shown_risks(desk, looked)
     single = [one for one in shown if one.asked.risk.kind not in _GROUPS]
+    single = [one for one in single if not one.asked.risk.page]
     return {
+        "pages_to_confirm": [one for one in shown if one.asked.risk.page],
+        "page_answers": _PAGE_ANSWERS,
         "said": [one for one in single if _is_passage(one)],
         "risks": [one for one in single if not _is_passage(one)],
         "groups": [_show_group(key, risks, shown) for key, risks in _group_risks(looked).items()],
@@ -331,6 +343,10 @@ def _shown_risk(
     places = one.risk.places[:PLACES_SHOWN]
     note = next((desk.note(answer) for answer in one.answers.values() if answer.sealed_note), "")
     named = tuple(audience_named(text) for text in one.audiences)
+    if one.risk.page:
+        file = withhold.name_file(desk.item(one.risk.item))
+        shown_as = audience_named(one.risk.shown_as)
+        return ShownRisk(one, RISKS[one.risk.kind], (), 0, named, note, (), file, shown_as)
     if places == ((0, TO_THE_END),):
         title = _WHOLE_FILE.get(one.risk.kind, RISKS[one.risk.kind])
         file = withhold.name_file(desk.item(one.risk.item))

@@ -11,8 +11,9 @@ from marshmallow import Schema, ValidationError, fields, validate, validates_sch
 from PIL import Image, ImageDraw
 from werkzeug.wrappers import Response as Redirect
 
+from services.redaction.domain.boxes import find_moved_marks, is_handwritten
 from services.redaction.domain.decisions import unread_unchecked
-from services.redaction.domain.reading import Reading, Word
+from services.redaction.domain.reading import Reading, SpotKind, Word
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -41,6 +42,7 @@ from services.redaction.handlers.proposals import (
     new_region_id,
     open_review,
 )
+from services.redaction.handlers.reading_requests import can_read_again
 from services.redaction.handlers.registers import open_register
 from services.redaction.handlers.reviews import current_items
 from services.redaction.handlers.second_reading import take
@@ -50,9 +52,11 @@ from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import approval, preview
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
+    SPOT_NAMES,
     audience_named,
     documents_named,
     how_found,
+    list_people,
 )
 from services.redaction.web.pages.queue import next_document, state_of
 from shared.domain.audience import TYPED_LABEL
@@ -73,14 +77,7 @@ _COLOURS = {
     ProposalState.ACCEPTED: (11, 12, 12, 150),
     ProposalState.REJECTED: (0, 112, 60, 60),
 }
-SPOTS = {
-    "picture": "A picture",
-    "face": "A face",
-    "handwriting": "Handwriting",
-    "text": "Text upside down or on its side",
-    "signature": "A signature",
-    "logo": "A logo",
-}
+SPOTS = SPOT_NAMES
 _SPOT = (29, 112, 184, 255)
 WHY = {
     "verifier-found": "the check found something that identifies somebody",
@@ -149,6 +146,8 @@ class RegionSchema(Schema):
         ),
     )
 
+    mark = fields.String(load_default="")
+
     @validates_schema
     def _has_a_size(self, data: dict[str, Any], **_: object) -> None:
         if data["right"] <= data["left"]:
@@ -191,6 +190,10 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
                 "decision",
                 "saved",
             )
+            return _back(document, request.form.get("proposal"))
+        if "person" in request.form:
+            named = {"marks": chosen, "label": _read_person(desk, document), "everywhere": False}
+            _report(desk.apply_change(document, "label", **named), "decision", "saved")
             return _back(document, request.form.get("proposal"))
         state, how = wanted_for()
         unconfirmed = state is ProposalState.REJECTED and "confirmed" not in request.form
@@ -244,6 +247,14 @@ def _ask_before_keeping(document: str, words: Sequence[str]) -> str:
         action=url_for("redaction.decide", document=document, item=here["item"], page=here["page"]),
         back=_back(document, request.form.get("proposal")).location,
     )
+
+
+def _read_person(desk: Desk, document: str) -> str:
+    """The registered person whom the form names. Raises Invalid ``person-unknown``."""
+    _, register = desk.register(desk.document_target(document).case)
+    if request.form["person"] not in list_people(register):
+        raise Invalid("person-unknown", "Choose somebody who is on the register.")
+    return request.form["person"]
 
 
 def _read_seen() -> str:
@@ -410,6 +421,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         offers_workbench=workbench and forms,
         long=long,
         note=note,
+        rereadable=can_read_again(review, items)
+        and may(Action.REDACTION_DECIDE, Target(case=review.case)),
         next_document=next_document(desk, review) if deciding else None,
         addressee=desk.addressee(document),
         stopped=_stopped(editions),
@@ -431,6 +444,8 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
     page = _chosen_number(pages)
     proposals = [p for p in sight.proposals if item and p.item == item.id]
     here = views.on_screen(reading, proposals, page) if reading else ()
+    handwritten = bool(item and page in (item.handwritten_pages or ()))
+    spots = [one for one in sight.spots if item and (one.item, one.page) == (item.id, page)]
     first_shown = False
     with desk.units() as uow:
         if deciding and item and reading:
@@ -457,7 +472,11 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "next_open": _next_open(sight, item, reading, page),
         "labels": sorted({p.label for p in sight.proposals}),
         "unchecked": unread_unchecked(sight.items, sight.checks),
-        "spots": [one for one in sight.spots if item and (one.item, one.page) == (item.id, page)],
+        "spots": spots,
+        "open_lines": [s for s in spots if (s.kind, s.state) == (SpotKind.UNREAD, SpotState.OPEN)],
+        "handwritten": handwritten,
+        "movable": [p for p in here if reading and is_handwritten(p, reading)],
+        "people": list_people(desk.register(sight.review.case)[1]) if handwritten else [],
         "open_spots": _open_spots(sight),
         "spot_kinds": SPOTS,
         "unregistered": len({p.fingerprint for p in sight.proposals if is_stranger(p)}),
@@ -550,6 +569,7 @@ def _region(desk: Desk, document: str, item: str, page: int, box: Any) -> Region
         label=box["box_label"],
         drawn_by=identity().actor,
         drawn_at=desk.clock.now(),
+        mark=box.get("mark") or None,
     )
 
 
@@ -565,7 +585,9 @@ def _marked_image(desk: Desk, item_id: str, number: int) -> bytes:
     ).convert("RGB")
     overlay = Image.new("RGBA", image.size, (0, 0, 0, 0))
     draw, scale = ImageDraw.Draw(overlay), pixels.dpi / _POINTS
-    for proposal in sight.proposals:
+    moved = find_moved_marks(sight.regions, sight.proposals)
+    boxed = {box.mark for box in sight.regions if box.id in moved}
+    for proposal in (one for one in sight.proposals if one.id not in boxed):
         if proposal.item == item.id and proposal.start < page.end and proposal.end > page.start:
             for word in page.words:
                 if word.start < proposal.end and word.end > proposal.start:

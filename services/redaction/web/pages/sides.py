@@ -6,17 +6,18 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from services.redaction.domain.boxes import find_moved_marks
 from services.redaction.domain.comparison import Piece, Sides, differences, under_boxes
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.pagination import Pagination, ShownPage
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import Block, Reading
-from services.redaction.domain.records import Item, ProposalState, SpotState
+from services.redaction.domain.records import Item, ProposalState, Region, SpotState
 from services.redaction.domain.spans import Category, Replacement
 from services.redaction.handlers.second_reading import Change
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight
-from services.redaction.web.pages.preview import is_paged
+from services.redaction.web.pages.preview import is_paged, list_boxes
 from shared.domain.audience import Audience
 from shared.reader.screens import screen_of
 
@@ -51,9 +52,10 @@ def side_by_side(
     marks = [one for one in sight.proposals if one.item == item.id]
     dates = {(one.start, one.end) for one in marks if one.category == Category.DATE}
     differing = differences(reading.text, written, dates)
+    boxes = list_boxes(desk, sight, item, reading, Audience.parse(shown))
     sides = Sides(
         reading.text,
-        under_boxes(reading, written[shown], [one for one in sight.regions if one.item == item.id]),
+        under_boxes(reading, written[shown], boxes),
         merge_ranges((one.start, one.end) for one in marks),
         Covered(place for one in differing for place in one.places),
     )
@@ -61,7 +63,8 @@ def side_by_side(
     part, parts, places = screen_of(part, len(pagination.pages), PAGES_AT_ONCE)
     pictured = is_paged(desk, item, reading, Audience.parse(shown))
     return {
-        "viewer": _describe_file(sight, item, pagination, written[shown], sides.differing),
+        "viewer": _describe_file(sight, item, pagination, written[shown], boxes, sides.differing),
+        "guessed": bool(reading.handwritten),
         "pictured": pictured,
         "part": part,
         "parts": parts,
@@ -87,10 +90,12 @@ def _describe_file(
     item: Item,
     pagination: Pagination,
     made: Sequence[Replacement],
+    boxes: Sequence[Region],
     differing: Covered,
 ) -> dict[str, Any]:
     """What ``workbench/read-only.js`` draws for one recipient: places and labels, without text."""
-    out = Covered((one.start, one.end) for one in made)
+    moved = find_moved_marks(boxes, sight.proposals).values()
+    out = Covered([*moved, *((one.start, one.end) for one in made)])
     marks: list[tuple[int, int, str | None]] = [(one.start, one.end, one.text) for one in made]
     marks += [
         (one.start, one.end, None)
@@ -102,16 +107,13 @@ def _describe_file(
         "item": item.id,
         "pages": [(one.start, one.end, *one.size) for one in pagination.pages],
         "unread": item.unread_pages,
+        "handwritten": item.handwritten_pages or (),
         "checked": [one.page for one in sight.checks if one.item == item.id],
         "marks": [
             (pagination.number_at(start), start, end, written, differing.touches(start, end))
             for start, end, written in marks
         ],
-        "boxes": [
-            (one.page, one.x0, one.y0, one.x1, one.y1, one.label)
-            for one in sight.regions
-            if one.item == item.id
-        ],
+        "boxes": [(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes],
         "spots": [
             (one.page, one.x0, one.y0, one.x1, one.y1)
             for one in sight.spots

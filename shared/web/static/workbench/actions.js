@@ -3,16 +3,8 @@
 
 import { askKeeping, askKind, askLabel, askWithholding } from "./dialogs.js";
 import { counted } from "./dom.js";
-import { alike, decision, marksOf, REMOVED } from "./model.js";
+import { alike, decision, marksOf, REMOVED, UNREAD } from "./model.js";
 
-const SPOTS = {
-  picture: "A picture",
-  face: "A face",
-  handwriting: "Handwriting",
-  text: "Text upside down or on its side",
-  signature: "A signature",
-  logo: "A logo",
-};
 export const STATES = {
   open: "To decide",
   accepted: "Taken out",
@@ -40,6 +32,12 @@ function offerCandidates(bench, thing, all) {
   const answers = (entry, words, one, every) => [[`${one}`, words, identify([thing], entry)], all.length > 1 && [`${every}`, `${words}: all ${all.length}`, identify(all, entry)]];
   const { candidates } = thing;
   return [...candidates.flatMap((entry, at) => answers(entry, entry, at + 1, candidates.length + at + 1)), ...answers("", "Cannot tell", "t", "a")];
+}
+
+// On a page with handwriting, a number gives what is chosen the label of a registered person.
+function offerPeople({ view }, thing, give) {
+  if (!view.pages[thing.sheet].handwritten) return [];
+  return view.people.slice(0, 9).map((label, at) => [`${at + 1}`, label, () => give(label)]);
 }
 
 const joinNames = (names) => new Intl.ListFormat("en-GB").format(names);
@@ -71,6 +69,8 @@ function mark(bench, thing) {
     decide(marks, "rejected", everywhere)();
   };
   const keep = thing.state !== "rejected" && ["k", "Keep", confirmKeeping([thing])];
+  const guess = thing.handwritten && "These words are a machine’s guess at handwriting.";
+  const move = thing.handwritten && ["m", "Move or resize", () => bench.selecting.boxMark(thing)];
   const takeOut = thing.state !== "accepted" && ["t", "Take out", decide([thing], "accepted")];
   if (thing.added_by === "sender") {
     return {
@@ -84,8 +84,8 @@ function mark(bench, thing) {
     return {
       title: bench.textOf(thing),
       asks: true,
-      facts: [`${thing.candidates.join(" or ")}?`, thing.state === "accepted" ? `Written as [${thing.label}].` : "The name fits more than one person."],
-      actions: [...offerCandidates(bench, thing, all), keep, ["l", "Change label", relabel]],
+      facts: [`${thing.candidates.join(" or ")}?`, thing.state === "accepted" ? `Written as [${thing.label}].` : "The name fits more than one person.", guess],
+      actions: [...offerCandidates(bench, thing, all), keep, ["l", "Change label", relabel], move],
       also: all.length === 1 && { a: "t" },
     };
   }
@@ -106,6 +106,7 @@ function mark(bench, thing) {
     facts: [
       known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer holds for this name in the whole case. If not:`,
       thing.label.toLowerCase() === kind.toLowerCase() || !thing.label ? `${kind}.` : `${kind}, written as [${thing.label}].`,
+      guess,
       readers,
       hidden && "It lies in what the sender hid, which nobody reads unless you keep that too.",
       thing.doubt && !known.length && thing.state === "open" && "Lockgate is not sure about this one.",
@@ -120,6 +121,8 @@ function mark(bench, thing) {
       ["K", "Keep everywhere", confirmKeeping(same, true)],
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
       readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
+      move,
+      ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Taken out as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
     ],
     // With one of its kind left, the key for all takes that one.
     also: all.length === 1 && { a: "t" },
@@ -132,11 +135,12 @@ function words(bench, thing) {
   return {
     title: bench.textOf(thing),
     state: "Selected",
-    facts: ["To select more, hold Shift and click or use the arrow keys."],
+    facts: [bench.view.pages[thing.sheet].handwritten && "Words read from handwriting are a machine’s guess.", "To select more, hold Shift and click or use the arrow keys."],
     actions: [
       ["t", "Take out", take(false)],
       ["e", "Take out everywhere", take(true)],
       ["w", "Withhold from…", () => withhold(bench, thing)],
+      ...offerPeople(bench, thing, (label) => bench.create(`Taken out as ${label}.`, { op: "select", item, start, end, label, category: "person" })),
     ],
   };
 }
@@ -144,15 +148,60 @@ function words(bench, thing) {
 function spot(bench, thing) {
   const decide = (spots, state) => () => bench.decide(`${STATES[state]}.`, { op: "spots", spots: spots.map((one) => one.id), state, seen: thing.state });
   const all = bench.view.open.filter((one) => one.type === "spot" && one.kind === thing.kind);
+  const lines = thing.kind === UNREAD && thing.state === "open" ? all.filter((one) => one.sheet === thing.sheet) : [];
   return {
-    title: SPOTS[thing.kind],
-    facts: ["No machine can read this. Cover it if it could identify anybody."],
+    title: thing.name,
+    facts: [thing.kind === "code" ? "It may hold a name or a number. Cover it unless you know that it does not." : "No machine can read this. Cover it if it could identify anybody."],
     actions: [
       thing.state !== "covered" && ["t", "Cover", decide([thing], "covered")],
       thing.state !== "left" && ["k", "Leave", decide([thing], "left")],
       thing.state === "open" && all.length > 1 && ["a", `Cover all ${all.length} of this kind`, decide(all, "covered")],
+      lines.length > 1 && ["K", `Leave all ${lines.length} on this page`, decide(lines, "left")],
     ],
     also: { a: "t" },
+  };
+}
+
+function box(bench, thing) {
+  const { view } = bench;
+  const { label } = thing;
+  const give = (label) => bench.perform(`The label is now ${label}.`, { op: "label-box", box: thing.id, label });
+  const relabel = async () => {
+    const answer = await askLabel(view, `A box on page ${thing.page}`, { label: label ?? "", case_label: false });
+    if (answer) give(answer.label);
+  };
+  const replaces = view.things.has(thing.mark);
+  return {
+    title: `A box on page ${thing.page}`,
+    state: "Covered",
+    facts: [
+      label && `Label: ${label}.`,
+      replaces ? "It takes the place of a mark: whoever may read those words sees what is under it." : thing.entry && `In a copy for ${label}, or for whom the register keeps their details, it is not covered.`,
+      "Drag it to move it, or its edge to change its size. Or use the arrow keys, with Shift for its size.",
+    ],
+    actions: [["k", "Remove the box", () => bench.decide("The box was removed.", { op: "unbox", box: thing.id })], ["l", "Change label", relabel], ...offerPeople(bench, thing, give)],
+  };
+}
+
+function check(bench, { item, page, state, sheet }) {
+  const cover = ["t", "Cover the whole page", () => bench.decide("The page is covered.", { op: "cover", item, page })];
+  const confirm = (said) => () => bench.decide(said, { op: "checked", item, page });
+  if (!bench.view.pages[sheet].handwritten) {
+    return {
+      title: `No machine could read page ${page}`,
+      facts: ["Cover what identifies anybody, or the whole page. If it is a photograph of paper, ask for a scan."],
+      actions: [cover, state === "open" && ["k", "I have checked this page", confirm("Checked.")]],
+      also: { a: "t" },
+    };
+  }
+  const lines = bench.view.ordered.filter((one) => one.waitsForPage && one.sheet === sheet).length;
+  const passed = lines > 0 && counted(lines, "unread line");
+  return {
+    title: `Page ${page} has handwriting`,
+    state: state === "open" ? "To confirm" : "Confirmed",
+    facts: ["A machine misses names in handwriting. Read every line yourself, and draw a box over what identifies anybody.", passed && `Confirming leaves ${passed}, outlined in blue, to be seen.`],
+    // Neither T nor A does anything here: whoever presses them mark after mark must stop and read.
+    actions: [state === "open" && ["c", "Confirm this page", confirm(`Page ${page} is confirmed${passed ? `, with ${passed} left to be seen` : ""}.`)], ["P", ...cover.slice(1)]],
   };
 }
 
@@ -164,23 +213,10 @@ const TYPES = {
     title: "A new box",
     state: "Not covered yet",
     facts: ["The arrow keys move it. With Shift they change its size."],
-    actions: [["t", "Cover", () => bench.selecting.cover(thing)]],
+    actions: [["t", "Cover", () => bench.selecting.cover(thing)], ...offerPeople(bench, thing, (label) => bench.selecting.cover(thing, label))],
   }),
-  box: (bench, thing) => ({
-    title: `A box on page ${thing.page}`,
-    state: "Covered",
-    facts: [thing.label && `Label: ${thing.label}.`, "Drag it to move it, or its edge to change its size. Or use the arrow keys, with Shift for its size."],
-    actions: [["k", "Remove the box", () => bench.decide("The box was removed.", { op: "unbox", box: thing.id })]],
-  }),
-  check: (bench, { item, page, state }) => ({
-    title: `No machine could read page ${page}`,
-    facts: ["Cover what identifies anybody, or the whole page. If it is a photograph of paper, ask for a scan."],
-    actions: [
-      ["t", "Cover the whole page", () => bench.decide("The page is covered.", { op: "cover", item, page })],
-      state === "open" && ["k", "I have checked this page", () => bench.decide("Checked.", { op: "checked", item, page })],
-    ],
-    also: { a: "t" },
-  }),
+  box,
+  check,
   passage: (bench, thing) => ({
     title: thing.whole || thing.lost ? "The whole document" : bench.textOf(thing) || `A passage on page ${bench.view.pages[thing.sheet].number}`,
     state: "Withheld",
@@ -193,8 +229,8 @@ const TYPES = {
   }),
 };
 
-/** `{title, state, facts, actions, also}` of a thing. What is not saved yet can only be undone. */
+/** `{title, state, facts, actions, also}` of a thing. What is not saved yet can only be undone, but for a box: its id is known. */
 export function described(bench, thing) {
   const { facts, actions, ...rest } = TYPES[thing.type](bench, thing);
-  return { state: STATES[thing.state], ...rest, facts: facts.filter(Boolean), actions: bench.view.may_decide && !thing.unsaved ? actions.filter(Boolean) : [] };
+  return { state: STATES[thing.state], ...rest, facts: facts.filter(Boolean), actions: bench.view.may_decide && (!thing.unsaved || thing.type === "box") ? actions.filter(Boolean) : [] };
 }

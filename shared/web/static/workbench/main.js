@@ -20,6 +20,12 @@ function coverPage() {
   if (shown?.picture) bench.perform(`${name} is covered.`, { op: "cover", item: page.item, page: page.number });
 }
 
+// It shows the page's card, on which the same key confirms: nobody confirms without seeing what that does.
+function goToConfirm() {
+  const { item, number, handwritten } = viewer.sheet.page;
+  if (handwritten) bench.choose(bench.view.things.get(`${item}/${number}`));
+}
+
 function takeOutSure() {
   const sure = bench.view.open.filter((thing) => thing.type === "mark" && !thing.doubt);
   bench.decide(`Taken out: ${counted(sure.length, "place")}.`, decision(sure, "accepted"));
@@ -54,6 +60,7 @@ const KEYS = {
   W: BUTTONS.whole,
   w: () => bench.say("Select a passage first. Shift+W withholds the whole document."),
   s: () => selecting.startWords(),
+  c: goToConfirm,
   b: () => selecting.startFrame(),
 };
 const WITH_CONTROL = { z: BUTTONS.undo, Z: BUTTONS.redo, y: BUTTONS.redo, f: () => KEYS["/"]() };

@@ -1,10 +1,12 @@
 // What the officer sees: the saved workbench with the waiting changes laid over it.
 //
 // A "thing" is whatever can be chosen and decided: a mark, a box, a spot (a picture or handwriting),
-// a withheld passage, or the check of a page that no machine could read. Each has `type`, `id`,
+// a withheld passage, or the check of a page that is handwritten or was not read. Each has `type`, `id`,
 // `sheet` (the place of its page among all pages of the document) and `state`.
 
 export const REMOVED = "Removed"; // the label of what is taken out without a kind
+
+export const UNREAD = "not read"; // the kind of a spot on a line that no machine could read
 
 const pageOf = (view, item, number) => view.pages.find((page) => page.item === item && page.number === number);
 const alter = (view, ids, how) => ids.forEach((id) => view.things.has(id) && view.things.set(id, { ...view.things.get(id), ...how }));
@@ -28,7 +30,11 @@ const EXPECTED = {
   label: (view, { marks, label }) => alter(view, marks, { label, state: "accepted" }),
   identify: (view, { marks, entry }) => alter(view, Object.keys(marks), { state: "accepted", ...(entry && { label: entry }) }),
   select: (view, change) => put(view, "mark", { label: REMOVED, category: "other", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
-  box: (view, change) => put(view, "box", { ...change, id: change.key, unsaved: true }),
+  box(view, change) {
+    put(view, "box", { ...change, id: change.key, unsaved: true });
+    if (change.mark) setState(view, [change.mark], "accepted");
+  },
+  "label-box": (view, { box, label }) => alter(view, [box, view.things.get(box)?.mark], { label }),
   "move-box"(view, change) {
     const old = view.things.get(change.box);
     if (view.things.delete(change.box)) EXPECTED.box(view, { ...old, ...change });
@@ -40,7 +46,11 @@ const EXPECTED = {
   },
   unbox: (view, { box }) => view.things.delete(box),
   spots: (view, { spots, state }) => setState(view, spots, state),
-  checked: (view, { item, page }) => setState(view, [`${item}/${page}`], "checked"),
+  checked(view, { item, page }) {
+    setState(view, [`${item}/${page}`], "checked");
+    const lines = [...view.things.values()].filter((one) => one.kind === UNREAD && one.state === "open" && one.item === item && one.page === page);
+    setState(view, lines.map((one) => one.id), "left");
+  },
   seen: (view, { item, pages }) => view.pages.forEach((page) => page.item === item && pages.includes(page.number) && (page.seen = true)),
   withhold: (view, change) => put(view, "passage", { ...change, id: change.key, unsaved: true }, pageAt(view, change.item, change.start)),
   unwithhold: (view, { passage }) => view.things.delete(passage),
@@ -62,7 +72,7 @@ function indexOf(saved) {
     page.sheet = sheet;
     numbered.set(`${page.item}/${page.number}`, page);
     const check = { id: `${page.item}/${page.number}`, item: page.item, page: page.number, start: Infinity };
-    if (page.unread) put(view, "check", { ...check, state: page.checked ? "checked" : "open" }, page);
+    if (page.unread || page.handwritten) put(view, "check", { ...check, state: page.checked ? "checked" : "open" }, page);
   });
   for (const [type, things] of [["mark", saved.marks], ["box", saved.boxes], ["spot", saved.spots]]) {
     for (const thing of things) {
@@ -84,9 +94,19 @@ export function viewOf(saved, overlay, early = "") {
   const pages = index.pages.map((page) => ({ ...page, seen: page.seen && early !== `${page.item}/${page.number}` }));
   const view = { ...index, pages, things: new Map(index.things) };
   for (const change of overlay) EXPECTED[change.op]?.(view, change);
+  const boxed = [];
+  for (const thing of view.things.values()) {
+    if (thing.type === "box" && thing.mark) boxed.push(thing);
+    // Confirming its page decides an unread line, so nobody is led to each of them.
+    if (thing.kind === UNREAD && thing.state === "open" && view.things.get(`${thing.item}/${thing.page}`)?.state === "open") alter(view, [thing.id], { waitsForPage: true });
+  }
+  for (const box of boxed.filter(({ mark }) => view.things.get(mark)?.state === "accepted")) {
+    alter(view, [box.mark], { box: box.id });
+    alter(view, [box.id], { label: view.things.get(box.mark).label });
+  }
   view.ordered = [...view.things.values()];
   if (view.ordered.at(-1)?.unsaved) view.ordered.sort(inOrder);
-  view.open = view.ordered.filter((thing) => thing.state === "open");
+  view.open = view.ordered.filter((thing) => thing.state === "open" && !thing.waitsForPage);
   view.unseen = pages.filter((page) => !page.seen);
   return view;
 }

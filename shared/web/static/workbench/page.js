@@ -55,7 +55,7 @@ export class PicturePage extends Page {
     this.picture = picture;
     this.words = content.words;
     this.layer = el("div", { class: "workbench-layer" });
-    this.element = el("div", { class: "workbench-picture" }, picture, el("p", { class: "govuk-visually-hidden" }, content.text), this.layer);
+    this.element = el("div", { class: "workbench-picture", "data-handwritten": page.handwritten }, picture, el("p", { class: "govuk-visually-hidden" }, page.handwritten && "A machine’s guess at this page: ", content.text), this.layer);
   }
 
   /** Lays the picture of a recipient's copy over the page, or without an address takes it away. */
@@ -100,6 +100,13 @@ export class PicturePage extends Page {
       else lines.push([x0 - 1, y0, x1 + 1, y1]);
     }
     return lines.map(([x0, y0, x1, y1]) => [x0, y0 - 1.5, x1, y1 + 1.5]);
+  }
+
+  /** The edges of the smallest box around a range of words. */
+  findEdges(range) {
+    const lines = this.#lines(range);
+    const edge = (choose, at) => choose(...lines.map((line) => line[at]));
+    return { x0: edge(Math.min, 0), y0: edge(Math.min, 1), x1: edge(Math.max, 2), y1: edge(Math.max, 3) };
   }
 
   paint(things, current) {

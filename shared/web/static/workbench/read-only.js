@@ -14,7 +14,7 @@ const findSheet = (pages, { start }) => Math.max(0, pages.findIndex((page) => pa
 
 // From what web/pages/sides.py describes, and the places that questions are about.
 function buildView({ item, ...file }, questions) {
-  const pages = file.pages.map(([start, end, width, height], sheet) => ({ item, start, end, width, height, sheet, number: sheet + 1, seen: true }));
+  const pages = file.pages.map(([start, end, width, height], sheet) => ({ item, start, end, width, height, sheet, number: sheet + 1, seen: true, handwritten: file.handwritten.includes(sheet + 1) }));
   const area = (type, state) => ([page, x0, y0, x1, y1, label]) => ({ type, state, sheet: page - 1, start: pages[page - 1].start, x0, y0, x1, y1, label });
   const mark = ([page, start, end, written, differs]) => ({
     type: written?.startsWith("[Withheld") ? "passage" : "mark",
@@ -26,7 +26,7 @@ function buildView({ item, ...file }, questions) {
     ...file.marks.map(mark),
     ...file.boxes.map(area("box")),
     ...file.spots.map(area("spot", "left")),
-    ...file.unread.map((page) => ({ type: "check", id: `${item}/${page}`, sheet: page - 1, start: Infinity, state: file.checked.includes(page) ? "checked" : "open" })),
+    ...[...file.unread, ...file.handwritten].map((page) => ({ type: "check", id: `${item}/${page}`, sheet: page - 1, start: Infinity, state: file.checked.includes(page) ? "checked" : "open" })),
     ...questions.filter((place) => place.item === item).map((place) => ({ ...place, type: "question", sheet: findSheet(pages, place) })),
   ].map((thing, at) => ({ id: `${at}`, item, ...thing })).sort(inOrder);
   return { item, items: [item], pages, ordered, things: new Map(ordered.map((thing) => [thing.id, thing])) };

@@ -80,10 +80,20 @@ export class Selecting {
       at: [event.clientX, event.clientY],
       thing: event.target.closest("[data-thing]")?.dataset.thing,
       word: picture && this.covering ? null : sheet.shown.wordAt(event, picture ? 3 : 0),
-      box: !this.covering && this.bench.view.may_decide && this.bench.view.things.get(event.target.dataset.box),
+      box: !this.covering && this.bench.view.may_decide && this.#findMovable(sheet, event.target.dataset),
       edges: findEdges(event),
       point: picture && sheet.shown.pointAt(event),
     };
+  }
+
+  // A box; or the chosen mark on handwriting, as the box that would take its place.
+  #findMovable(sheet, { box, mark }) {
+    const { view, current } = this.bench;
+    return mark && mark === current?.id && current.handwritten ? this.#asBox(sheet, current) : view.things.get(box);
+  }
+
+  #asBox(sheet, mark) {
+    return { item: mark.item, page: mark.page, mark: mark.id, ...sheet.shown.findEdges(mark) };
   }
 
   #move(event) {
@@ -102,7 +112,7 @@ export class Selecting {
       const [x, y] = press.sheet.shown.pointAt(event);
       return this.#show(shiftBox(press.sheet, press.box, press.edges, x - press.point[0], y - press.point[1]));
     }
-    if (!press.word && press.point) return this.#show(frame(press.sheet, press.point, press.sheet.shown.pointAt(event)));
+    if (press.point && (!press.word || press.sheet.page.handwritten)) return this.#show(frame(press.sheet, press.point, press.sheet.shown.pointAt(event)));
     const over = this.viewer.sheetOf(document.elementFromPoint(event.clientX, event.clientY));
     const word = over?.page.item === press.sheet.page.item && over.shown?.wordAt(event, Infinity);
     if (!word) return;
@@ -148,15 +158,26 @@ export class Selecting {
     this.bench.choose(thing || null, { reveal: false });
   }
 
-  /** Makes a box of a frame. */
-  cover({ item, page, x0, y0, x1, y1 }) {
+  /** Makes a box of a frame. On handwriting it stays chosen, so that one key says whose it is. */
+  cover({ item, page, sheet, x0, y0, x1, y1 }, label) {
     this.#corner = null;
     this.#show(null);
-    if (x1 - x0 >= LEAST && y1 - y0 >= LEAST) this.bench.perform("Covered.", { op: "box", item, page, x0, y0, x1, y1 });
+    if (x1 - x0 < LEAST || y1 - y0 < LEAST) return;
+    const change = { op: "box", item, page, x0, y0, x1, y1, ...(label && { label }) };
+    this.bench[this.bench.view.pages[sheet].handwritten ? "create" : "perform"](label ? `Covered as ${label}.` : "Covered.", change);
+  }
+
+  /** Chooses the box that covers a mark in place of its words, making one if there is none. */
+  boxMark(mark) {
+    const sheet = this.viewer.sheets[mark.sheet];
+    this.viewer.element.focus({ preventScroll: true });
+    if (mark.box) this.bench.choose(this.bench.view.things.get(mark.box));
+    else if (sheet.shown) this.bench.create("Drag the box, or use the arrow keys.", { op: "box", ...this.#asBox(sheet, mark) });
   }
 
   #moveBox(box, { x0, y0, x1, y1 }, how) {
-    if (x0 === box.x0 && y0 === box.y0 && x1 === box.x1 && y1 === box.y1) return this.#show(box);
+    if (x0 === box.x0 && y0 === box.y0 && x1 === box.x1 && y1 === box.y1) return this.#show(box.id ? box : this.bench.view.things.get(box.mark));
+    if (!box.id) return this.bench.create("The mark was moved.", { op: "box", ...box, x0, y0, x1, y1 });
     this.bench.create("The box was changed.", { op: "move-box", box: box.id, x0, y0, x1, y1 }, how);
   }
 

@@ -96,14 +96,17 @@ export class Viewer extends EventTarget {
       thing.x0 === undefined ? thing.item === page.item && thing.start < page.end && thing.end > page.start : thing.sheet === page.sheet;
     const unsaved = this.#current && !this.#current.id ? [this.#current] : [];
     const differences = (page.repeats?.differences ?? []).map(([start, end]) => ({ type: "difference", item: page.item, start, end }));
-    const things = [...near, ...differences, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && lies(thing));
+    const things = [...near, ...differences, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && !thing.box && lies(thing));
     shown.paint(nestThings(things), this.#current);
     if (shown.picture) shown.showCopy(page.copy);
     showRepeats(sheet);
     const check = this.#view.things.get(`${page.item}/${page.number}`);
     sheet.element.querySelector("[data-check]")?.remove();
     if (!check) return;
-    const words = check.state === "open" ? "No machine could read this page. Check it yourself." : "No machine could read this page. It was checked.";
+    const [what, todo, done] = page.handwritten
+      ? ["This page has handwriting, at which a machine only guesses.", "Read it yourself, then confirm it.", "The officer confirmed it."]
+      : ["No machine could read this page.", "Check it yourself.", "It was checked."];
+    const words = `${what} ${check.state === "open" ? todo : done}`;
     sheet.element.append(el("p", { "data-check": true, "data-thing": check.id, "data-state": check.state }, words));
   }
 
@@ -211,6 +214,7 @@ export class Viewer extends EventTarget {
   }
 
   elementOf(thing) {
+    if (thing.box) thing = { ...thing, id: thing.box }; // a mark in whose place a box was put
     const drawn = this.sheets[thing.sheet].element.querySelectorAll(thing.id ? `[data-thing="${CSS.escape(thing.id)}"]` : `[data-${thing.type}]`);
     let element = drawn[thing.head > thing.anchor ? drawn.length - 1 : 0];
     while (element && !element.getClientRects().length) element = element.parentElement; // a label stands in its place

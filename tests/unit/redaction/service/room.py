@@ -227,6 +227,7 @@ class Room:
                 units=self.units, vault=self.vault, detect=fake_detect, prove=self.prove,
             ),
         }  # fmt: skip
+        self.consumers["reading.requested"] = self.consumers["document.accepted"]
         self.handled: set[str] = set()
 
     # --- what happens -------------------------------------------------------------------------
@@ -375,7 +376,10 @@ class Room:
     def answer(self, document: str, *audiences: str, person: str = APPROVER) -> int:
         """Answer every residual risk that these audiences' editions carry."""
         looked = self.look(document, *audiences)
-        given = [Answered(one.risk.id, "needed-for-learning") for one in looked.risks]
+        given = [
+            Answered(one.risk.id, "page-confirmed" if one.risk.page else "needed-for-learning")
+            for one in looked.risks
+        ]
         return self.do(
             clearance.answer_risks, looked, given, person=person, vault=self.vault,
             clock=self.clock,

@@ -119,7 +119,7 @@ def reading_site(make_database, clock) -> Site:
     """The service with its people and one case; documents are read by a fake."""
     made = make_site(make_database, clock)
     room = Room(made.units, clock, vault=made.vault, read=made.read, prove=made.prove)
-    for heard in ("document.accepted", "register.changed"):
+    for heard in ("document.accepted", "reading.requested", "register.changed"):
         made.consumers[heard] = room.consumers[heard]
     made.open_case()
     return made
