@@ -1,7 +1,8 @@
 """The search index: the text of each released edition, read from that edition and sealed.
 
 It is kept in segments, each committed with the count of pages done, so indexing goes on after any
-interruption. Segments are bound to their edition, and go when it is withdrawn.
+interruption. Segments are bound to their edition, and go when it is withdrawn. What
+recognition guessed of its handwriting has segments of its own, which are searched and never shown.
 """
 
 from __future__ import annotations
@@ -9,13 +10,14 @@ from __future__ import annotations
 import hashlib
 import re
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 
 from services.storage.domain.reader_records import IndexSegment, IndexState, SearchIndex
 from services.storage.domain.records import CaseKey, EditionFact, KeyState
 from shared.domain.errors import Conflict, Corrupt, Invalid
+from shared.edition_guesses import read_guesses
 from shared.observe.log import logger
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -29,6 +31,7 @@ _INDEXER = Actor("storage", "index")
 _PAGES_AT_ONCE = 50
 _CHARACTERS = 250_000  # four bytes each still fit into a sealed value
 _DIGEST = "search-index-digest"
+_GUESSES = ".guesses"  # after an edition's id
 _FEWEST_WORDS = 100  # more than an edition says of its own accord
 _NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)")
 
@@ -41,7 +44,7 @@ def queue(edition: str, case: str, uow: UnitOfWork) -> None:
 
 def forget(edition: str, uow: UnitOfWork) -> None:
     """Delete an edition's index."""
-    for segment in uow.find(IndexSegment, edition=edition):
+    for segment in uow.find(IndexSegment, edition=(edition, edition + _GUESSES)):
         uow.remove(IndexSegment, segment.id)
     uow.remove(SearchIndex, edition)
 
@@ -74,10 +77,31 @@ class Indexer:
 
     def text(self, index: SearchIndex) -> str:
         """The pages that are done, each followed by ``PAGE_END``."""
+        return self._open_segments(index.case, index.id)
+
+    def open_guesses(self, index: SearchIndex) -> list[str]:
+        """The guessed words of each page that is done; empty if the edition has none."""
+        return self._open_segments(index.case, index.id + _GUESSES).split(PAGE_END)[:-1]
+
+    def _open_segments(self, case: str, key: str) -> str:
         with self.units() as uow:
-            segments = uow.find(IndexSegment, edition=index.id, order_by=("first", "id"))
+            segments = uow.find(IndexSegment, edition=key, order_by=("first", "id"))
         sealed = [one.sealed_text for one in segments]
-        return b"".join(self.vault.open_values(index.case, _purpose(index), sealed)).decode()
+        opened = self.vault.open_values(case, _purpose(key), sealed) if sealed else []
+        return b"".join(opened).decode()
+
+    def _seal_segments(self, case: str, key: str, first: int, text: str) -> list[IndexSegment]:
+        return [
+            IndexSegment(
+                f"{key}.{first}.{at:010d}",
+                key,
+                first,
+                self.vault.seal_value(
+                    case, _purpose(key), text[at : at + _CHARACTERS].encode(errors="replace")
+                ),
+            )
+            for at in range(0, len(text), _CHARACTERS)
+        ]
 
     def find_repeats(self, indexes: Sequence[SearchIndex]) -> dict[str, str]:
         """For each of one case's editions that has the same words as one before it, that one."""
@@ -112,32 +136,26 @@ class Indexer:
         )
         try:
             source = self.vault.open(edition.object, context, _INDEXER)
+            guesses = read_guesses(edition.case, edition.object, self.vault, _INDEXER)
             pages = released_pages(self.sandbox, source, edition.file_type, index.done + 1)
             with closing(pages):
                 for batch in _batches(pages):
-                    index = self._add(index, batch)
+                    index = self._add(index, batch, guesses)
                     if time.monotonic() >= end:
                         return
         except (Invalid, Corrupt) as error:
             logger().warning("index-failed", edition=index.id, reason=error.code)
             self._commit(replace(index, state=IndexState.FAILED))
 
-    def _add(self, index: SearchIndex, batch: list[Page]) -> SearchIndex:
+    def _add(
+        self, index: SearchIndex, batch: list[Page], guesses: Mapping[int, str]
+    ) -> SearchIndex:
         text = "".join(page.text.replace(PAGE_END, " ") + PAGE_END for page in batch)
         first, last = batch[0].number, batch[-1]
-        segments = [
-            IndexSegment(
-                f"{index.id}.{first}.{at:010d}",
-                index.id,
-                first,
-                self.vault.seal_value(
-                    index.case,
-                    _purpose(index),
-                    text[at : at + _CHARACTERS].encode(errors="replace"),
-                ),
-            )
-            for at in range(0, len(text), _CHARACTERS)
-        ]
+        segments = self._seal_segments(index.case, index.id, first, text)
+        if guesses:
+            guessed = "".join(guesses.get(page.number, "") + PAGE_END for page in batch)
+            segments += self._seal_segments(index.case, index.id + _GUESSES, first, guessed)
         state = IndexState.DONE if last.number == last.count else IndexState.WAITING
         if state is IndexState.DONE:
             index = replace(index, sealed_digest=self._seal_digest(index, text))
@@ -154,8 +172,8 @@ class Indexer:
             uow.commit()
 
 
-def _purpose(index: SearchIndex) -> str:
-    return f"search-index/{index.id}"
+def _purpose(key: str) -> str:
+    return f"search-index/{key}"
 
 
 def _batches(pages: Iterable[Page]) -> Iterator[list[Page]]:

@@ -38,12 +38,13 @@ _NAMING = re.compile(r"\[((?!Day 0|Withheld)[A-Z][\w '\u2019-]{0,58})\]")
 
 @dataclass(frozen=True, slots=True)
 class Hit:
-    """A page that was found."""
+    """A page that was found; if ``guessed``, only by what a machine made of its handwriting."""
 
     item: ReleaseItem
     page: int
     citation: str
     pieces: list[Piece]
+    guessed: bool = False
 
     @property
     def snippet(self) -> str:
@@ -160,16 +161,19 @@ class Reader:
             return Found()
         indexes, hits, total = self._ready(view), [], 0
         by_item: Counter[str] = Counter()
-        for item, text in self._texts(indexes):
+        for item, index in (one for one in indexes if one[1].done):
+            text, guesses = self._indexer.text(index), self._indexer.open_guesses(index)
             pages = text.split(PAGE_END)
             for number, plain in enumerate(folded(text).split(PAGE_END), start=1):
-                if not query.finds(plain):
+                typed = query.finds(plain)
+                guess = guesses[number - 1] if not typed and number <= len(guesses) else ""
+                if not typed and not (guess and query.finds(f"{plain} | {folded(guess)}")):
                     continue
                 by_item[item.id] += 1
                 total += within in {"", item.id}
                 if within in {"", item.id} and skip < total <= skip + HITS_AT_ONCE:
-                    pieces = query.snippet(pages[number - 1])
-                    hits.append(Hit(item, number, view.citation(item, number), pieces))
+                    pieces = query.snippet(pages[number - 1]) if typed else []
+                    hits.append(Hit(item, number, view.citation(item, number), pieces, not typed))
         self._record(view, hits)
         return Found(total, hits, by_item, _unsearched(view, indexes))
 

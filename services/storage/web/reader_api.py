@@ -92,6 +92,7 @@ class PageHitSchema(Schema):
     page = fields.Integer()
     citation = fields.String()
     snippet = fields.String()
+    guessed = fields.Boolean(metadata={"description": "Found in handwriting: no snippet."})
 
 
 class BundleHitsSchema(Schema):

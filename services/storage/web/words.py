@@ -115,7 +115,7 @@ OBJECTS = {
     "reading": "its text",
     "rendition": "its pages",
     "edition": "redacted copy",
-    "title": "title of a redacted copy",
+    "title": "title or search words of a redacted copy",
     "certificate": "certificate of the check",
     "contact": "contact details",
 }

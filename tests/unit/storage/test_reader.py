@@ -21,7 +21,9 @@ from services.storage.handlers.search_index import Indexer
 from services.storage.handlers.seen import Sought, who_saw
 from services.storage.web.reader import highlights
 from shared.domain.errors import Refused
+from shared.edition_guesses import seal_guesses
 from shared.ports.source import BytesSource
+from shared.ports.vault import Actor
 from shared.reader.released import released_page, released_picture
 from tests.build_once import SANDBOX
 from tests.plain_words import jargon_in, said
@@ -348,3 +350,31 @@ def test_partners_read_their_edition_and_the_panel_only_what_a_pack_holds(site: 
     assert who.api("/status").json == {"items": [who.item]}
     told = {body["person"] for kind, body in room.sent() if kind == "release.opened"}
     assert told == {"per-reviewer", "per-father"}
+
+
+def test_a_word_in_handwriting_leads_to_its_page_and_is_not_shown(room):
+    """Only for the recipient of that copy; it is sealed, and goes when the copy is withdrawn."""
+    words = {2: "purple bruising | Kitchen"}
+    body = room.edition("ed-0", document="doc-2", data=edition_of(*ROUTINE))
+    seal_guesses("case-1", body["object"], words, room.vault, Actor("redaction", "build-edition"))
+    room.hear("edition.proved", **body)
+    release_report(room)
+    site = Site(room, sandbox=SANDBOX, called=lambda _person: "Zoë Reader")
+    reviewer, father = Recipient(site, "per-reviewer"), Recipient(site, "per-father")
+    [hit] = reviewer.api("/search", words="routine bruis").json["hits"]
+    assert (hit["page"], hit["snippet"], hit["guessed"]) == (2, "", True)
+    assert not reviewer.api("/search", words='"bruising kitchen"').json["hits"]
+    assert not father.api("/search", words="bruis").json["hits"]
+    page = reviewer.browser.get(f"{reviewer.bundle}/search?words=kitchen").text
+    assert "may be in handwriting" in page
+    assert "purple" not in page
+    assert b"purple" not in at_rest(room)
+    room.hear(
+        "edition.withdrawn",
+        edition="ed-0",
+        document="doc-2",
+        audience="REVIEWER",
+        reason="replaced",
+    )
+    with room.units() as uow:
+        assert {one.edition for one in uow.find(IndexSegment)} == {"ed-1", "ed-2"}
