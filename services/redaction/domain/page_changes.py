@@ -30,10 +30,12 @@ class Written(NamedTuple):
 class PageChanges:
     """In order: ``covers`` are painted over, ``moves`` put back elsewhere, ``written`` added.
 
-    A cover has one colour, but for a frame and for rules that run through it from side to side.
+    Each cover has one colour, whose grey is at its index in ``shades``, and lies over those before
+    it. A frame, a rule that is drawn again and an uneven edge are thin covers of their own.
     """
 
     number: int
     covers: tuple[PixelBox, ...] = ()
     moves: tuple[Move, ...] = ()
     written: tuple[Written, ...] = ()
+    shades: tuple[int, ...] = ()

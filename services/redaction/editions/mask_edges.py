@@ -6,7 +6,7 @@ Both are judged on the masked page, so that they can tell nothing of what is und
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import reduce
 
 from PIL import Image, ImageChops
@@ -37,11 +37,19 @@ def continue_ground(image: Image.Image, mask: Box, ground: Colour) -> list[Box]:
 
 
 def erase_rings(
-    image: Image.Image, mask: Box, em: int, words: Sequence[Box], paper: Colour, *, named: bool
+    image: Image.Image,
+    mask: Box,
+    em: int,
+    words: Sequence[Box],
+    paper: Colour,
+    *,
+    named: bool,
+    paste: Callable[[Colour, Box, Image.Image], None] | None = None,
 ) -> list[tuple[int, int]]:
     """Erase what is left of rings above and below a mask; return each ring's left and right.
 
     ``words`` are spared. An arc on one side only is erased if the line has ``named`` a ring.
+    ``paste`` paints in the place of the image's own method.
     """
     left, top, right, bottom = max(mask[0], 0), mask[1], min(mask[2], image.width), mask[3] + 1
     if top < em or bottom + em > image.height or left >= right:
@@ -54,7 +62,7 @@ def erase_rings(
             facing = [other for other, _ in others if other[0] < box[2] and box[0] < other[2]]
             rings |= {(min(box[0], other[0]), max(box[2], other[2])) for other in facing}
             if facing or named:
-                image.paste(paper, box, arc)
+                (paste or image.paste)(paper, box, arc)
     return sorted(rings)
 
 

@@ -14,13 +14,12 @@ When it raises, what has been written to ``out`` is not a PDF and the caller thr
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import groupby
 from operator import attrgetter
 from typing import BinaryIO, cast
 
-from PIL import ImageDraw
-
+from services.redaction.domain.page_changes import PageChanges
 from services.redaction.domain.page_remarks import mark_comment_places
 from services.redaction.domain.pagination import A4
 from services.redaction.domain.reading import Page, PageSource, Reading, Words
@@ -35,7 +34,6 @@ from services.redaction.editions.pixels import REMOVED, Region, as_image
 from services.redaction.editions.segments import Segmenter
 from services.redaction.editions.strip_places import LEGIBLE
 from services.redaction.editions.strips import PagePainter
-from services.redaction.imaging.pixels import ink
 from services.redaction.imaging.ruled_lines import Rules
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
@@ -62,12 +60,14 @@ def build_page_edition(
     regions: Sequence[Region] = (),
     reviewed: Collection[int] = (),
     notes: Sequence[str] = (),
+    on_page: Callable[[PageChanges], None] | None = None,
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
     ``pages`` gives the pixels of every page of the reading, in order. ``regions`` are boxes a
     person drew; ``reviewed`` are the numbers of pages a person has decided on as a whole. ``notes``
-    and the document's comments follow on closing pages.
+    and the document's comments follow on closing pages. ``on_page`` is told what was changed on
+    each page of the source.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
@@ -88,6 +88,8 @@ def build_page_edition(
         for painter in _with_chips(_blanked(reading, pages, segmenter)):
             page = painter.page
             placed = _finished(painter, regions, starts)
+            if on_page is not None:
+                on_page(painter.canvas.list_changes(page.number))
             drawn = page.source is PageSource.TEXT and not page.has_images
             file.page(page.width, page.height, painter.image, placed, drawn=drawn)
         closing = list_closing_paragraphs(reading, replacements, regions, notes)
@@ -156,11 +158,12 @@ def _finished(
 
 def _cover(painter: PagePainter, region: Region) -> None:
     s = painter.dpi / 72
-    box = int(region.x0 * s), int(region.y0 * s), int(region.x1 * s) + 1, int(region.y1 * s) + 1
-    image = painter.image
-    large = (box[2] - box[0]) * (box[3] - box[1]) > _LARGE * image.width * image.height
-    fill = ink(image, _PALE_COVER if large else _COVER)
-    ImageDraw.Draw(image).rectangle(box, fill, ink(image, _COVER), round(_FRAME * s) * large)
+    left, top = int(region.x0 * s), int(region.y0 * s)
+    right, bottom = int(region.x1 * s) + 2, int(region.y1 * s) + 2
+    painter.canvas.cover((left, top, right, bottom), _COVER)
+    if (right - left) * (bottom - top) > _LARGE * painter.image.width * painter.image.height:
+        off = round(_FRAME * s)
+        painter.canvas.cover((left + off, top + off, right - off, bottom - off), _PALE_COVER)
 
 
 def _label_cover(painter: PagePainter, region: Region) -> Placed:
@@ -178,8 +181,8 @@ def _label_cover(painter: PagePainter, region: Region) -> Placed:
         chip = drawn[key]
         if chip.width <= (x1 - x0) * s and chip.height <= (y1 - y0) * s:
             left, top = int((x0 + x1) * s - chip.width) // 2, int((y0 + y1) * s - chip.height) // 2
-            chip.lay_on(painter.image, left, top)
             text = bracketed(key.text if key.text == region.label else REMOVED)
+            painter.canvas.write(chip, left, top, text)
             return chip.place(text, left, top, s)._replace(at=at)
     return Placed(bracketed(REMOVED), x0, y0, x1, min(y1, y0 + LEGIBLE), at)
 

@@ -23,9 +23,11 @@ from itertools import groupby, pairwise
 from operator import attrgetter
 from statistics import fmean, median
 
+import numpy as np
 from PIL import Image, ImageDraw
 
 from services.redaction.domain.reading import Page, PageSource, Word
+from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import FaceMatcher, list_families, measure_advance
@@ -72,6 +74,7 @@ class PagePainter:
     ) -> None:
         self.page = page
         self.image = image
+        self.canvas = Canvas(image)
         self.dpi = dpi
         self.chips = chips
         self._scale = dpi / 72
@@ -188,17 +191,22 @@ class PagePainter:
 
     def _fill(self, blank: Blank) -> None:
         box = self._box(*blank.box)
-        drawing = ImageDraw.Draw(self.image)
+        left, top, right, bottom = box
         if blank.slope:  # no level rule runs through it from end to end
-            left, top, right, bottom = box
+            shape = Image.new("L", self.image.size)
             corners = ((left, top), (right, top), (right, bottom), (left, bottom))
-            drawing.polygon([(x, y + blank.slope * x) for x, y in corners], fill=self._paper)
+            ImageDraw.Draw(shape).polygon([(x, y + blank.slope * x) for x, y in corners], fill=255)
+            self._paste(self._paper, (0, 0, *shape.size), shape)
             return
         # On a dark ground, the gaps between letters would pass for rules.
         kept = [] if blank in self._on_dark else self._rules.rules(box, blank.solid)
-        drawing.rectangle(box, fill=self._grounds.get(blank, self._paper))
+        self.canvas.cover((left, top, right + 1, bottom + 1), self._grounds.get(blank, self._paper))
         for rule in kept:
-            drawing.rectangle(rule.box, fill=rule.shade)
+            left, top, right, bottom = rule.box
+            self.canvas.cover((left, top, right + 1, bottom + 1), rule.shade)
+
+    def _paste(self, colour: Colour, box: Box, shape: Image.Image) -> None:
+        self.canvas.cover_shape(np.asarray(shape) > 0, box[0], box[1], colour)
 
     def _repair(self, segment: Segment, mask: Box, spared: Sequence[Box], em: float) -> None:
         """Give a mask the shading that it cut through, and note the words whose ring it cut."""
@@ -207,13 +215,15 @@ class PagePainter:
             for left, top, right, bottom in continue_ground(self.image, mask, ground):
                 box = (left, top, right + 1, bottom + 1)
                 level = min(self._paper) - _SHADED  # the rules in the mask stay
-                self.image.paste(ground, box, above(self.image.crop(box).convert("L"), level))
+                self._paste(ground, box, above(self.image.crop(box).convert("L"), level))
             return
         named = any(
             "ringed]" in item.text or "[ringed" in item.text for item in segment.items or ()
         )
         reach = math.ceil(max(em, 1.0) * self._scale)
-        rings = erase_rings(self.image, mask, reach, spared, self._paper, named=named)
+        rings = erase_rings(
+            self.image, mask, reach, spared, self._paper, named=named, paste=self._paste
+        )
         self._ringed.update(
             word
             for left, right in rings
@@ -310,7 +320,8 @@ class PagePainter:
             top = round(strip.base * self._scale + strip.slope * (at + size[0] / 2) - high)
             if not item.label:
                 self._draw_marks(item, style.ground, (at, top, at + size[0], top + size[1]), before)
-            chip.lay_on(self.image, at, top, style.ink)
+            said = bracketed(item.text) if item.label else item.text
+            self.canvas.write(chip, at, top, said, style.ink)
             if item.label or self._believed:
                 height = strip.label_size * scale if item.label else strip.size
                 self._place(item, strip, at, size[0], height)
@@ -320,11 +331,13 @@ class PagePainter:
         """A word's highlight and its ring move with it."""
         left, top, right, bottom = box
         if min(ground) < min(self._paper) and not is_alike(ground, self._paper):
-            self.image.paste(ground, (left - gap, top, right, bottom))
+            self.canvas.cover((left - gap, top, right, bottom), ground)
         if item.word in self._ringed:
             off = round(2 * self._scale)
-            ring = (left - off, top - off, right + off, bottom + off)
-            ImageDraw.Draw(self.image).rounded_rectangle(ring, 3 * off, outline="black", width=2)
+            ring = Image.new("L", (right - left + 2 * off + 1, bottom - top + 2 * off + 1))
+            edges = (0, 0, ring.width - 1, ring.height - 1)
+            ImageDraw.Draw(ring).rounded_rectangle(edges, 3 * off, outline=255, width=2)
+            self.canvas.write(Chip(ring), left - off, top - off, "")
 
     def _place(self, item: Item, strip: Strip, left: int, wide: int, size: float) -> None:
         text = bracketed(item.text) if item.label else item.text

@@ -1,0 +1,84 @@
+"""A page's picture while it is edited. Every change goes through it, and it lists them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+import numpy as np
+from PIL import Image
+
+from services.redaction.domain.page_changes import Move, PageChanges, PixelBox, Written
+from services.redaction.editions.chips import Chip
+
+if TYPE_CHECKING:
+    from numpy.typing import NDArray
+
+    Mask = NDArray[np.bool_]
+
+Fill = int | tuple[int, ...]
+"""A shade of grey, or a level for each band of the picture."""
+
+
+class Canvas:
+    """Changes ``image`` in place; ``source`` stays as the page was handed in."""
+
+    def __init__(self, image: Image.Image) -> None:
+        self.image = image
+        self.source = image.copy()
+        self._covers: list[PixelBox] = []
+        self._shades: list[int] = []
+        self._moves: list[Move] = []
+        self._written: list[Written] = []
+
+    def cover(self, box: PixelBox, fill: Fill) -> None:
+        """Paint a box in one colour."""
+        if inside := self.clip(box):
+            colour = (fill,) * len(self.image.mode) if isinstance(fill, int) else fill
+            self.image.paste(colour, inside)
+            self._covers.append(inside)
+            self._shades.append(_grey(colour))
+
+    def cover_shape(self, shape: Mask, left: int, top: int, fill: Fill) -> None:
+        """Paint the pixels of a mask, whose corner is at this place, in one colour."""
+        for x0, y0, x1, y1 in _split_into_boxes(shape):
+            self.cover((left + x0, top + y0, left + x1, top + y1), fill)
+
+    def move(self, box: PixelBox, across: int) -> None:
+        """Put a box of the source's own pixels further along its line."""
+        self.image.paste(self.source.crop(box), (box[0] + across, box[1]))
+        self._moves.append(Move(box, across))
+
+    def write(self, chip: Chip, left: int, top: int, text: str, ink: Fill = 0) -> None:
+        """Lay a chip that says ``text`` on the page."""
+        if inside := self.clip((left, top, left + chip.width, top + chip.height)):
+            chip.lay_on(self.image, left, top, ink)
+            self._written.append(Written(inside, text))
+
+    def clip(self, box: PixelBox) -> PixelBox | None:
+        """The part of a box that is on the page, if any."""
+        left, top = max(box[0], 0), max(box[1], 0)
+        right, bottom = min(box[2], self.image.width), min(box[3], self.image.height)
+        return (left, top, right, bottom) if left < right and top < bottom else None
+
+    def list_changes(self, number: int) -> PageChanges:
+        """All that was done so far, as that of the page with this number."""
+        done = tuple(self._covers), tuple(self._moves), tuple(self._written)
+        return PageChanges(number, *done, shades=tuple(self._shades))
+
+
+def _grey(colour: tuple[int, ...]) -> int:
+    if len(colour) == 1:
+        return colour[0]
+    return Image.new("RGB", (1, 1), colour).convert("L").tobytes()[0]
+
+
+def _split_into_boxes(shape: Mask) -> Iterator[PixelBox]:
+    """Boxes that make up a mask: its stretches along each band of equal rows."""
+    if not shape.size:
+        return
+    tops = [0, *(np.flatnonzero((shape[1:] != shape[:-1]).any(axis=1)) + 1).tolist()]
+    for top, bottom in zip(tops, [*tops[1:], len(shape)], strict=True):
+        edges = np.flatnonzero(np.diff(shape[top], prepend=False, append=False)).tolist()
+        for left, right in zip(edges[::2], edges[1::2], strict=True):
+            yield left, top, right, bottom
