@@ -48,6 +48,8 @@ def tick(page: Page, recipients: Sequence[str], *, keyboard: bool = False) -> No
 
 def answer_and_approve(page: Page, *, keyboard: bool = False) -> int:
     """Answer each question and approve; the answer is how many questions there were."""
+    for confirmation in page.locator("main [value=page-confirmed]:not(:checked)").all()[::-1]:
+        confirmation.check()
     reasons = page.locator(REASONS).all()
     for reason in reasons:
         if not keyboard:

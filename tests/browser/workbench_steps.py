@@ -116,7 +116,7 @@ def keep_chosen(page: Page) -> None:
 
 
 def decide_all(page: Page, *, keyboard: bool = False) -> None:
-    """Follow the workbench's lead to the end: take out or cover all that waits."""
+    """Follow the workbench's lead to the end: take out, cover or confirm all that waits."""
     card = page.locator("#workbench-card")
     for _ in range(_MOST_STEPS):
         settle(page)
@@ -125,7 +125,7 @@ def decide_all(page: Page, *, keyboard: bool = False) -> None:
         if not card.locator("[data-state=open]").count():
             _use(page, page.locator("#workbench-next"), "n", keyboard=keyboard)
             continue
-        key = "a" if offered(page, "a").count() else "t"
+        key = next((one for one in "ac" if offered(page, one).count()), "t")
         _use(page, offered(page, key), key, keyboard=keyboard)
     raise AssertionError(f"never ready: {page.inner_text('#workbench-progress')}")
 
