@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from services.redaction.commands.redact import Run
 
 _FILE = click.Path(path_type=Path, exists=True, dir_okay=False)
-_WITHOUT_OCR = "Install tesseract-ocr to have scans read by machine; now each waits for a person."
 
 
 class _Group(click.Group):
@@ -62,7 +61,6 @@ def main() -> int:
 @click.option("--no-demo-people", is_flag=True, help="Add nobody; there must be people already.")
 def run(*, no_demo_people: bool) -> None:
     """Start Lockgate: all four services, their workers and pages, in this process."""
-    import shutil
     from urllib.parse import urlsplit
 
     from services.commands.demo.free_port import free_port
@@ -82,8 +80,6 @@ def run(*, no_demo_people: bool) -> None:
         if urlsplit(settings.base_url).port != settings.port:
             click.echo(f"It listens on {settings.host}:{settings.port}")
         click.echo(f"Data lies in {settings.data_dir.resolve()}\n")
-        if shutil.which("tesseract") is None:
-            click.echo(f"{_WITHOUT_OCR}\n")
         if not no_demo_people:
             click.echo(sign_in_lines(settings))
         if trial:
@@ -415,7 +411,6 @@ def _offline(
     no_ocr: bool,
     jobs: int | None = None,
 ) -> Run:
-    import shutil
 
     from services.redaction.commands.redact import Run
     from services.redaction.engine.detection import detection
@@ -438,7 +433,7 @@ def _offline(
         register=register_in(register.read_bytes(), _sandbox),
         audience=Audience.parse(audience),
         out=out,
-        ocr=not no_ocr and shutil.which("tesseract") is not None,
+        ocr=not no_ocr and settings.ocr,
         now=SystemClock().now(),
         find=detection(settings.detectors, settings.ner_model),
         dpi=settings.page_dpi,

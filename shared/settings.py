@@ -187,6 +187,8 @@ class Settings:
     """The same for its cookie notice."""
     index_published_reviews: bool = False
     """Whether search engines may list published reviews."""
+    ocr: bool = True
+    """Whether scanned pages are read by machine; otherwise each waits for a person."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -388,6 +390,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "detectors": _factories,
     "ner_model": _text(""),
     "page_dpi": _page_dpi,
+    "ocr": _flag(default=True),
     "pdf_certificate_file": _file,
     "pdf_certificate_password_file": _file,
     "log_witnesses": _listed,

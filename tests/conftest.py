@@ -51,7 +51,8 @@ def no_work_under_way() -> None:
 
 @pytest.fixture
 def without_ocr(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Every program of the machine but tesseract, which is half of what a story costs."""
+    """No text recognition and no tesseract, which are half of what a story costs."""
+    monkeypatch.setenv("LOCKGATE_OCR", "false")
     programs = tmp_path_factory.mktemp("programs")
     folders = [Path(folder) for folder in reversed(os.get_exec_path())]
     found = {one.name: one.absolute() for folder in folders for one in folder.glob("*")}

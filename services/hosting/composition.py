@@ -340,6 +340,7 @@ def build_redaction(
         verify=ground.identity.verify,
         detect=detection(ground.settings.detectors, ground.settings.ner_model),
         page_dpi=ground.settings.page_dpi,
+        ocr=ground.settings.ocr,
         releases=releases,
     )
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from collections.abc import Mapping
 from functools import partial
 from typing import cast
@@ -39,6 +38,7 @@ from services.redaction.handlers import (
 from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.title_checker import TitleChecker
 from services.redaction.readers.host.client import read_document
+from services.redaction.readers.recognition.ppocr.files import find_models
 from services.redaction.web import api, chronology_api, labels_api, pages, workbench_api
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import chronology, file_titles
@@ -54,6 +54,7 @@ from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.service import Consumer, Service, Tick
+from shared.settings import load_settings
 from shared.web import projection, titles
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
@@ -84,10 +85,12 @@ def build(
     detect: Detect = DETECT,
     page_dpi: int = pipeline.DPI,
     releases: Releases = nothing_released,
+    ocr: bool | None = None,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
 
-    ``releases`` asks storage what a recipient may read, for their chronology.
+    ``releases`` asks storage what a recipient may read, for their chronology. ``ocr`` says
+    whether scans are read; by default as ``ocr_available``.
     """
     desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock)
     title_checker = TitleChecker(units, vault, detect, prove)
@@ -136,13 +139,13 @@ def build(
                 partial(outdated_copies.check_older_cases, units, vault),
             ),
         ),
-        consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker),
+        consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
     )
 
 
 def ocr_available() -> bool:
-    """Whether an OCR engine is installed; without one image pages wait for a person."""
-    return shutil.which("tesseract") is not None
+    """Whether the models are there and ``LOCKGATE_OCR`` allows; else scans wait for a person."""
+    return find_models() is not None and load_settings().ocr
 
 
 def _consumers(
@@ -152,8 +155,11 @@ def _consumers(
     workshop: editions.Workshop,
     detect: Detect,
     title_checker: TitleChecker,
+    *,
+    ocr: bool | None,
 ) -> dict[str, Consumer]:
-    read = partial(read_document, sandbox, ocr=ocr_available(), jobs=count_cores())
+    ocr = ocr_available() if ocr is None else ocr
+    read = partial(read_document, sandbox, ocr=ocr, jobs=count_cores())
 
     def check_texts(event: Event) -> None:
         try:

@@ -1,7 +1,7 @@
 """The inside of the sandbox: confine this process, then run one program on one untrusted file.
 
 Started by ``sandbox_process`` with a socket to the caller and nothing else: no environment, no
-standard streams, no working folder. Only frames, read requests and refusal codes go out.
+standard streams, no working folder. Only frames, requests and refusal codes go out.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ import json
 import mimetypes
 import os
 import resource
+import threading
 from collections import OrderedDict
 from typing import Any
 
@@ -38,15 +39,23 @@ class Channel:
 
     def __init__(self, fd: int) -> None:
         self._fd = fd
+        self._turn = threading.RLock()
 
     def send(self, tag: bytes, payload: bytes) -> None:
         """Write one message."""
         parts = memoryview(wire.HEADER.pack(tag, len(payload)) + payload)
         try:
-            while parts:
-                parts = parts[os.write(self._fd, parts[: 1 << 20]) :]
+            with self._turn:
+                while parts:
+                    parts = parts[os.write(self._fd, parts[: 1 << 20]) :]
         except OSError:
             os._exit(wire.CHANNEL_FAILED)
+
+    def exchange(self, tag: bytes, payload: bytes) -> bytes:
+        """Write one message and read its answer; threads take turns."""
+        with self._turn:
+            self.send(tag, payload)
+            return self.receive()
 
     def receive(self) -> bytes:
         """Read one answer; raises EOFError when the caller is gone."""
@@ -97,12 +106,16 @@ class RemoteSource:
         """A fresh seekable, read-only file object over the same bytes."""
         return SourceFile(self)
 
+    def ask(self, question: bytes) -> bytes:
+        """What the caller's source answers."""
+        return self._channel.exchange(wire.QUESTION, question)
+
     def _block(self, number: int) -> bytes:
         if number in self._blocks:
             self._blocks.move_to_end(number)
             return self._blocks[number]
-        self._channel.send(wire.READ_AT, wire.READ.pack(number * _BLOCK, _BLOCK))
-        block = self._blocks[number] = self._channel.receive()
+        wanted = wire.READ.pack(number * _BLOCK, _BLOCK)
+        block = self._blocks[number] = self._channel.exchange(wire.READ_AT, wanted)
         if len(self._blocks) > _BLOCKS_KEPT:
             self._blocks.popitem(last=False)
         return block

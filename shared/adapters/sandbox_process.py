@@ -32,7 +32,7 @@ from shared.adapters.sandbox_scratch import Scratch
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.refusals import refusal_message
 from shared.ports.program import is_machine_fault
-from shared.ports.sandbox import Frame, Limits
+from shared.ports.sandbox import Answering, Frame, Limits
 from shared.ports.source import BytesSource, Source
 
 _ROOT = str(Path(__file__).resolve().parents[2])
@@ -274,6 +274,8 @@ class _Child:
             tag, payload = message
             if tag == wire.READ_AT:
                 self._serve(payload)
+            elif tag == wire.QUESTION:
+                self._answer(payload)
             elif tag == wire.DONE:
                 return
             elif tag == wire.REFUSE:
@@ -334,6 +336,15 @@ class _Child:
         offset, length = wire.READ.unpack(payload)
         self._send(self._source.read_at(offset, min(length, wire.MAX_READ)))
 
+    def _answer(self, question: bytes) -> None:
+        """Pass a question on. The time that it takes counts as the program's."""
+        if not isinstance(self._source, Answering):
+            raise refusal("sandbox-crash")
+        began = time.monotonic()
+        answer = self._source.answer(question)
+        self._left -= time.monotonic() - began
+        self._send(answer)
+
     def _frame(self, tag: bytes, payload: bytes) -> Frame:
         self._total += len(payload)
         if self._total > self._limits.total_bytes:
@@ -366,7 +377,7 @@ class _Child:
         if header is None:
             return None
         tag, length = wire.HEADER.unpack(header)
-        is_frame = tag in {wire.JSON, wire.BYTES}
+        is_frame = tag in {wire.JSON, wire.BYTES, wire.QUESTION}
         if length > (self._limits.frame_bytes if is_frame else wire.MAX_CONTROL):
             raise refusal("sandbox-output")
         payload = self._exactly(length)

@@ -9,7 +9,7 @@ from __future__ import annotations
 import errno
 import io
 from collections.abc import Callable
-from typing import Protocol, cast
+from typing import Protocol, cast, runtime_checkable
 
 from shared.ports.sandbox import Frame
 from shared.ports.source import BytesSource
@@ -39,6 +39,15 @@ class ProgramSource(Protocol):
 
     def file(self) -> io.RawIOBase:
         """A fresh seekable, read-only file object over the same bytes."""
+        ...
+
+
+@runtime_checkable
+class Asking(Protocol):
+    """A ProgramSource through which a program can put questions to a caller that expects them."""
+
+    def ask(self, question: bytes, /) -> bytes:
+        """The caller's answer. May be used by several threads."""
         ...
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Any, Protocol, runtime_checkable
 
 from shared.ports.source import Source
 
@@ -32,6 +32,15 @@ class Limits:
     frame_bytes: int = 64 << 20
     total_bytes: int = 2 << 30
     scratch_bytes: int = 0
+
+
+@runtime_checkable
+class Answering(Protocol):
+    """A source that also answers its program's questions (``shared.ports.program.Asking``)."""
+
+    def answer(self, untrusted_question: bytes, /) -> bytes:
+        """The answer; what is raised ends the run."""
+        ...
 
 
 class Sandbox(Protocol):

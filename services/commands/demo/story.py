@@ -348,7 +348,7 @@ class Story:
 
     @staticmethod
     def _withhold_unread(officer: Player, place: str) -> None:
-        """Withhold every page that no machine could read: without tesseract, the scan."""
+        """Withhold every page that no machine could read: without text recognition, the scan."""
         seen = officer.api("GET", place)
         page = f"/redaction/documents/{seen['review']['id']}"
         for item in seen["items"]:

@@ -50,6 +50,9 @@ def _reading(settings: Settings, service: str) -> Iterator[Check]:
         yield machine.sandbox()
         yield from machine.sandbox_reach(settings)
     if _of("redaction", service):
+        yield tried(
+            "scans", partial(machine.scan_reader, settings), "docs/runbooks/sandbox-unavailable.md"
+        )
         yield machine.text_recognition()
         yield machine.older_formats()
         if settings.detectors:

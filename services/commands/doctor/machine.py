@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import ctypes
+import io
 import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+
+from PIL import Image, ImageDraw
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.redaction.detectors.plugged import plug_in
@@ -31,6 +34,7 @@ _PRIVATE = (
     "mail_token_file", "pdf_certificate_file", "pdf_certificate_password_file",
     "oidc_client_secret_file", "notify_key_file",
 )  # fmt: skip
+_PROBE_WORDS = "Seen at school"
 _HEIC_PROBE = Path(__file__).with_name("probe.heic")
 """A white square of 64 pixels, made by ``tests.builders.formats.heic``."""
 _LIBHEIF_FOR_IOS_18 = (1, 18)
@@ -94,18 +98,33 @@ def sandbox_reach(settings: Settings) -> Iterator[Check]:
             )
 
 
+def scan_reader(settings: Settings) -> Check:
+    """Whether a picture of two words is read, by way of the sandbox as every scan is."""
+    name = "scans"
+    if not settings.ocr:
+        return Check(name, ATTENTION, "every scanned page waits for a person", "unset LOCKGATE_OCR")
+    picture, file = Image.new("L", (600, 200), "white"), io.BytesIO()
+    ImageDraw.Draw(picture).text((40, 80), _PROBE_WORDS, "black", font_size=32)
+    picture.save(file, "PNG", dpi=(200, 200))
+    read = read_document(ProcessSandbox(), BytesSource(file.getvalue()), ocr=True).reading
+    if read.text == _PROBE_WORDS:
+        return Check(name, OK, "pages that are pictures are read by machine")
+    found = "the models cannot run, or are not the pinned ones; scans wait for a person"
+    return Check(name, BROKEN, found, "install Lockgate's locked requirements again")
+
+
 def text_recognition() -> Check:
-    """Whether tesseract is there with English, asked of itself."""
+    """Whether the verifier has tesseract with English as its second engine, asked of itself."""
     name = "text recognition"
     program = shutil.which("tesseract")
     if program is None:
-        found = "tesseract is not installed; pages that are pictures wait for a person"
+        found = "tesseract is not installed; one engine both reads and verifies scans"
         return Check(name, ATTENTION, found, "install tesseract-ocr")
     listed = subprocess.run(  # noqa: S603 - a program of this machine, fixed arguments
         [program, "--list-langs"], capture_output=True, text=True, check=False, timeout=30
     )
     if "eng" in listed.stdout.split():
-        return Check(name, OK, "pages that are pictures are read by machine")
+        return Check(name, OK, "the verifier reads scans with a second engine, tesseract")
     found = "tesseract does not know English"
     return Check(name, BROKEN, found, "install tesseract-ocr-eng, or remove tesseract")
 

@@ -85,7 +85,7 @@ def _sources(run: Run, number: int, agency: str, path: Path, told: Told) -> list
     finally:
         file.close()
     if any(page.source is PageSource.NONE for part in parts for page in part.reading.pages):
-        raise Invalid("page-not-read", "no machine has read a page of it. Install tesseract-ocr.")
+        raise Invalid("page-not-read", "no machine has read a page of it. Ask for a better scan.")
     found, dating = [], Dating(run.audience, run.register)
     for part in parts:
         lines = read_lines(part.reading)

@@ -30,6 +30,7 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import EditionKind, PageSource, Reading
+from services.redaction.domain.recognised import list_handwritten_pages, list_mostly_unread
 from services.redaction.domain.register import Register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import Detect, Span
@@ -66,6 +67,7 @@ _MOST_PLACES = 5
 _READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
     "blacked-out",
+    "handwriting",
     *(f"hidden-{what}" for what in ("text", "rows", "columns", "sheet", "slide")),
 }
 """Warnings that are printed beside what the editions say of themselves; the report has all."""
@@ -81,6 +83,14 @@ _NONE_GIVEN = (
     "with --password-file."
 )
 _NONE_FITS = "No line of the password file opens this file. Check it with the sender."
+_MOSTLY_UNREAD = (
+    "Most of the writing on page {} cannot be read by machine. Send the file through a review, "
+    "where two people read it, or ask for a better scan."
+)
+_NOT_CHECKED = (
+    "Handwriting was not checked: no person has read it, and a machine can miss a name in it "
+    "(page {}). Read the copy before you pass it on, or send the file through a review."
+)
 _NOT_READ = (
     "No machine has read a page of it. Run the command with text recognition, or send the file "
     "through a review."
@@ -271,6 +281,8 @@ def _warnings(part: Part) -> Iterator[dict[str, str]]:
     """What an officer would be told of a file, and what was covered for want of one."""
     codes = (*warnings_of(part.reading), *language_warnings(part.reading.text))
     told = {code: WARNINGS[code] for code in codes}
+    if pages := list_handwritten_pages(part.reading):
+        told["handwriting"] = _NOT_CHECKED.format(", ".join(map(str, pages)))
     if covered := _covered(part.reading):
         told["regions-covered"] = covered
     for code, message in told.items():
@@ -279,7 +291,7 @@ def _warnings(part: Part) -> Iterator[dict[str, str]]:
 
 def _covered(reading: Reading) -> str:
     pages = ", ".join(map(str, sorted({region.page for region in not_seen(reading)})))
-    return pages and f"Pictures or handwriting are covered, with any words on them (page {pages})."
+    return pages and f"Pictures, codes or unread writing are covered (page {pages})."
 
 
 def _release(out: Path, files: Sequence[tuple[str, bytes]]) -> None:
@@ -349,6 +361,8 @@ def _read_unlocked(
 def _part(run: Run, path: str, source: Source, reading: Reading) -> Part:
     if path and any(page.source is PageSource.NONE for page in reading.pages):
         raise Invalid("page-not-read", _NOT_READ)
+    if unread := list_mostly_unread(reading):
+        raise Invalid("page-not-read", _MOSTLY_UNREAD.format(unread[0]), page=unread[0])
     spans = detect_past_notes(run.find, reading, run.register)
     if marked := find_sender_marks(reading):
         spans = resolve([*spans, *marked], reading.text, threshold=0.0)

@@ -198,6 +198,7 @@ class Reading:
     ``page_breaks`` are places where a page is known to begin, even if its number is not.
     ``handwritten`` are words recognised in handwriting and ``doubtful`` words that recognition is
     not sure of, both in order. They serve detection and search, and are not the record's words.
+    ``engine`` recognised its scanned pages; it is empty where tesseract did, up to version 0.3.
     """
 
     file_type: str
@@ -214,3 +215,4 @@ class Reading:
     page_breaks: tuple[int, ...] = ()
     handwritten: tuple[tuple[int, int], ...] = ()
     doubtful: tuple[tuple[int, int], ...] = ()
+    engine: str = ""

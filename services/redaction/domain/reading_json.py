@@ -18,6 +18,8 @@ from services.redaction.domain.reading import (
     Words,
 )
 
+_OPTIONAL = "bold page_starts blacked_out page_breaks handwritten doubtful engine".split()
+
 
 def to_bytes(reading: Reading) -> bytes:
     """The reading as canonical JSON; words as arrays, since a long scan holds many."""
@@ -27,7 +29,7 @@ def to_bytes(reading: Reading) -> bytes:
         its_raw["words"] = list(page.words)
         if not page.tilt:  # the version before reads such a page; a levelled one it must not
             del its_raw["tilt"]
-    for name in ("bold", "page_starts", "blacked_out", "page_breaks", "handwritten", "doubtful"):
+    for name in _OPTIONAL:
         if not raw[name]:
             del raw[name]
     return json.dumps(raw, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
@@ -53,6 +55,7 @@ def from_bytes(data: bytes) -> Reading:
         blacked_out=tuple((start, end) for start, end in raw.get("blacked_out", ())),
         handwritten=tuple((start, end) for start, end in raw.get("handwritten", ())),
         doubtful=tuple((start, end) for start, end in raw.get("doubtful", ())),
+        engine=raw.get("engine", ""),
     )
 
 

@@ -14,13 +14,15 @@ from services.redaction.domain.reader_notes import find_notes, strip_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Detect, Span
+from services.redaction.engine.guessed_words import allow_for_misreading
 
 
 def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> list[Span]:
     """The spans that ``detect`` finds without the notes, at their places in the reading."""
     notes = [] if reading.pages else list(find_notes(reading.text))
     if not notes:
-        return detect(with_cells(reading), register)
+        spans = detect(with_cells(reading), register)
+        return allow_for_misreading(reading, spans) if reading.pages else spans
     ends = [end for _, end in notes]
     removed = [0, *accumulate(end - start for start, end in notes)]
     gaps = [end - count for end, count in zip(ends, removed[1:], strict=True)]

@@ -3,7 +3,8 @@
 ``{"task": "read", "ocr": bool, "hint": str, "jobs": n}`` emits progress, text, blocks, pages and
 attachments, and last an ``end`` object. ``{"task": "render", "dpi": n, "pages": [..] or null}``
 emits, for each page, its size as an object and then its pixels. Ends in a result or a refusal code.
-A file that LibreOffice must convert is read only when the request names ``soffice``.
+A file that LibreOffice must convert is read only when the request names ``soffice``. With
+``asks`` the caller recognises pixels for it.
 """
 
 from __future__ import annotations
@@ -22,9 +23,10 @@ from services.redaction.readers.protocols import (
     load_reader,
     load_renderer,
 )
+from services.redaction.readers.recognition import ocr
 from shared.domain.filetypes import CONVERTED, PICTURES, identify
 from shared.domain.refusals import refusal_of
-from shared.ports.program import Emit, ProgramRefusal, ProgramSource, ProgramStopped
+from shared.ports.program import Asking, Emit, ProgramRefusal, ProgramSource, ProgramStopped
 from shared.unlocking.formats import apply_built_in_key
 
 READERS: dict[str, ReaderName] = {
@@ -65,6 +67,8 @@ AHEAD = tuple(
 def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Read or render the file. Raises ProgramRefusal; anything a parser trips over is damage."""
     os.environ["OMP_THREAD_LIMIT"] = "1"
+    if request.get("asks") and isinstance(source, Asking):
+        ocr.ask_with(source.ask)
     gc.set_threshold(50_000, 20, 50)  # a page of words is no reason to collect garbage
     file_type = identify(source.size, source.read_at, str(request.get("hint", "")))
     with _errors_as_damage():

@@ -92,6 +92,8 @@ class Assembly:
         self.completeness = Completeness()
         self._bold: list[int] = []
         self._blacked_out: list[tuple[int, int]] = []
+        self.handwritten: list[tuple[int, int]] = []
+        self.doubtful: list[tuple[int, int]] = []
         self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
         self.page_breaks: list[int] = []  # the same, also where some pages are not known
         self.pictures: dict[bytes, dict[object, str]] = {}  # notes, by digest and by what shows
@@ -283,6 +285,9 @@ class Assembly:
         self.flush()
         if self.completeness.falls_short():
             self.warn(LEFT_OUT)
+        if self.handwritten:
+            self.warn("handwriting")
+        guesses = {"handwritten": self.handwritten, "doubtful": self.doubtful}
         self.emit(
             {
                 "end": {
@@ -295,6 +300,11 @@ class Assembly:
                     "page_starts": self.page_starts,
                     "page_breaks": self.page_breaks,
                     "blacked_out": [at for one in merge_ranges(self._blacked_out) for at in one],
+                    **{
+                        name: [at for one in merge_ranges(ranges) for at in one]
+                        for name, ranges in guesses.items()
+                        if ranges
+                    },
                 }
             }
         )

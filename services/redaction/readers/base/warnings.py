@@ -40,6 +40,8 @@ WARNINGS = MappingProxyType(
         "formulas-without-values": "Some formulas have no stored result and show as empty cells.",
         "further-frames": "The file holds several pictures, or a moving one. Only the first is "
         "used; the others are left behind.",
+        "handwriting": "Some pages have handwriting. A machine only guesses its words, and may "
+        "miss a name. Read each of these pages yourself.",
         "hidden-columns": "A sheet has hidden columns. They start as taken out.",
         "hidden-layers": "The PDF has layers that are switched off.",
         "hidden-rows": "A sheet has hidden rows, or a filter. Those rows start as taken out.",

@@ -23,6 +23,7 @@ from services.redaction.domain.reading import (
 )
 from services.redaction.readers.base.assemble import MAX_SPOTS, WHOLE
 from services.redaction.readers.base.warnings import WARNINGS
+from services.redaction.readers.recognition.ocr import ENGINE
 from shared.domain.errors import Invalid
 from shared.domain.filetypes import READABLE
 from shared.domain.refusals import refusal_message
@@ -113,6 +114,9 @@ class ReadingCheck:
             page_starts=_places(untrusted_end.get("page_starts", []), len(text)),
             page_breaks=_places(untrusted_end.get("page_breaks", []), len(text)),
             blacked_out=_ranges(untrusted_end.get("blacked_out", []), len(text)),
+            handwritten=_ranges(untrusted_end.get("handwritten", []), len(text)),
+            doubtful=_ranges(untrusted_end.get("doubtful", []), len(text)),
+            engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
 
     def _take_text(self, untrusted_value: Any) -> None:

@@ -24,6 +24,7 @@ from services.redaction.readers.host.checking import (
     checked_number,
     crash,
 )
+from services.redaction.readers.host.recognition_pool import RecognisingSource
 from shared.domain.errors import Invalid
 from shared.domain.refusals import refusal_message
 from shared.ports.sandbox import Frame, Limits, Sandbox
@@ -115,6 +116,8 @@ def read_document(
     port names, and Invalid ``sandbox-crash`` when the answer breaks a promise.
     """
     request = {"task": "read", "ocr": ocr, "hint": hint, "jobs": jobs}
+    if ocr:
+        request["asks"], source = True, RecognisingSource(source, sandbox, jobs)
     frames = _frames(sandbox, request, source, OCR_LIMITS if ocr else READ_LIMITS)
     reader = _Reader(frames, on_progress, on_attachment)
     try:

@@ -215,13 +215,8 @@ def _pixels(points: float, dpi: float) -> int:
 
 
 def _to_read(frame: Image.Image) -> tuple[GreyImage, float]:
-    """The frame in grey, no finer than recognition wants it, and its resolution."""
-    width, _ = _points(frame)
-    grey = frame.convert("L")
-    dpi = grey.width / width * 72
-    if dpi > recognition.DPI:
-        factor = recognition.DPI / dpi
-        size = (max(round(grey.width * factor), 1), max(round(grey.height * factor), 1))
-        grey = grey.resize(size, Image.Resampling.LANCZOS)
-        dpi = grey.width / width * 72
-    return GreyImage.of(grey), dpi
+    """The frame in grey at the resolution of recognition, be it finer or coarser, and that."""
+    points = _points(frame)
+    dpi = usable_dpi(*points, recognition.DPI)
+    size = (_pixels(points[0], dpi), _pixels(points[1], dpi))
+    return GreyImage.of(frame.convert("L").resize(size, Image.Resampling.LANCZOS)), dpi

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from services.redaction.domain.sender_marks import BLACKED_OUT
@@ -12,10 +12,12 @@ COVER = BLACKED_OUT
 """A box in the place of words."""
 REDACTION = "redaction"
 """Words that can be read, though the sender meant them not to be."""
+CODE = "code"
+"""A bar code, which becomes a region."""
 RING, HIGHLIGHT, SHADE = "ringed", "highlighted", "shaded"
 COMMENT, DRAWING, PICTURE, UNREAD = "comment", "drawing", "picture", "not read"
 
-_OPTIONS = frozenset(
+OPTIONS = frozenset(
     ("yes", "no", "y", "n", "n/a", "unknown", "low", "standard", "medium", "high", "male", "female")
 )
 _TOP, _HEAD, _FOOT = 0.12, 0.2, 0.9  # of a page's height
@@ -35,7 +37,7 @@ def get_box(word: RawWord) -> Box:
     return word.x0, word.y0, word.x1, word.y1
 
 
-def pad_box(box: Box, margin: float) -> tuple[int, int, int, int]:
+def pad_box(box: Sequence[float], margin: float) -> tuple[int, int, int, int]:
     """A box with a margin, in whole points."""
     x0, y0, x1, y1 = box
     return round(x0 - margin), round(y0 - margin), round(x1 + margin), round(y1 + margin)
@@ -85,4 +87,4 @@ def is_letterhead(box: Box, words: Iterable[RawWord], height: float) -> bool:
 def is_option(word: RawWord) -> bool:
     """Whether a word is one of the answers that forms print to choose from."""
     text = word.text.casefold().strip(".,;*()/")
-    return text in _OPTIONS or _OPTIONS.issuperset(text.split("/"))
+    return text in OPTIONS or OPTIONS.issuperset(text.split("/"))

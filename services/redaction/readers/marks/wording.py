@@ -64,7 +64,29 @@ def place_marked(
     *,
     scanned: bool,
 ) -> list[Placed]:
-    """Append the lines with their marks named, and report what the sender blacked out."""
+    """Append the lines with their marks named, and report what is blacked out or only guessed."""
+    placed = _place_marked(assembly, lines, marks, walls, scanned=scanned)
+    guessed = [
+        w for line in lines for w in line.words if w.group >= 0 and (w.handwritten or w.doubtful)
+    ]
+    for start, end, x0, y0, x1, y1, _ in placed if guessed else ():
+        x, y = (x0 + x1) / 2, (y0 + y1) / 2
+        under = [w for w in guessed if w.x0 <= x <= w.x1 and w.y0 <= y <= w.y1]
+        if any(word.handwritten for word in under):
+            assembly.handwritten.append((start, end))
+        if any(word.doubtful for word in under):
+            assembly.doubtful.append((start, end))
+    return placed
+
+
+def _place_marked(
+    assembly: Assembly,
+    lines: Sequence[Line],
+    marks: Sequence[Mark],
+    walls: Sequence[Box],
+    *,
+    scanned: bool,
+) -> list[Placed]:
     if not marks:
         return place(assembly, lines, walls)
     for one in marks:

@@ -2,7 +2,7 @@
 
 A page is trusted as text only when two extractors agree, nothing on it is hidden, and pictures on
 it are either read or negligible; otherwise the page edition is recommended, whose words come from
-the pixels where text recognition is installed.
+the pixels.
 """
 
 from __future__ import annotations
@@ -51,6 +51,7 @@ from services.redaction.readers.pdfs.pdf_file import (
 from services.redaction.readers.pdfs.pdf_shapes import box_of
 from services.redaction.readers.pdfs.pdf_words import PageText, ViewMatrix, read_words
 from services.redaction.readers.pdfs.scanned_pages import (
+    FINE_DPI,
     SCAN_SHARE,
     draw_ahead,
     draw_scan,
@@ -60,11 +61,11 @@ from services.redaction.readers.pdfs.struck_lines import with_strikes
 from services.redaction.readers.pdfs.tick_boxes import with_ticks
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
+from services.redaction.readers.recognition.codes import find_codes
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import ScanPrefetch
 from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
 from services.redaction.readers.recognition.scans import read_ringed_scan
-from services.redaction.readers.recognition.turned_words import with_turned
 from shared.ports.program import ProgramSource
 
 _LOGO_SHARE = 0.03
@@ -76,6 +77,7 @@ _LONG_WORD = 4
 _LEAST_READ = 0.35
 _TALLEST_LETTER = 48.0  # points
 _LEAST_LETTERS = 6
+_BARS, _BARS_WIDE, _NEAR = 10, 60.0, 12.0  # so many edges within so many points may be a code
 _PAGE_EDITION = frozenset(
     (
         "covered-text", "extractors-disagree", "form-fields", "hidden-layers", "hidden-text-layer",
@@ -162,6 +164,7 @@ class _PageReader:
         self._notes: list[Mark] = []
         self._marks: list[Mark] = []
         self._found: list[Found] = []
+        self._codes: list[Box] = []
 
     def read(self, notes: list[Mark]) -> set[str]:
         """Place the page's words and send the page; answers its warnings."""
@@ -177,7 +180,10 @@ class _PageReader:
         lines = self._lines(text)
         self._keep_fonts(text)
         words = [word for line in lines for word in line.words]
-        found = self._spots(words)
+        found = [
+            one for one in self._spots(words) if not mark.is_within(one[0], self._codes, _NEAR)
+        ]
+        found += [(box, SpotKind.CODE) for box in self._codes]
         if self._source is PageSource.OCR and self._marks:
             lines = lines_of(insert_marks(words, self._marks))
         if lacking:
@@ -274,7 +280,13 @@ class _PageReader:
     def _read_marks(self, text: PageText) -> list[RawWord]:
         """Put ticks and marks among the words of a typed page; answers the words and ticks."""
         drawn, shapes = self._drawn, self._drawn.shapes
-        known = self._find_notes(ICON, mark.REDACTION)
+        if _may_show_code(drawn):
+            image, dpi = self._drawn_to_read()
+            self._codes = find_codes(image.picture(), dpi)
+        if self._codes:
+            self._assembly.edition = EditionKind.PAGE
+            drawn.outlines = [box for box in drawn.outlines if not mark.is_within(box, self._codes)]
+        known = self._find_notes(ICON, mark.REDACTION) + self._codes
         if known:  # what these annotations draw is no tick, letter or line through words
             shapes.small = [one for one in shapes.small if not mark.is_within(one.box, known)]
             shapes.strokes = [s for s in shapes.strokes if not mark.is_within(box_of(s), known)]
@@ -410,7 +422,7 @@ class _PageReader:
             draw_own = partial(draw_scan, self._page, self._view, self._drawn)
             found, self._turn, self._marks = self._shared.scans.read_page(self._index, draw_own)
             if found and needs_enlarging(self._page, self._drawn, found):
-                found, self._turn, self._marks = read_ringed_scan(*self._drawn_to_read())
+                found, self._turn, self._marks = read_ringed_scan(*self._drawn_to_read(FINE_DPI))
         self._take_notes()
         if found is None:
             self._unread()
@@ -446,12 +458,24 @@ class _PageReader:
         if (found := recognise_around(images, outlines, written, *page)) is None:
             return None
         drawn = [word for word in found if _inside(word, images) or _touches(word, outlines)]
-        read = with_turned([word for word in drawn if not _on_any(word, written)], *page)
-        return read and [word for word in read if not _on_any(word, written)]
+        return [w for w in drawn if not _on_any(w, written) and not _inside(w, self._codes)]
 
     def _drawn_to_read(self, dpi: float = recognition.DPI) -> tuple[GreyImage, float]:
         dpi = usable_dpi(self._view.width, self._view.height, dpi)
         return draw_grey(self._page, dpi), dpi
+
+
+def _may_show_code(drawn: Drawn) -> bool:
+    """Whether a typed page is worth drawing finely to look for codes."""
+    if drawn.images or drawn.outlines:
+        return True
+    boxes = [*drawn.boxes, *drawn.walls, *drawn.shapes.borders]
+    return any(
+        last - first < _BARS_WIDE
+        for way in (0, 1)
+        for edges in [sorted({round(box[way]) for box in boxes})]
+        for first, last in zip(edges, edges[_BARS:], strict=False)
+    )
 
 
 def _is_shown(answer: Answer, text: PageText) -> bool:

@@ -24,23 +24,24 @@ from services.redaction.readers.recognition.prefetch import MOST_PIXELS, Drawing
 SCAN_SHARE = 0.6
 """How much of a page its pictures cover if it is a scan."""
 _FINE_ENOUGH = 199.0  # dots an inch: 200, as a scanner rounds it
-_SMALL_PRINT = 5.5  # points: a line's tallest word. From six-point type on, enlarging gains nothing
+FINE_DPI = 300
+_SMALL_PRINT = 4.5  # points: a line's tallest word
 
 
 def draw_scan(page: Any, view: ViewMatrix, drawn: Drawn) -> Drawing:
-    """The page in grey. One that is a single picture, fine enough to be read, is not enlarged."""
-    own = _find_own_dpi(page, drawn)
-    dpi = usable_dpi(view.width, view.height, own if 0 < own < ocr.DPI else ocr.DPI)
+    """The page in grey, at the resolution of recognition whatever is ``drawn`` on it."""
+    del drawn
+    dpi = usable_dpi(view.width, view.height, ocr.DPI)
     return draw_grey(page, dpi), dpi
 
 
 def needs_enlarging(page: Any, drawn: Drawn, words: Sequence[RawWord]) -> bool:
-    """Whether a page that ``draw_scan`` did not enlarge has a line of very small print."""
+    """Whether a page that is finer than ``draw_scan`` draws it has a line of very small print."""
     lines: dict[int, list[float]] = defaultdict(list)
     for word in words:
         lines[word.group] += [word.y1 - word.y0] if sum(map(str.isalnum, word.text)) > 1 else []
     small = any(len(line) > 1 and max(line) < _SMALL_PRINT for line in lines.values())
-    return small and 0 < _find_own_dpi(page, drawn) < ocr.DPI
+    return small and _find_own_dpi(page, drawn) > ocr.DPI
 
 
 def draw_ahead(document: Any, index: int) -> Drawing | None:

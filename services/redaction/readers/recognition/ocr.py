@@ -1,45 +1,33 @@
-"""Text recognition with tesseract: grey pixels in by its standard input, word boxes out.
+"""Text recognition: grey pixels in, words with their boxes out, however each line lies.
 
-Runs as a child of the sandboxed process and so under the same walls. Without the engine there is
-no answer, and the page counts as read by nobody. An engine that something outside ended says
-nothing of the page: ``ProgramStopped``, and the file is read again.
+In the sandbox the pixels go to the caller, whose long-lived process reads them (``ask_with``).
+Without an answer the page counts as read by nobody.
 """
 
 from __future__ import annotations
 
-import csv
-import io
-import re
-import shutil
-import signal
-import subprocess
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from functools import cache
+import json
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
 
 from PIL import Image
 
 from services.redaction.readers.base.assemble import clean
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.turning import Turn
-from shared.ports.program import ProgramStopped
+from services.redaction.readers.recognition.ppocr import program
+from services.redaction.readers.recognition.ppocr.files import find_models
+from services.redaction.readers.recognition.reading_order import order_lines
 
-DPI = 300
-_SECONDS_PER_PAGE = 120
-_LEAST_CONFIDENCE = 0.0
-_WORD_LEVEL = "5"
-_WORDS = ("-l", "eng", "--psm", "3", "tsv")
-_ORIENTATION = ("-l", "osd", "--psm", "0")
-_ROTATE = re.compile(r"^Rotate: (0|90|180|270)$", re.MULTILINE)
-_SURE = 60.0
-_SURE_OF_FEW, _FEW = 90.0, 100
-_TOO_FEW = 20
-_RIVAL = 0.9
-"""Upside down, most words of a page are read at less than 60 of a hundred, while one or another
-reaches 90, and "Sue" is "ans" beyond any doubt. So a few letters must be surer than many, and fewer
-still say nothing of how they lie until they are read in every position."""
+DPI = 200
+ENGINE = "pp-ocr"
+UNKNOWN = "\ufffd"
+_LEGIBLE = 0.8  # how sure the average letter of a line, or of its handwriting, must be
+_DOUBT = 0.6  # a word with a letter that is less sure is in doubt
 
-_FROM_OUTSIDE = frozenset({-signal.SIGKILL, -signal.SIGTERM})
+_askers: list[Callable[[bytes], bytes]] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,121 +52,89 @@ class GreyImage:
         return self if turn == Turn() else self.of(turn.image(self.picture()))
 
 
-@cache
 def engine() -> str | None:
-    """Where tesseract is, or None."""
-    return shutil.which("tesseract")
+    """The folder of the models, or None."""
+    folder = find_models()
+    return None if folder is None else str(folder)
+
+
+def ask_with(ask: Callable[[bytes], bytes]) -> None:
+    """From now on have pages read by whoever ``ask`` reaches, and not in this process."""
+    _askers[:] = [ask]
 
 
 def recognise(image: GreyImage, dpi: float) -> list[RawWord] | None:
-    """The words on the image in points, or None when no engine can answer."""
-    if engine() is None:
-        return None
-    table = _run(image, dpi, _WORDS)
-    return None if table is None else _words(table, 72.0 / dpi)
+    """The words on the image in points, or None when no engine can answer.
+
+    Those that lie on their side or upside down come last. Writing of which nothing was read is the
+    word ``UNKNOWN``.
+    """
+    lines = _read_lines(image, dpi)
+    return None if lines is None else _list_words(lines, 0, image, dpi)
 
 
 def recognise_upright(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, int]:
-    """The same of a whole page, and how many quarter turns clockwise set the page upright.
+    """The same of a whole page, and how many quarter turns clockwise set most of it upright.
 
-    The words stand where they are after turning. Read upside down a page is nonsense, in which
-    nobody would find a name. Where the engine cannot say how it lies, it is read in every position,
-    and counts as read by nobody if none makes sense or two do.
+    The words stand where they are after turning.
     """
-    found = recognise(image, dpi)
-    if found is None or not _lies_askew(found):
-        return found, 0
-    said = None
-    if _letters(found) >= _FEW:
-        said = _ROTATE.search(_run(image, dpi, _ORIENTATION) or "")
-    if said and said[1] == "0":
-        return found, 0
-    readings = [(found, 0)]
-    for turns in (int(said[1]) // 90,) if said else (1, 2, 3):
-        again = recognise(image.turned(Turn(turns)), dpi)
-        if again is None:
-            return None, 0
-        readings.append((again, turns))
-    readings.sort(key=lambda reading: _sureness(reading[0]), reverse=True)
-    surest, rival = readings[0], readings[1]
-    if said or _is_settled(surest[0], rival[0]):
-        return surest
-    return None, 0
+    lines = _read_lines(image, dpi)
+    if lines is None:
+        return None, 0
+    letters = Counter({0: 0.0})
+    for line in lines:
+        read = (len(text) * mean for text, _, _, mean, _ in line["words"] if len(text) > 1)
+        letters[line["quarters"]] += sum(read)
+    quarters = max(letters, key=letters.__getitem__)
+    return _list_words(lines, quarters, image, dpi), quarters
 
 
-def _lies_askew(words: Sequence[RawWord]) -> bool:
-    """Whether the engine doubts most of what it read, or most of it runs down the page."""
-    letters = _letters(words)
-    least = _SURE if letters >= _FEW else _SURE_OF_FEW
-    sure = _letters(word for word in words if word.sure >= least)
-    upright = _letters(word for word in words if _is_upright(word))
-    return letters < _TOO_FEW or min(sure, upright) <= letters / 2
-
-
-def _is_settled(surest: Sequence[RawWord], rival: Sequence[RawWord]) -> bool:
-    """Whether most of the one is sure, and the other much less; or there are but lone signs."""
-    words = [word for word in surest if _is_word(word)]
-    sure = _letters(word for word in words if word.sure >= _SURE)
-    return not words or (
-        2 * sure > _letters(words) and _sureness(rival) < _RIVAL * _sureness(surest)
-    )
-
-
-def _sureness(words: Iterable[RawWord]) -> float:
-    return sum(
-        len(word.text) * max(word.sure - _SURE, 0.0)
-        for word in words
-        if _is_word(word) and _is_upright(word)
-    )
-
-
-def _is_word(word: RawWord) -> bool:
-    """Whether it is more than a speck, or the number of a page."""
-    return len(word.text) > 1 and any(map(str.isalnum, word.text))
-
-
-def _is_upright(word: RawWord) -> bool:
-    return word.x1 - word.x0 > word.y1 - word.y0
-
-
-def _letters(words: Iterable[RawWord]) -> int:
-    return sum(len(word.text) for word in words)
-
-
-def _run(image: GreyImage, dpi: float, task: Sequence[str]) -> str | None:
-    header = f"P5 {image.width} {image.height} 255\n".encode()
-    command = [str(engine()), "stdin", "stdout", "--dpi", str(round(dpi)), *task]
-    try:
-        done = subprocess.run(  # noqa: S603 - fixed arguments, pixels only
-            command,
-            input=header + image.pixels,
-            stdout=subprocess.PIPE,
-            stderr=None,
-            check=False,
-            timeout=_SECONDS_PER_PAGE,
-        )
-    except BlockingIOError as error:  # the machine has no room for one more process
-        raise ProgramStopped from error
-    except (OSError, subprocess.SubprocessError):
+def _read_lines(image: GreyImage, dpi: float) -> list[dict[str, Any]] | None:
+    if engine() is None:
         return None
-    if done.returncode in _FROM_OUTSIDE:
-        raise ProgramStopped
-    return None if done.returncode else done.stdout.decode("utf-8", "replace")
+    if not image.pixels:
+        return []
+    page = program.PAGE.pack(image.width, image.height, dpi, 1) + image.pixels
+    if not _askers:
+        return program.read_page(page)
+    answer = _askers[0](page)
+    return json.loads(answer)["lines"] if answer else None
 
 
-def _words(table: str, scale: float) -> list[RawWord]:
-    words = []
-    groups: dict[tuple[str, ...], int] = {}
-    for row in csv.DictReader(io.StringIO(table), delimiter="\t", quoting=csv.QUOTE_NONE):
-        if row["level"] != _WORD_LEVEL or float(row["conf"]) < _LEAST_CONFIDENCE:
-            continue
-        text = "".join(clean(row["text"] or "").split())
-        if not text:
-            continue
-        key = (row["block_num"], row["par_num"], row["line_num"])
-        group = groups.setdefault(key, len(groups))
-        left, top = float(row["left"]) * scale, float(row["top"]) * scale
-        width, height = float(row["width"]) * scale, float(row["height"]) * scale
-        box = (left, top, left + width, top + height)
-        words.append(RawWord(text, *box, height, group=group, sure=float(row["conf"])))
-    return words
+def _list_words(
+    lines: Sequence[dict[str, Any]], quarters: int, image: GreyImage, dpi: float
+) -> list[RawWord]:
+    scale = 72 / dpi
+    size = (image.width * scale, image.height * scale)
+    upright, turned = list[list[RawWord]](), list[list[RawWord]]()
+    for line in lines:
+        words = []
+        for (text, box, least, mean, by_hand), legible in zip(
+            line["words"], _judge_legible(line["words"]), strict=True
+        ):
+            x0, y0, x1, y1 = Turn(quarters).box(tuple(edge * scale for edge in box), size)
+            said, lone = "".join(clean(text).split()) or UNKNOWN, _count_letters(text) <= 1
+            word = RawWord(said, x0, y0, x1, y1, y1 - y0, sure=100 * least, unread=not legible)
+            word.handwritten = by_hand and not lone  # a tick is no handwriting
+            word.doubtful = not legible or min(least, mean) < _DOUBT or (by_hand and lone)
+            word.turned = line["quarters"] != quarters and len(text) > 1
+            words.append(word)
+        (turned if any(word.turned for word in words) else upright).append(words)
+    ordered = [*order_lines(upright), *turned]
+    return [replace(word, group=at) for at, line in enumerate(ordered) for word in line]
+
+
+def _judge_legible(words: Sequence[Sequence[Any]]) -> list[bool]:
+    """Whether each word belongs to writing that was read.
+
+    A line's print and its handwriting count apart, and a lone sign, which may be a tick, by itself.
+    """
+    kinds = [word[4] if _count_letters(word[0]) > 1 else -1 - at for at, word in enumerate(words)]
+    spare = dict.fromkeys(kinds, 0.0)
+    for kind, (text, _, _, mean, _) in zip(kinds, words, strict=True):
+        spare[kind] += (len(text) or 1) * (mean - _LEGIBLE)
+    return [spare[kind] >= 0 for kind in kinds]
+
+
+def _count_letters(text: str) -> int:
+    return sum(map(str.isalnum, text))

@@ -14,10 +14,8 @@ from services.redaction.readers.base.lines import Box, RawWord
 from services.redaction.readers.marks.mark import (
     RING,
     Mark,
-    find_level_words,
     find_words_under,
     get_box,
-    is_option,
     pad_box,
 )
 from services.redaction.readers.recognition.ocr import GreyImage, recognise
@@ -28,6 +26,7 @@ _CLOSED = 0.84
 _LEAST, _HIGHEST, _WIDEST = 13, 70, 300  # points
 _DPI, _INK, _THIN, _PEN = 144, 190, 0.36, 4  # the last in pixels
 _SURE, _LEFT_OVER = 40.0, 0.15
+_OVAL = 1.5  # of its height: no round letter is so wide
 
 
 def is_ring(ink: Image.Image) -> bool:
@@ -75,15 +74,13 @@ def read_rings(
 
     again = [word for word in again if len(word.text) > 1 or count_ink(ink, get_box(word))]
     read = [box for box in rings if count_ink(unread, box) < _LEFT_OVER * count_ink(ink, box)]
-    for word in (word for box in read for word in find_level_words(box, again) if is_option(word)):
-        word.sure = 100.0  # the engine doubts words beside wide gaps; "No" would be tried as "ON"
     marks = [Mark(RING, box, on_words=True) for box in read]
     return (again, clean, marks) if marks else (words, image, [])
 
 
 def _is_letter(box: Box, words: list[RawWord]) -> bool:
     """Whether a round shape is a large letter of a longer word."""
-    return any(
+    return box[2] - box[0] < _OVAL * (box[3] - box[1]) and any(
         word.sure >= _SURE and word.text.isalnum() and word.x1 - word.x0 > 1.5 * (box[2] - box[0])
         for word in find_words_under(box, words)
     )

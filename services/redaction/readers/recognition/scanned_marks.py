@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from operator import sub
 from statistics import median_high
 
-from PIL import Image
+from PIL import Image, ImageStat
 
 from services.redaction.domain.reading import SpotKind
 from services.redaction.readers.base.assemble import Found
@@ -16,11 +16,11 @@ from services.redaction.readers.marks.fills import Fills
 from services.redaction.readers.marks.mark import Mark, get_box, pad_box
 from services.redaction.readers.recognition.unread_regions import find_spots
 
-_SURE = 40.0
 _DARK, _CONTRAST = 100, 60  # shades
 _BLUR, _TINGE = 50, 12  # differences of shade: from the paper, and between red, green and blue
 _LINE, _ANSWER, _RING_WIDTH = 20, 48, 120  # points: the height of a cover, and of a ring
 _MOST_OPTIONS = 9
+_HOLES = 0.03  # of a solid bar
 _SLICE = 6  # points
 
 
@@ -29,25 +29,25 @@ def find_scanned_marks(
 ) -> tuple[list[Mark], list[Found]]:
     """The marks and the regions of a page in colour, one pixel to the point."""
     grey = page.convert("L")
+    codes = [one.box for one in rings if one.name == mark.CODE]
+    rings, page = [one for one in rings if one.name != mark.CODE], page.copy()
+    for box in codes:
+        page.paste(tuple(ImageStat.Stat(page).median), pad_box(box, 1))
     read = [word for word in words if _is_read(word, grey)]
     fills = Fills(_erase_words(page, read), grey, read).find_marks()
-    marks = [*rings, *(one for one in fills if _is_in_line(one, read))]
+    marks = [*rings, *(one for one in fills if _is_in_line(one, read) and _is_as_named(one, grey))]
     explained = [
         RawWord("", *pad_box(one.box, 2 * (one.name in {mark.HIGHLIGHT, mark.REDACTION})), 0.0)
         for one in marks
         if one.name in {mark.RING, mark.HIGHLIGHT} or _is_masked(one, read)
     ]
-    spots = []
+    spots: list[Found] = [(box, SpotKind.CODE) for box in codes]
     for box, kind in find_spots(page, [*words, *explained], images):
         level = sorted(mark.find_level_words(box, read), key=lambda word: word.x0)
         options = []
-        if level and box[3] - box[1] <= _ANSWER and kind is not SpotKind.FACE:
+        if level and box[3] - box[1] <= _ANSWER and kind in {SpotKind.UNREAD, SpotKind.PICTURE}:
             options = _find_options(box, level)
-            if (
-                options
-                or kind in {SpotKind.HANDWRITING, SpotKind.PICTURE}
-                or all(mark.find_neighbours(box, level))
-            ):
+            if options or kind is SpotKind.PICTURE:
                 marks.append(Mark(mark.UNREAD, box))
         spots.append((around([box, *(pad_box(get_box(word), 1) for word in options)]), kind))
     return marks, spots
@@ -59,6 +59,16 @@ def _is_masked(one: Mark, words: Sequence[RawWord]) -> bool:
         held = mark.find_words_under(one.box, words)
         return bool(held) and mark.is_within(one.box, [around(map(get_box, held))], _SLICE)
     return one.name == mark.COVER and one.box[3] - one.box[1] <= _LINE
+
+
+def _is_as_named(one: Mark, grey: Image.Image) -> bool:
+    """Whether what passes for blacked out is a solid bar, and not heavy letters or a smudge."""
+    if one.name not in {mark.COVER, mark.REDACTION}:
+        return True
+    x0, y0, x1, y1 = one.box
+    shades = grey.crop(pad_box(one.box, -min(x1 - x0, y1 - y0) / 4)).histogram()
+    ground = ImageStat.Stat(shades).median[0] if any(shades) else 0
+    return any(shades) and sum(shades[ground + _BLUR :]) <= _HOLES * sum(shades)
 
 
 def _is_in_line(one: Mark, words: Sequence[RawWord]) -> bool:
@@ -81,7 +91,7 @@ def _is_read(word: RawWord, grey: Image.Image) -> bool:
     middle = round((word.y0 + word.y1) / 2)
     shades = grey.crop((word.x0, middle - 2, word.x1, middle + 2)).tobytes()
     blot = bool(shades) and sum(shade < _CONTRAST for shade in shades) > 0.9 * len(shades)
-    return word.sure >= _SURE and not blot and any(map(str.isalnum, word.text))
+    return not word.unread and not blot and any(map(str.isalnum, word.text))
 
 
 def _slice_word(word: RawWord) -> list[tuple[int, int, int, int]]:

@@ -1,9 +1,8 @@
 """Regions of a page that hold no words a machine can read, offered to a person.
 
-Rules of thumb on plain pixels, one for every point of the page: ink that no word covers is
-writing by hand or a drawing, many shades in one place are a photograph, a compact patch in a
-colour of skin within it may be a face. A region found wrongly costs a person a glance; nothing
-here hides anything.
+Text detection says where writing is, and what it could not read is offered. Of the other ink, at
+one pixel to the point, what is larger than a tick and no rule is a picture, and a compact patch in
+a colour of skin within it may be a face. Nothing here hides anything.
 """
 
 from __future__ import annotations
@@ -11,15 +10,18 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import accumulate
+from itertools import accumulate, groupby
+from operator import attrgetter
 from typing import cast
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import SpotKind
-from services.redaction.imaging.pixels import above, below, dark_on_light, grown, opened
+from services.redaction.imaging.components import find_components
+from services.redaction.imaging.pixels import above, below, closed, dark_on_light, grown, opened
 from services.redaction.readers.base.assemble import Found
 from services.redaction.readers.base.lines import Line, RawWord, around
+from services.redaction.readers.marks.mark import is_option
 from services.redaction.readers.recognition.background import (
     A_TEXT,
     as_plain_paper,
@@ -40,11 +42,12 @@ _WHOLE = 250
 _WORD_MARGIN = 2.0
 _DOUBT, _SURE, _LEAST_LETTERS = 40.0, 80.0, 3
 _MOST_INK = 0.15  # of the area of a text: loose ink on its paper
-_LEAST_WIDE, _LEAST_HIGH, _LEAST_CELLS = 20, 8, 8
+_LEAST_WIDE, _LEAST_HIGH, _LEAST_CELLS, _TICK = 20, 8, 8, 30
+_LETTER_GAP = 2  # to either side: letters stand closer, boxes to tick do not
 _THREAD = 2 * _CELL
 _TOP_BAND, _BOTTOM_BAND, _LOGO_SHARE = 0.16, 0.9, 0.08
 _LOW_ON_PAGE = 0.7
-_SIGNED = re.compile(r"(?:sign\w{0,5}|sgd|sincerely|faithfully|regards)\W*\Z", re.IGNORECASE)
+_SIGNED = re.compile(r"(?:signed|signatures?|sgd|sincerely|faithfully|regards)\W*\Z", re.IGNORECASE)
 _BELOW, _BESIDE = 90.0, 330.0
 _SHADES, _SOLID = 0.3, 0.45
 _MIDDLE = (70, 200)
@@ -84,16 +87,14 @@ def find_spots(
     ink = _loose_ink(plain or without_panels(page, read, _skin), words, pictures)
     patches, frames = _unframed(ink, read) if plain else (_patches(ink), [])
     found += [(box, SpotKind.PICTURE) for box in frames]
-    for patch in patches:
-        box = patch.box
-        short, long = sorted((box[2] - box[0], box[3] - box[1]))  # writing may run down the page
-        thread = short <= _THREAD and long > 6 * _THREAD
-        if long < _LEAST_WIDE or short < _LEAST_HIGH or len(patch.cells) < _LEAST_CELLS or thread:
-            continue
+    found += [(box, kind) for box, kind in find_writing(words) if not _within(box, pictures)]
+    for box in (patch.box for patch in patches if _is_more_than_marks(ink, patch)):
         if _is_shaded(page, box):
-            found.append((box, _pictured(box, size)))
-        else:
-            found.append((box, _written(box, words, size)))
+            found.append((box, SpotKind.PICTURE))
+        elif _is_asked_for(box, words):
+            found.append((box, SpotKind.SIGNATURE))
+        elif not any(_within(_find_middle(word), [box]) for word in read):  # else it is a frame
+            found.append((box, SpotKind.PICTURE))
     if not pictures and len(read) < A_TEXT and _is_close_up(page):  # with a date on it, say
         found = [((0, 0, *size), SpotKind.PICTURE)]
     faces = [
@@ -103,6 +104,21 @@ def find_spots(
         for face in _faces(page, box)
     ]
     return found + faces
+
+
+def find_writing(words: Sequence[RawWord]) -> Iterator[Found]:
+    """Runs of words that could not be read, and handwriting where a signature is asked for."""
+    for (_, unread, by_hand), same in groupby(words, attrgetter("group", "unread", "handwritten")):
+        for run in Line(list(same)).segments() if unread or by_hand else ():
+            x0, y0, x1, y1 = Line(run).box
+            m = _WORD_MARGIN / 2
+            box = (x0 - m, y0 - m, x1 + m, y1 + m)
+            if all(map(_is_tick, run)):
+                continue
+            if by_hand and _is_asked_for(box, words):
+                yield box, SpotKind.SIGNATURE
+            elif unread:
+                yield box, SpotKind.UNREAD
 
 
 def drawn_by_pen(
@@ -134,12 +150,12 @@ def is_unread(page: Image.Image, found: Iterable[Found], words: Sequence[RawWord
 
     A box of one shade has nothing in it to read.
     """
-    if words:
+    if any(not word.doubtful for word in words):
         return False
     area = sum(
         (b[2] - b[0]) * (b[3] - b[1])
         for b, kind in found
-        if kind is not SpotKind.FACE and not _is_one_shade(page, b)
+        if kind not in {SpotKind.FACE, SpotKind.UNREAD} and not _is_one_shade(page, b)
     )
     return area > _PHOTO_WORDS * page.width * page.height
 
@@ -192,12 +208,38 @@ def _pictured(box: Box, size: tuple[int, int]) -> SpotKind:
 
 def _written(box: Box, words: Sequence[RawWord], size: tuple[float, float]) -> SpotKind:
     """A signature stands by a word that asks for one, or wide and alone low on the page."""
-    for word in words:
-        if _SIGNED.match(word.text) and _is_by(word, box):
-            return SpotKind.SIGNATURE
+    if _is_asked_for(box, words):
+        return SpotKind.SIGNATURE
     wide = box[2] - box[0] > 1.5 * (box[3] - box[1])
     low = box[1] > _LOW_ON_PAGE * size[1] and not any(word.y0 > box[3] for word in words)
     return SpotKind.SIGNATURE if wide and low else SpotKind.HANDWRITING
+
+
+def _is_tick(word: RawWord) -> bool:
+    """Whether a word is a lone small sign, or the answer that is printed beside a box."""
+    small = word.x1 - word.x0 <= _TICK or word.y1 - word.y0 < _CELL
+    return is_option(word) or (small and sum(map(str.isalnum, word.text)) <= 1)
+
+
+def _is_asked_for(box: Box, words: Sequence[RawWord]) -> bool:
+    return any(_SIGNED.match(w.text) and not w.handwritten and _is_by(w, box) for w in words)
+
+
+def _is_more_than_marks(ink: Image.Image, patch: _Patch) -> bool:
+    """Whether a patch is more than ticks, boxes, specks, and the rest of a rule."""
+    x0, y0, x1, y1 = patch.box
+    if max(x1 - x0, y1 - y0) <= _TICK:
+        return False
+    sides = (
+        sorted((one.box[2] - one.box[0], one.box[3] - one.box[1]))
+        for one in find_components(closed(ink.crop(patch.box), (_LETTER_GAP,) * 2))
+    )
+    return any(long > _TICK and short > 1.5 * _CELL for short, long in sides)
+
+
+def _find_middle(word: RawWord) -> Box:
+    x, y = (word.x0 + word.x1) / 2, (word.y0 + word.y1) / 2
+    return x, y, x, y
 
 
 def _is_by(word: RawWord, box: Box) -> bool:
@@ -246,11 +288,16 @@ def _loose_ink(grey: Image.Image, words: Sequence[RawWord], pictures: Sequence[B
     ink = ImageChops.subtract(ink, ImageChops.subtract(rules, solid))
     pen = ImageDraw.Draw(ink)
     m = _WORD_MARGIN
-    known = [(w.x0 - m, w.y0 - m, w.x1 + m, w.y1 + m) for w in words if w.sure >= _DOUBT]
+    known = [(w.x0 - m, w.y0 - m, w.x1 + m, w.y1 + m) for w in words if _is_found(w)]
     for box in (*known, *pictures):
         if box[0] <= box[2] and box[1] <= box[3]:
             pen.rectangle(box, fill=0)
     return ink
+
+
+def _is_found(word: RawWord) -> bool:
+    """Whether a word accounts for its ink: it was read, or is known not to have been."""
+    return word.sure >= _DOUBT or word.doubtful
 
 
 def _whole(ink: Image.Image, cell: tuple[int, int]) -> Image.Image:

@@ -1,0 +1,82 @@
+"""Bar codes and square codes on a page. Any telephone reads the number in one, so it goes whole."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from PIL import Image, ImageChops, ImageStat
+
+from services.redaction.imaging.components import find_components
+from services.redaction.imaging.pixels import below, closed, opened
+from services.redaction.readers.base.lines import Box
+
+_INK = 70  # shades below the paper
+_BAND, _GAP, _LEAST, _QUIET = 4, 4, 14, 2  # points; the gap reaches to either side
+_BARS, _CELLS = 12, 3.5  # dark runs in a row of a bar code, and in the usual row of a square one
+_ALIKE = 0.15  # of a bar code's pixels differ from their column at most
+_SOLID, _SQUARE, _DARK = 0.85, 1.2, (0.3, 0.75)
+
+Pixels = tuple[int, int, int, int]
+
+
+def find_codes(page: Image.Image, dpi: float) -> list[Box]:
+    """The boxes of the codes on a grey page, in points, with their quiet zones."""
+    scale = dpi / 72
+    ink = below(page, ImageStat.Stat(page).median[0] - _INK)
+    sideways = _find_bars(ink.transpose(Image.Transpose.TRANSPOSE), scale)
+    found = [*_find_bars(ink, scale), *((y0, x0, y1, x1) for x0, y0, x1, y1 in sideways)]
+    return [
+        (x0 / scale - _QUIET, y0 / scale - _QUIET, x1 / scale + _QUIET, y1 / scale + _QUIET)
+        for x0, y0, x1, y1 in (*found, *_find_squares(ink, scale))
+    ]
+
+
+def _find_bars(ink: Image.Image, scale: float) -> Iterator[Pixels]:
+    """Many upright strokes side by side, alike from top to bottom as no letters are."""
+    band = max(round(_BAND * scale), 1)
+    whole = ink.reduce((1, band)).point(lambda share: 255 * (share > 240))  # noqa: PLR2004
+    tall = ImageChops.darker(whole, ImageChops.offset(whole, 0, -1))
+    blocks = opened(closed(tall, (round(_GAP * scale), 0)), (round(_LEAST * scale), 0))
+    for block in find_components(blocks) if blocks.getbbox() else ():
+        left, top, right, bottom = block.box
+        cut = ink.crop((left, top * band, right, (bottom + 1) * band))
+        row = cut.resize((cut.width, 1), Image.Resampling.BOX).point(lambda v: 255 * (v > 127))  # noqa: PLR2004
+        apart = ImageChops.difference(cut, row.resize(cut.size))
+        if _count_runs(row) >= _BARS and ImageStat.Stat(apart).mean[0] <= 255 * _ALIKE:
+            yield _follow_bars(ink, row, (left, top * band, right, (bottom + 1) * band), band)
+
+
+def _follow_bars(ink: Image.Image, row: Image.Image, box: Pixels, reach: int) -> Pixels:
+    """The box up and down to where the bars end."""
+    left, top, right, bottom = box
+
+    def goes_on(y: int) -> bool:
+        return ImageStat.Stat(ink.crop((left, y, right, y + 1)), row).mean[0] > 255 / 2
+
+    above = next((y for y in range(top, top - 2 * reach, -1) if not goes_on(y - 1)), top - reach)
+    under = next((y for y in range(bottom, bottom + 2 * reach) if not goes_on(y)), bottom + reach)
+    return left, above, right, under
+
+
+def _find_squares(ink: Image.Image, scale: float) -> Iterator[Pixels]:
+    """Squares that are chequered all over."""
+    step = max(round(scale), 1)
+    small = ink.reduce(step).point(lambda share: 255 * (share > 0))
+    blocks = opened(closed(small, (_GAP // 2,) * 2), (_LEAST // 2,) * 2)
+    for block in find_components(blocks) if blocks.getbbox() else ():
+        x0, y0, x1, y1 = (edge * step for edge in block.box)
+        short, long = sorted((x1 - x0, y1 - y0))
+        if block.density < _SOLID or long > _SQUARE * short:
+            continue
+        cut = ink.crop((x0, y0, x1, y1))
+        ways = (cut, cut.transpose(Image.Transpose.TRANSPOSE))
+        chequered = all(
+            _count_runs(way) >= _CELLS * way.height and all(way.getprojection()[1][step:-step])
+            for way in ways
+        )
+        if chequered and _DARK[0] <= ImageStat.Stat(cut).mean[0] / 255 <= _DARK[1]:
+            yield x0, y0, x1, y1
+
+
+def _count_runs(ink: Image.Image) -> int:
+    return ink.tobytes().count(b"\0\xff")

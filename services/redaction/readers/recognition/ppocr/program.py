@@ -1,0 +1,33 @@
+"""The program that recognises pages, one after another, in a sandbox of its own.
+
+It asks its caller for each page and gets decoded pixels, never a file.
+"""
+
+from __future__ import annotations
+
+import os
+import struct
+import sys
+from collections.abc import Mapping
+from typing import Any, cast
+
+from shared.ports.program import Asking, Emit, ProgramSource
+
+PAGE = struct.Struct(">IIdB")
+"""Before a page's grey pixels: width, height, dots to the inch, and threads that may read it."""
+
+
+def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
+    """Emit ``lines`` for each page, until the caller has none."""
+    os.environ["OPENBLAS_NUM_THREADS"] = "1"
+    while page := cast("Asking", source).ask(b""):
+        emit({"lines": read_page(page)})
+
+
+def read_page(page: bytes) -> list[dict[str, Any]]:
+    """The lines on a page that begins with ``PAGE``, read in this process."""
+    if sys.modules.get("numpy", sys) is None:
+        del sys.modules["numpy"]  # the fork server keeps it from programs that have no use for it
+    from services.redaction.readers.recognition.ppocr.page import read_pixels  # noqa: PLC0415
+
+    return read_pixels(page[PAGE.size :], *PAGE.unpack_from(page))

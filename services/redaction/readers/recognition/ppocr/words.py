@@ -1,0 +1,175 @@
+"""A line cut into words, each with the box of its ink.
+
+Recognition says roughly where each sign stands. The ink says where a word ends, and where there is
+writing of which recognition said nothing.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from statistics import fmean, median
+from typing import Any, NamedTuple
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from services.redaction.readers.recognition.ppocr.lines import ReadLine, Sign
+from services.redaction.readers.recognition.ppocr.models import Grey
+
+Mask = NDArray[np.bool_]
+
+_HIGH, _ROOM = 32, 8  # pixels of a line's box, and above and below it
+_CORE = 5  # pixels to either side of the middle, which every letter reaches
+_INK, _LEAST_INK = 0.35, 12  # of the line's contrast; shades
+_RULE = 2 * _HIGH
+_SPACE, _SIGN = 18, 26  # pixels: a gap that parts words; the furthest a sign's ink is from it
+_NEARLY, _NARROW = 0.75, 5  # of a line's usual space, and pixels at least
+_CONTEXT = 24  # pixels to either side of a word that count for its being handwritten
+_CLAUSE = re.compile(r"[^\W\d][:;,][^\W\d]|[^\W\d]:[\d(]")
+_FULL_WIDTH = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)}
+
+
+class FoundWord(NamedTuple):
+    """A word, its box on the page in pixels, and how sure its least and its average letter are.
+
+    ``text`` is empty for writing that was not read at all.
+    """
+
+    text: str
+    box: tuple[float, float, float, float]
+    least: float
+    mean: float
+    handwritten: bool
+
+
+def find_words(page: Grey, line: ReadLine) -> list[FoundWord]:
+    """The words of a line from its beginning, without those that have no ink."""
+    tall = line.box._replace(high=line.box.high * (_HIGH + 2 * _ROOM) / _HIGH)
+    size = max(round(line.box.long * _HIGH / line.box.high), 1), _HIGH + 2 * _ROOM
+    ink, matrix = _find_ink(tall.cut(page, *size)), tall.map_to_page(*size)
+    columns = ink[_ROOM:-_ROOM].sum(0)
+    signs = [one._replace(text=one.text.translate(_FULL_WIDTH)) for one in line.signs]
+    signs = [one._replace(at=one.at * size[0]) for one in signs]
+    space = _SPACE if line.hand.mean() > 0 else _measure_space(signs, columns)
+    words = list(_part_words(signs, columns, space))
+    hand = np.interp(np.linspace(0, 1, size[0]), np.linspace(0, 1, len(line.hand)), line.hand)
+    found = []
+    for word, left, right in _share_columns(words, columns):
+        near = hand[max(left - _CONTEXT, 0) : right + _CONTEXT][
+            columns[max(left - _CONTEXT, 0) : right + _CONTEXT] > 0
+        ]
+        own = hand[left:right][columns[left:right] > 0]
+        by_hand = bool(own.size and own.sum() + near.sum() / 2 > 0)
+        spared = 0 if by_hand else _ROOM  # print that reaches further is the next line's
+        down, across = np.nonzero(ink[spared : size[1] - spared, left:right])
+        if not own.size or (not word and np.ptp(down) < 2 * _CORE):
+            continue
+        corners = [(across + left + x, down + spared + y) for x in (0, 1) for y in (0, 1)]
+        x, y = matrix[:, :2] @ np.concatenate(corners, axis=1) + matrix[:, 2:]
+        sure = [one.sure for one in word if one.text.isalnum()] or [one.sure for one in word]
+        box = (float(x.min()), float(y.min()), float(x.max()), float(y.max()))
+        text = "".join(one.text for one in word)
+        found.append(FoundWord(text, box, min(sure, default=0), fmean(sure or [0]), by_hand))
+    return found
+
+
+def _find_ink(cut: Grey) -> Mask:
+    """The strokes of a line, dark or light, without rules and without other lines' letters."""
+    low, ground, high = np.percentile(cut[_ROOM:-_ROOM], (3, 50, 97))
+    rim = np.median(cut[[_ROOM, -_ROOM - 1]])  # heavy letters may take most of their box
+    light = high - ground > ground - low and high - rim > rim - low
+    shape = np.ones((_HIGH // 2 + 1,) * 2, np.uint8)
+    depth = cv2.morphologyEx(cut, cv2.MORPH_TOPHAT if light else cv2.MORPH_BLACKHAT, shape)
+    least = max(_INK * np.percentile(depth[_ROOM:-_ROOM], 98), _LEAST_INK)
+    ink = (depth > least).astype(np.uint8)
+    for rule in ((1, _RULE + 1), (len(cut) - 1, 1)):
+        whole = cv2.morphologyEx(ink, cv2.MORPH_OPEN, np.ones(rule, np.uint8), borderValue=0)
+        ink[cv2.dilate(whole, np.ones((3, 3), np.uint8)) > 0] = 0
+    _, labels, stats, _ = cv2.connectedComponentsWithStats(ink)
+    top, high = stats[:, 1], stats[:, 3]
+    middle = len(cut) // 2
+    reaches = (top < middle + _CORE) & (top + high > middle - _CORE)
+    own = reaches | ((top >= _ROOM) & (top + high <= len(cut) - _ROOM))
+    own[0] = False
+    kept: Mask = own[labels]
+    return kept
+
+
+def _measure_space(signs: Sequence[Sign], columns: NDArray[Any]) -> float:
+    """The gap that parts two letters on a printed line, judged by the spaces that were read."""
+    gaps = [
+        _find_gap(columns, before.at, after.at)[1]
+        for before, sign, after in zip(signs, signs[1:], signs[2:], strict=False)
+        if sign.text.isspace()
+    ]
+    return min(max(_NEARLY * median(gaps or [_SPACE]), _NARROW), _SPACE)
+
+
+def _part_words(signs: Sequence[Sign], columns: NDArray[Any], space: float) -> Iterator[list[Sign]]:
+    """Words end at spaces, and where the model left one out: at a wide gap, a colon, a tick."""
+    word: list[Sign] = []
+    for sign in signs:
+        blank = sign.text.isspace() or (sign.text == "_" and not (word and "@" in _join(signs)))
+        if word and (
+            blank
+            or _is_symbol(sign) != _is_symbol(word[-1])
+            or _CLAUSE.fullmatch(_join([*word[-2:], sign]))
+            or _find_gap(columns, word[-1].at, sign.at)[1] > _choose_gap(word[-1], sign, space)
+        ):
+            yield word
+            word = []
+        word += [] if blank else [sign]
+    if word:
+        yield word
+
+
+def _choose_gap(before: Sign, sign: Sign, space: float) -> float:
+    """Figures and stops have room of their own, so only a wide gap parts them."""
+    letters = before.text.isalpha() and sign.text.isalpha()
+    return space if letters or (before.text in ".?!" and sign.text.isupper()) else _SPACE
+
+
+def _join(signs: Sequence[Sign]) -> str:
+    return "".join(one.text for one in signs)
+
+
+def _is_symbol(sign: Sign) -> bool:
+    """Whether it is a tick, a box or the like, or what the model takes one for."""
+    kind = unicodedata.category(sign.text[0])
+    return kind == "Lo" or (kind == "So" and sign.text != "°") or sign.text == "√"
+
+
+def _find_gap(columns: NDArray[Any], start: float, end: float) -> tuple[int, int]:
+    """The middle of the widest run of columns with the least ink, and its width if it has none."""
+    first = min(int(start), len(columns) - 1)
+    between = columns[first : max(int(end) + 1, first + 1)]
+    edges = np.flatnonzero(np.diff(np.r_[0, between == between.min(), 0]))
+    left, right = max(zip(edges[::2], edges[1::2], strict=True), key=lambda run: run[1] - run[0])
+    return first + int(left + right) // 2, 0 if between.min() else int(right - left)
+
+
+def _share_columns(
+    words: Sequence[list[Sign]], columns: NDArray[Any]
+) -> Iterator[tuple[list[Sign], int, int]]:
+    """Each word with its columns. Much ink far from any sign is a word without signs."""
+    edge = Sign("", -_SIGN, 0.0), Sign("", len(columns) + _SIGN, 0.0)
+    left = 0
+    for word, following in pairwise([[edge[0]], *words, [edge[1]]]):
+        last, first = word[-1].at, following[0].at
+        skipped = np.count_nonzero(columns[int(last + _SIGN) : max(int(first - _SIGN), 0)]) > _HIGH
+        if skipped:
+            end = _find_gap(columns, last, last + _SIGN)[0] if word[0].text else 0
+            start = _find_gap(columns, first - _SIGN, first)[0]
+        else:
+            end = start = _find_gap(columns, last, first)[0] if word[0].text else 0
+        if not following[0].text:
+            end, start = end if skipped else len(columns), len(columns)
+        if word[0].text:
+            yield word, left, end
+        if skipped:
+            yield [], end, start
+        left = start
