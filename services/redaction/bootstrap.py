@@ -37,6 +37,7 @@ from services.redaction.handlers import (
 )
 from services.redaction.handlers.checked_pages import reopen_twins
 from services.redaction.handlers.title_checker import TitleChecker
+from services.redaction.handlers.verifier_readings import VerifierReadings
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
 from services.redaction.web import api, chronology_api, labels_api, pages, workbench_api
@@ -104,6 +105,7 @@ def build(
         prove=prove,
         dpi=page_dpi,
         check_title=title_checker.is_readable,
+        verifier=VerifierReadings(units, vault, sandbox, page_dpi),
     )
     application = create_app(
         NAME,
@@ -170,7 +172,9 @@ def _consumers(
             title_checker.withdraw_failing(event.case)
 
     def read_again(event: Event) -> None:
-        rereading.read_again(event, units=units, vault=vault, detect=detect)
+        rereading.read_again(
+            event, units=units, vault=vault, detect=detect, verifier=workshop.verifier
+        )
         commit_with_retry(partial(reopen_twins, event.case, uow := units()), uow)
 
     def on_secrets_changed(event: Event, uow: UnitOfWork) -> None:
@@ -197,6 +201,7 @@ def _consumers(
                 read_table=partial(read, hint="csv"),
                 detect=detect,
                 certain=CERTAIN,
+                verifier=workshop.verifier,
             ),
         ),
         "document.named": titles.on_document_named,

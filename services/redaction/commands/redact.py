@@ -37,9 +37,12 @@ from services.redaction.domain.spans import Detect, Span
 from services.redaction.editions.page_edition import Region
 from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
+from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.past_notes import detect_past_notes
+from services.redaction.engine.shown_pages import list_scanned_pages
+from services.redaction.engine.verifier_finds import find_missed
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.proof.certificate import Provenance, issue_certificate
+from services.redaction.proof.certificate import Lines, Provenance, issue_certificate
 from services.redaction.proof.report import Finding
 from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.base.warnings import WARNINGS
@@ -257,12 +260,13 @@ def _one(run: Run, job: _Job) -> _Outcome:
         row["held_back"] = [asdict(one) for one in held]
         if not parts:
             return {**row, "reason": held[0].reason}, " ".join(map(str, held)), ()
-        row["warnings"] = [one for part in parts for one in _warnings(part)]
-        row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
         with ExitStack() as stack:
             witnesses = [stack.enter_context(pipeline.Witness()) for _ in parts]
-            made = _made(run, job, parts, witnesses, held)
-            certificates = _proved(run, parts, made, witnesses)
+            parts = [_add_missed(run, *one) for one in zip(parts, witnesses, strict=True)]
+            row["warnings"] = [one for part in parts for one in _warnings(part)]
+            row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
+            made, lines = _made(run, job, parts, witnesses, held)
+            certificates = _proved(run, parts, made, witnesses, lines)
     except LockgateError as refusal:
         return {**row, "reason": refusal.code}, refusal.message, ()
     finally:
@@ -369,6 +373,21 @@ def _part(run: Run, path: str, source: Source, reading: Reading) -> Part:
     return Part(path, source, reading, spans)
 
 
+def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
+    """The part with what only the verifier reads on its scanned pages, which the witness keeps."""
+    reading, shown = part.reading, witness.shown
+    numbers = tuple(page.number for page in list_scanned_pages(reading))
+    unread = any(page.source is PageSource.NONE for page in reading.pages)  # it will be refused
+    if reading.edition is EditionKind.TEXT or unread or not numbers:
+        return part
+    shown.draw_and_read(reading, render_pages(run.sandbox, part.source, run.dpi, numbers))
+    found = find_missed(
+        reading, shown.list_readings(), part.spans, run.register, run.find, not_seen(reading)
+    )
+    reading = replace(reading, spots=(*reading.spots, *found.spots))
+    return replace(part, reading=reading, spans=sorted([*part.spans, *found.spans]))
+
+
 def _ending(untrusted_name: str) -> str:
     ending = untrusted_name.rpartition(".")[2].casefold()
     return ending if "." in untrusted_name and ending in _ENDINGS else ""
@@ -380,7 +399,8 @@ def _made(
     parts: Sequence[Part],
     witnesses: Sequence[pipeline.Witness],
     held: Sequence[HeldPart],
-) -> list[tuple[str, bytes]]:
+) -> tuple[list[tuple[str, bytes]], list[Lines]]:
+    """Each part's edition with its name, and what became of its recognised lines."""
     gone = [".".join(step.lstrip("0") for step in one.part.split("-")) for one in held]
     wishes = []
     for part in parts:
@@ -394,13 +414,14 @@ def _made(
     for part, wanted in zip(parts, wishes, strict=True):
         pipeline.written(part.reading, wanted, run.labeller)
     job.labelled.set()
-    made = []
+    made, lines = [], []
     for part, wanted, witness in zip(parts, wishes, witnesses, strict=True):
         render = partial(render_pages, run.sandbox, part.source, run.dpi)
         content = pipeline.build(part.reading, wanted, labeller, render, witness)
         file_type = pipeline.edition_type(part.reading, wanted)
         made.append((f"document-{job.number:03}{part.path}.{file_type}", content))
-    return made
+        lines.append(count_lines(part.reading, wanted, labeller))
+    return made, lines
 
 
 def not_seen(reading: Reading) -> list[Region]:
@@ -416,6 +437,7 @@ def _proved(
     parts: Sequence[Part],
     made: Sequence[tuple[str, bytes]],
     witnesses: Sequence[pipeline.Witness],
+    lines: Sequence[Lines],
 ) -> list[tuple[str, bytes]]:
     """A signed certificate for each output; raises Invalid ``verifier-found``."""
     report = pipeline.prove_all(made, run.register, run.audience, (), witnesses)
@@ -431,6 +453,7 @@ def _proved(
             decisions_sha256=sha256(repr(sorted(part.spans)).encode()).hexdigest(),
             approver_id="offline",
             created_at=run.now,
+            lines=lines[index],
         )
         content = issue_certificate(
             provenance,

@@ -14,7 +14,7 @@ from bisect import bisect_left, insort
 from collections.abc import Iterable, Iterator
 from operator import itemgetter
 
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Span
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category, Span
 
 DROP_BELOW = 0.3
 _PREFIX = 2  # "O'" before a surname, no more
@@ -114,7 +114,7 @@ def _settle(group: list[Span], text: str) -> list[Span]:
         return _settle_around_sender(group, text)
     held = _held_first if "register" in found_by else _rank
     numbers = [span for span in group if span.detector == "register" and span.category in _NUMBERS]
-    rank = _added_first if numbers or BY_HAND in found_by else held
+    rank = _added_first if numbers or found_by & {BY_HAND, BY_VERIFIER} else held
     best = min(group, key=rank)
     if best.start == group[0].start and all(span.end <= best.end for span in group):
         return [best]  # it covers all the others
@@ -162,7 +162,7 @@ def _held_first(span: Span) -> tuple[bool, tuple[int, bool, float, int]]:
 
 
 def _added_first(span: Span) -> tuple[bool, tuple[int, bool, float, int]]:
-    """Nor does one that anybody may read hide what a person added, or a registered number."""
+    """Nor does one that anybody may read hide what a person or the verifier added, or a number."""
     return span.category in READ_BY_SOME and span.detector != BY_HAND, _rank(span)
 
 

@@ -166,6 +166,7 @@ class SpotKind(StrEnum):
     TEXT = "text"  # that lies upside down or on its side
     UNREAD = "not read"  # a line of print or handwriting that recognition found and cannot read
     CODE = "code"  # a bar code or a QR code
+    DETAIL = "personal detail"  # that only the verifier read, where the reader has no words
 
 
 @dataclass(frozen=True, slots=True)

@@ -68,6 +68,8 @@ BY_HAND = "person"
 """The detector of what a person added."""
 BY_SENDER = "sender"
 """The detector of what the sender of a file blacked out or hid."""
+BY_VERIFIER = "verifier"
+"""The detector of what only the verifier read on a scanned page."""
 
 
 class Span(NamedTuple):

@@ -6,29 +6,23 @@ so that neither the edition nor the register touches a disk.
 
 from __future__ import annotations
 
-import json
 import os
-import shutil
-import zlib
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
-from typing import Any, Self
-
-from PIL import Image
+from typing import Any
 
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay, replacements
-from services.redaction.domain.reading import EditionKind, Page, PageSource, Reading, Word
+from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
-from services.redaction.editions.faint import without_faint
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
-from services.redaction.editions.pixels import REMOVED, as_image
+from services.redaction.editions.pixels import REMOVED
 from services.redaction.editions.table_edition import build_csv, build_xlsx, notice
 from services.redaction.editions.text_edition import build_text_edition, list_page_remarks, notices
 from services.redaction.editions.withheld import (
@@ -37,14 +31,16 @@ from services.redaction.editions.withheld import (
     with_covers,
     without_blocks,
 )
-from services.redaction.engine import verifier_process
 from services.redaction.engine.page_cache import PageCache
+from services.redaction.engine.shown_pages import ShownPages, show_page
+from services.redaction.engine.verifier_requests import SECONDS, ask_verifier
+from services.redaction.engine.witness import WITNESS_BYTES as WITNESS_BYTES  # noqa: PLC0414
+from services.redaction.engine.witness import Witness as Witness  # noqa: PLC0414
 from services.redaction.proof.case_secrets import Secrets
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.audience import Audience, AudienceKind
-from shared.domain.errors import Corrupt, Unavailable
 from shared.heap import give_back
 
 DPI = 150
@@ -53,8 +49,7 @@ _WORK_ON = frozenset((AudienceKind.REVIEWER, AudienceKind.PARTNER))
 _PAGE_NUMBER = "Page of"  # an edition numbers its pages in the words that a source may use
 _MOST_LISTED = 10
 _HELD_BACK = "Files attached to the original, or packed in it, that could not be read or shared"
-PROOF_SECONDS = 1800.0
-WITNESS_BYTES = 256 * 1024 * 1024
+PROOF_SECONDS = SECONDS
 _LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand memory back
 
 Render = Callable[[], Iterator[RenderedPage]]
@@ -68,6 +63,7 @@ class Wanted:
     ``kept`` are ranges that a person decided to leave; ``withheld`` those that this audience does
     not get, each with the mark that stands for it. ``held_back`` are the numbers of the document's
     parts that could not be read, as in "2.1". ``secrets`` are the case's, for the verifier.
+    ``passed`` are the spots that a person has decided on.
     """
 
     audience: Audience
@@ -80,6 +76,7 @@ class Wanted:
     withheld: Sequence[Replacement] = ()
     held_back: Sequence[str] = ()
     secrets: Secrets | None = None
+    passed: Sequence[Region] = ()
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -96,67 +93,6 @@ def is_paged(reading: Reading, wanted: Wanted) -> bool:
     return drawn and not is_everything(wanted.withheld)
 
 
-class Witness:
-    """What the source's pages looked like and said, for the verifier, in an anonymous file.
-
-    Holds nothing where no OCR engine would be spared work, and no more than ``most`` bytes.
-    """
-
-    def __init__(self, most: int = WITNESS_BYTES) -> None:
-        self.pages: list[dict[str, Any]] = []
-        self._left = most if shutil.which("tesseract") else 0
-        self._at = 0
-        self._handle: int | None = None
-
-    def __enter__(self) -> Self:
-        """Itself."""
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        """Forgets."""
-        self.close()
-
-    def see(self, reading: Reading, page: RenderedPage) -> None:
-        """Note one page as it was drawn, with the words that were read on it."""
-        known = reading.pages[page.number - 1] if page.number <= len(reading.pages) else None
-        if known is None or known.source is PageSource.NONE or self._left <= 0:
-            return
-        packed = zlib.compress(_grey(page), 1)
-        os.pwrite(self.handle(), packed, self._at)
-        scale = page.dpi / 72
-        self.pages.append({
-            "number": page.number, "width": page.width_px, "height": page.height_px,
-            "at": self._at, "size": len(packed),
-            "words": [_noted(reading.text, word, scale) for word in known.words],
-        })  # fmt: skip
-        self._at += len(packed)
-        self._left -= len(packed)
-
-    def handle(self) -> int:
-        """The descriptor of the file in memory."""
-        if self._handle is None:
-            self._handle = os.memfd_create("witness", os.MFD_CLOEXEC)
-        return self._handle
-
-    def close(self) -> None:
-        """Forget everything."""
-        if self._handle is not None:
-            os.close(self._handle)
-        self._handle, self.pages, self._left = None, [], 0
-
-
-def _grey(page: RenderedPage) -> bytes:
-    if page.mode == "L":
-        return page.pixels
-    size = (page.width_px, page.height_px)
-    return Image.frombytes(page.mode, size, page.pixels).convert("L").tobytes()
-
-
-def _noted(text: str, word: Word, scale: float) -> list[str | float]:
-    edges = (round(edge * scale, 1) for edge in (word.x0, word.y0, word.x1, word.y1))
-    return [text[word.start : word.end], *edges, word.line]
-
-
 def build(
     reading: Reading,
     wanted: Wanted,
@@ -167,7 +103,8 @@ def build(
 ) -> bytes:
     """The edition of one reading, as a file of its ``edition_type``.
 
-    ``witness`` sees every page of the source that is drawn. ``cache`` is of this reading alone.
+    ``witness`` sees every page of the source, and those that it holds are not drawn again.
+    ``cache`` is of this reading alone.
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
@@ -185,17 +122,20 @@ def build(
             return build_csv(reading, made)
     if not is_paged(reading, wanted):
         return build_text_edition(reading, made, title=wanted.title, notes=_notes(wanted))
+    if witness is not None:
+        witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
     # A buffer that grows moves through the heap and leaves half its size behind there.
     with os.fdopen(os.memfd_create("edition", os.MFD_CLOEXEC), "w+b") as out:
         build_page_edition(
             reading,
             made,
-            _seen(reading, render(), witness, cache or PageCache(0)),
+            _show_pages(reading, render, witness, cache or PageCache(0)),
             out,
             title=wanted.title,
             regions=with_covers(reading, wanted.withheld, wanted.regions),
             reviewed=wanted.reviewed,
             notes=[*list_page_remarks(reading), *_notes(wanted)],
+            on_page=witness.hear if witness else None,
         )
         if out.tell() >= _LARGE:
             give_back()  # what the pages and their chips held
@@ -263,27 +203,24 @@ def _by_hand(wanted: Wanted) -> bool:
     return bool(wanted.regions or wanted.reviewed)
 
 
-def _seen(
-    reading: Reading, pages: Iterator[RenderedPage], witness: Witness | None, cache: PageCache
+def _show_pages(
+    reading: Reading, render: Render, witness: Witness | None, cache: PageCache
 ) -> Iterator[RenderedPage]:
+    held = witness.shown if witness else ShownPages(0)
     read = {page.number: page for page in reading.pages}
-    for drawn in pages:
-        page = drawn
+
+    def show(drawn: RenderedPage) -> RenderedPage:
+        if drawn.number in held:
+            return held.unpack(drawn.number)
         if known := read.get(drawn.number):
-            page = cache.get_page(drawn.number, partial(_as_shown, drawn, known, reading))
+            return cache.get_page(drawn.number, partial(show_page, drawn, known, reading))
+        return drawn
+
+    whole = bool(read) and all(number in held for number in read)
+    for page in map(held.unpack, read) if whole else map(show, render()):
         if witness is not None:
             witness.see(reading, page)
         yield page
-
-
-def _as_shown(drawn: RenderedPage, page: Page, reading: Reading) -> RenderedPage:
-    """A page of the source upright and, if it was recognised, without what nobody looked at."""
-    upright = drawn.upright(page)
-    if page.source is not PageSource.OCR:
-        return upright
-    spots = [spot for spot in reading.spots if spot.page == page.number]
-    clean = without_faint(as_image(upright, page), upright.dpi, page, spots)
-    return replace(upright, pixels=clean.tobytes())
 
 
 def proof_register(register: Register, audience: Audience) -> str:
@@ -357,7 +294,9 @@ def prove_all(
         typeset = any(
             content.startswith(b"%PDF") and at not in seen for at, (_, content) in enumerate(files)
         )
-        return _report(_ask(json.dumps(request), given, typeset=typeset))
+        return _report(
+            ask_verifier(request, given, PROOF_SECONDS, typeset=typeset, pages=bool(seen))
+        )
     finally:
         for handle in handles:
             os.close(handle)
@@ -366,7 +305,7 @@ def prove_all(
 def _evidence(witness: Witness | None, given: list[int]) -> dict[str, Any]:
     if witness is None:
         return {}
-    return {"evidence": {"fd": given.index(witness.handle()), "pages": witness.pages}}
+    return {"evidence": {"fd": given.index(witness.handle()), **witness.describe()}}
 
 
 def _in_memory(content: bytes) -> int:
@@ -376,37 +315,6 @@ def _in_memory(content: bytes) -> int:
         file.write(content)
     os.lseek(handle, 0, os.SEEK_SET)
     return handle
-
-
-def _ask(request: str, handles: Sequence[int], *, typeset: bool) -> dict[str, Any]:
-    try:
-        status, answer = verifier_process.run(request.encode(), handles, PROOF_SECONDS, pdf=typeset)
-    except TimeoutError as error:
-        raise Unavailable("verifier-timeout", "The verifier took too long.") from error
-    except OSError as error:
-        raise _stopped() from error
-    if status < 0:
-        raise _stopped()
-    try:
-        found = json.loads(answer)
-    except ValueError as error:
-        raise _failed(status) from error
-    if not isinstance(found, dict):
-        raise _failed(status)
-    if "error" in found:
-        later = found["error"]["family"] == Unavailable.family
-        raise _stopped() if later else _failed(status)
-    return found
-
-
-def _stopped() -> Unavailable:
-    return Unavailable(
-        "verifier-stopped", "The verifier could not start or was stopped from outside. Try again."
-    )
-
-
-def _failed(status: int) -> Corrupt:
-    return Corrupt("verifier-failed", "The verifier could not give an answer.", status=status)
 
 
 def _report(found: dict[str, Any]) -> Report:

@@ -17,9 +17,21 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from services.redaction.proof.fork_wire import END, FORK, FORK_FOR_PDF, HANDLE, NUMBER, REQUEST
+from services.redaction.proof.fork_wire import (
+    END,
+    FORK,
+    FORK_FOR_PAGES,
+    FORK_FOR_PDF,
+    HANDLE,
+    NUMBER,
+    REQUEST,
+)
 
 _ENDING_SECONDS = 5.0
+_ENVIRONMENT = {
+    "PYTHONUTF8": "1",
+    "OPENBLAS_NUM_THREADS": "1",
+}  # a process that forks has no threads
 
 
 class _ForkServer:
@@ -37,7 +49,7 @@ class _ForkServer:
                     stdout=subprocess.DEVNULL,
                     stderr=subprocess.DEVNULL,
                     cwd=Path(__file__).resolve().parents[3],
-                    env={"PATH": os.environ.get("PATH", os.defpath), "PYTHONUTF8": "1"},
+                    env={"PATH": os.environ.get("PATH", os.defpath), **_ENVIRONMENT},
                     start_new_session=True,  # Ctrl-C is for the service, which finishes its work
                 )
             except OSError:
@@ -68,19 +80,22 @@ _lock = threading.Lock()
 _current: list[_ForkServer] = []
 
 
-def run(request: bytes, handles: Sequence[int], seconds: float, *, pdf: bool) -> tuple[int, bytes]:
+def run(
+    request: bytes, handles: Sequence[int], seconds: float, *, pdf: bool, pages: bool = False
+) -> tuple[int, bytes]:
     """The exit status and the answer of one verifier; a negative status is a signal.
 
     An ``fd`` in the request is a position in ``handles``. ``pdf`` has the server read its
-    reference specimen first, if it has not. Raises TimeoutError, and OSError when no process can
-    be started.
+    reference specimen first, if it has not, and ``pages`` load what compares pixels. Raises
+    TimeoutError, and OSError when no process can be started.
     """
     deadline = time.monotonic() + seconds
     server = _server()
     channel, theirs = socket.socketpair()
     with channel:
         with theirs:
-            pid = server.ask(FORK_FOR_PDF if pdf else FORK, [theirs.fileno()], seconds)
+            order = FORK_FOR_PDF if pdf else FORK_FOR_PAGES if pages else FORK
+            pid = server.ask(order, [theirs.fileno()], seconds)
         if pid is None:
             return server.process.returncode, b""
         try:

@@ -16,6 +16,8 @@ from services.redaction.domain.records import (
     ProposalState,
     Region,
     Review,
+    Spot,
+    SpotState,
 )
 from services.redaction.domain.spans import BY_SENDER
 from services.redaction.editions.page_edition import Region as Box
@@ -59,6 +61,7 @@ def wanted_for(
         files = {one.id: one for one in current_items(review, uow)}
         proposals = uow.find(Proposal, item=item.id)
         regions = uow.find(Region, item=item.id)
+        decided = uow.find(Spot, item=item.id, state=(SpotState.COVERED, SpotState.LEFT))
         checks = uow.find(PageCheck, item=item.id)
         title = LETTER_TITLE if addressee_of(review.id, uow) else "Redacted document"
         if (named := titles_of([review.id], uow)[review.id]).purpose in _TITLED:
@@ -89,6 +92,7 @@ def wanted_for(
         withheld=withheld,
         held_back=[one.path[2:] for one in files.values() if one.state == "quarantined"],
         secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
+        passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in decided],
     )
     wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
     if not regions:

@@ -7,7 +7,7 @@ document is opened again for decisions, with the places but not the values.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
@@ -29,7 +29,7 @@ from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.kept import KeptMention
 from services.redaction.engine import pipeline
-from services.redaction.engine.page_cache import share_page_cache
+from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.approvals import retire_earlier
 from services.redaction.handlers.case_secrets import get_version
@@ -40,11 +40,13 @@ from services.redaction.handlers.file_titles import CheckTitle, choose_title
 from services.redaction.handlers.labels import open_labels, reserving
 from services.redaction.handlers.registers import linked_part
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
+from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
 from services.redaction.handlers.secret_origins import announce_secrets
 from services.redaction.handlers.unlocked_copies import UNLOCKED
+from services.redaction.handlers.verifier_readings import VerifierReadings, add_missed
 from services.redaction.handlers.withdrawals import announce_end
 from services.redaction.metrics import measured
-from services.redaction.proof.certificate import Provenance, Signer, issue_certificate
+from services.redaction.proof.certificate import Lines, Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
 from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage, render_pages
@@ -60,7 +62,14 @@ from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vau
 
 _BUILDER = Actor("redaction", "build-edition")
 _MOST_PLACES = 50
-_FOUND_AS = {"withheld": "withheld passage", "secret": "words withheld or taken out elsewhere"}
+_FOUND_AS = {
+    "withheld": "withheld passage",
+    "secret": "words withheld or taken out elsewhere",
+    "cover-not-opaque": "a cover that can be seen through",
+    "ink-lost": "ink of the original that is missing",
+    "ink-added": "ink that the original does not have",
+    "hidden-ink-as-label": "a label that shows covered ink",
+}
 _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
 
 
@@ -89,7 +98,8 @@ class Workshop:
     """What building needs.
 
     ``sign`` makes the certificate, ``sign_pdf`` the signature inside a PDF; ``dpi`` is of pages
-    rebuilt. Without ``check_title`` no typed title goes out.
+    rebuilt. Without ``check_title`` no typed title goes out. Without ``verifier`` scanned
+    pages are drawn and read for each edition.
     """
 
     units: UnitOfWorkFactory
@@ -101,6 +111,7 @@ class Workshop:
     prove: Prove = pipeline.prove
     dpi: int = pipeline.DPI
     check_title: CheckTitle = lambda _case, _audience, _title: False
+    verifier: VerifierReadings | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,11 +144,13 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
     labeller = reserved_labels(
         edition.case, job.reading, job.wanted, workshop.units, workshop.vault
     )
-    cache = share_page_cache((job.item.case, job.item.reading, workshop.dpi))
+    lines = count_lines(job.reading, job.wanted, labeller)
+    if lines.unchecked:
+        _block(edition, "lines-not-checked", (), uow, workshop)
+        return
     with pipeline.Witness() as witness, measured("build") as built_pages_of:
-        render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
         try:
-            made = pipeline.build(job.reading, job.wanted, labeller, render, witness, cache)
+            made = _build(job, labeller, witness, workshop)
         except Invalid as refusal:
             _block(edition, refusal.code, (), uow, workshop)
             return
@@ -149,16 +162,38 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
             if content is not made:
                 report = _proved(content, labeller, job, workshop, witness)
             built_pages_of(job.reading)
-    if not report.clean:
-        _block(edition, "verifier-found", _places(report), uow, workshop)
-        return
+        if not report.clean:
+            _stop(job, report, witness.shown.list_readings(), uow, workshop)
+            return
     title, typed = _choose_title(job, workshop)
     if not seal_title(edition.case, sealed.object, title, workshop.vault, _BUILDER):
         _block(edition, "decisions-changed", (), uow, workshop)
         return
-    certificate = _certify(job, report, workshop)
+    keep_searchable_guesses(
+        sealed.object, job.item, job.reading, job.wanted, workshop.prove, workshop.units,
+        workshop.vault,
+    )  # fmt: skip
+    certificate = _certify(job, report, lines, workshop)
     store = partial(_store, job, sealed, certificate, typed, secrets_version, uow, workshop)
     commit_with_retry(store, uow)
+
+
+def _build(job: _Job, labeller: Labeller, witness: pipeline.Witness, workshop: Workshop) -> bytes:
+    """The edition, its scanned pages made from the pixels that the verifier has read."""
+    if workshop.verifier and pipeline.is_paged(job.reading, job.wanted):
+        witness.shown = workshop.verifier.open_pages(job.item, job.reading, _BUILDER)
+    render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
+    return pipeline.build(job.reading, job.wanted, labeller, render, witness)
+
+
+def _stop(
+    job: _Job, report: Report, readings: Mapping[int, str], uow: UnitOfWork, workshop: Workshop
+) -> None:
+    """Block an edition for what the verifier found, and propose that if it never was."""
+    _block(job.edition, "verifier-found", _places(report), uow, workshop)
+    review = uow.get(Review, job.review.id)
+    if readings and (review.state, review.version) == (ReviewState.PROPOSED, job.item.version):
+        add_missed(job.item, job.reading, readings, uow, workshop.vault, _BUILDER)
 
 
 def _store(
@@ -331,7 +366,7 @@ def _sealed(edition: Edition, made: bytes, vault: Vault) -> tuple[SealedObject, 
     return sealed, vault.read(sealed.object, context, _BUILDER)
 
 
-def _certify(job: _Job, report: Report, workshop: Workshop) -> SealedObject:
+def _certify(job: _Job, report: Report, lines: Lines, workshop: Workshop) -> SealedObject:
     edition = job.edition
     provenance = Provenance(
         source_sha256=workshop.vault.describe(job.item.object.removesuffix(UNLOCKED)).sha256,
@@ -340,6 +375,7 @@ def _certify(job: _Job, report: Report, workshop: Workshop) -> SealedObject:
         decisions_sha256=edition.decisions,
         approver_id=edition.approver,
         created_at=workshop.clock.now(),
+        lines=lines,
     )
     certificate = issue_certificate(provenance, report, workshop.sign)
     return workshop.vault.seal(

@@ -63,6 +63,7 @@ from services.redaction.handlers.reviews import open_reading, reading_context, s
 from services.redaction.handlers.secret_origins import announce_secrets, list_secrets
 from services.redaction.handlers.secret_search import search_files
 from services.redaction.handlers.unlocked_copies import adopt_unlocked_copy
+from services.redaction.handlers.verifier_readings import VerifierReadings, propose_missed
 from services.redaction.handlers.withdrawals import withdraw_editions
 from services.redaction.handlers.withholding import carried_passages
 from services.redaction.metrics import measured
@@ -114,6 +115,8 @@ class ReadItem:
     digest: str | None = None
     same_pages: frozenset[int] | None = None
     """Of a file that was read again: the pages that lie as they did, so that boxes still fit."""
+    missed: Sequence[Spot] = ()
+    """Where only the verifier read a value, and the reader has no words."""
 
 
 @dataclass(slots=True)
@@ -145,6 +148,7 @@ def on_document_accepted(
     detect: Detect,
     certain: float = math.inf,
     read_table: ReadFile | None = None,
+    verifier: VerifierReadings | None = None,
 ) -> None:
     """Read a new document or version and propose what to take out.
 
@@ -152,6 +156,7 @@ def on_document_accepted(
     the whole case, else as on the same page of another document, else taken out if it matches the
     register with the confidence ``certain``. Other documents of the case are read meanwhile.
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
+    With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
     It also takes ``reading.requested``, by which an officer has the same original read again.
     """
     review = retry_transaction(partial(_begin, event, units), is_race=is_lost_race)
@@ -165,7 +170,7 @@ def on_document_accepted(
     register = retry_transaction(partial(_register, event, units, vault), is_race=is_lost_race)
     secrets = open_register(register, vault, READER)
     added = _added_by_hand(review, units, vault)
-    found, fresh = _proposals(found, secrets, detect, added)
+    found, fresh = _proposals(found, secrets, detect, added, verifier)
     prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
     texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
     withheld = _withheld_before(review, found, units, vault)
@@ -428,15 +433,25 @@ def _register(event: Event, units: UnitOfWorkFactory, vault: Vault) -> CaseRegis
 
 
 def _proposals(
-    found: Sequence[ReadItem], secrets: CaseSecrets, detect: Detect, added: Sequence[ByHand]
+    found: Sequence[ReadItem],
+    secrets: CaseSecrets,
+    detect: Detect,
+    added: Sequence[ByHand],
+    verifier: VerifierReadings | None,
 ) -> tuple[list[ReadItem], list[Proposal]]:
     """Proposals for every file; one that a detector cannot finish is held back with the reason."""
     looked_at: list[ReadItem] = []
     fresh: list[Proposal] = []
     for entry in found:
         try:
-            fresh += propose(entry, secrets, detect, added)
-            looked_at.append(entry)
+            item, reading = entry.item, entry.reading
+            own, spots = propose(entry, secrets, detect, added), list[Spot]()
+            if verifier and reading:
+                readings = verifier.list_readings(item, reading, READER, entry.digest)
+                more, spots = propose_missed(item, reading, readings, own, secrets, detect)
+                own += more
+            fresh += own
+            looked_at.append(replace(entry, missed=spots))
         except Invalid as refusal:
             held = replace(
                 entry.item, state="quarantined", reason=refusal.code, reading="", unread_pages=()
@@ -663,7 +678,7 @@ def _with_regions(
     They are carried where the page's words and their places are the same; a box on any other page
     must be drawn again, and the item says on which.
     """
-    spots = _spots(entry)
+    spots = [*_spots(entry), *entry.missed]
     if before is None:
         _add_all(spots, uow)
         return entry.item

@@ -14,6 +14,7 @@ from services.redaction.domain.decisions import carry_forward, span_of
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.person_labels import owned
 from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -22,8 +23,10 @@ from services.redaction.domain.records import (
     Item,
     Proposal,
     ProposalState,
+    Region,
     Review,
     ReviewState,
+    Spot,
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, Detect, Span
@@ -42,6 +45,11 @@ from services.redaction.handlers.reviews import (
     current_proposals,
     open_reading,
 )
+from services.redaction.handlers.verifier_readings import (
+    VerifierReadings,
+    add_new_spots,
+    propose_missed,
+)
 from services.redaction.handlers.withdrawals import SHOWS_LESS, withdraw_for_approval
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt, Invalid, Unavailable
@@ -59,14 +67,23 @@ class _Found:
     texts: dict[str, str]
     proposals: list[Proposal]
     register: Register
+    spots: list[Spot]
 
 
-def read_again(event: Event, *, units: UnitOfWorkFactory, vault: Vault, detect: Detect) -> None:
+def read_again(
+    event: Event,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    detect: Detect,
+    verifier: VerifierReadings | None = None,
+) -> None:
     """Read every document of the case against the newest register again.
 
     Each is read first and then changed in a transaction of its own, so that nobody waits meanwhile;
     an attempt that is made again goes on with those that are left. Where a plug-in failed, the file
     is held back and the document is among them: Unavailable ``plug-in-failed`` after all others.
+    With ``verifier``, its own reading of scanned pages is searched too.
     """
     with units() as early:
         record = early.get(CaseRegister, event.case)
@@ -79,7 +96,7 @@ def read_again(event: Event, *, units: UnitOfWorkFactory, vault: Vault, detect: 
     secrets = open_register(record, vault, READER)
     failed = False
     for review in stale:
-        found = _search_again(items[review.id], secrets, vault, detect)
+        found = _search_again(items[review.id], secrets, vault, detect, verifier)
         changed = [item for item in found.items if item not in items[review.id]]
         left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version
@@ -94,7 +111,11 @@ def read_again(event: Event, *, units: UnitOfWorkFactory, vault: Vault, detect: 
 
 
 def _search_again(
-    items: Sequence[Item], secrets: CaseSecrets, vault: Vault, detect: Detect
+    items: Sequence[Item],
+    secrets: CaseSecrets,
+    vault: Vault,
+    detect: Detect,
+    verifier: VerifierReadings | None,
 ) -> _Found:
     """The files as they are now, held back or not, and what is proposed in those that are not.
 
@@ -103,18 +124,39 @@ def _search_again(
     looked_at: list[Item] = []
     texts: dict[str, str] = {}
     fresh: list[Proposal] = []
+    spots: list[Spot] = []
     for item in items:
         if not item.reading or item.state == "container":
             continue
         now = replace(item, state="read", reason="")
         try:
             reading = open_reading(item, vault, READER)
-            fresh += propose(ReadItem(item, reading), secrets, detect)
+            own = propose(ReadItem(item, reading), secrets, detect)
+            more, places = _search_verifiers(item, reading, own, secrets, detect, verifier)
+            fresh += [*own, *more]
+            spots += places
             texts[item.id] = reading.text
         except (Invalid, Corrupt) as refusal:
             now = replace(item, state="quarantined", reason=refusal.code)
         looked_at.append(now)
-    return _Found(looked_at, texts, fresh, secrets.register)
+    return _Found(looked_at, texts, fresh, secrets.register, spots)
+
+
+def _search_verifiers(
+    item: Item,
+    reading: Reading,
+    fresh: Sequence[Proposal],
+    secrets: CaseSecrets,
+    detect: Detect,
+    verifier: VerifierReadings | None,
+) -> tuple[list[Proposal], list[Spot]]:
+    """What only the verifier's reading has, and nobody has taken out or covered."""
+    if verifier is None or not (readings := verifier.list_readings(item, reading, READER)):
+        return [], []
+    with verifier.units() as uow:
+        out = uow.find(Proposal, item=item.id, state=ProposalState.ACCEPTED)
+        boxes = uow.find(Region, item=item.id)
+    return propose_missed(item, reading, readings, [*fresh, *out], secrets, detect, boxes)
 
 
 def _propose_again(
@@ -141,8 +183,11 @@ def _propose_again(
         uow.save(item)
     known = current_proposals(review, uow)
     merged = _merged(found.proposals, known)
-    new = _swap(known, merged, uow) or bool(changed)
-    open_again = bool(changed) or any(p.state is ProposalState.OPEN for p in merged.values())
+    spotted = {one.item for one in add_new_spots(found.spots, uow)}
+    new = _swap(known, merged, uow) or bool(changed or spotted)
+    open_again = bool(changed or spotted) or any(
+        p.state is ProposalState.OPEN for p in merged.values()
+    )
     reopened = current.state is ReviewState.SUBMITTED and open_again
     current = replace(
         current,
@@ -156,7 +201,8 @@ def _propose_again(
     for file in files:
         now = [one for one in merged.values() if one.item == file.item.id]
         comparable = as_decided - requested
-        gone = file.editions if changed else _outdated(file, now, comparable, found, uow, vault)
+        whole = changed or file.item.id in spotted
+        gone = file.editions if whole else _outdated(file, now, comparable, found, uow, vault)
         for edition in file.editions:
             if edition in gone or shows_unexplained_value(
                 edition, uow, vault, READER, found.register

@@ -1,10 +1,12 @@
 """The verifier as a process: a JSON request on standard input, a JSON report on standard output.
 
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
-perhaps with ``evidence``: ``fd`` of packed pixels and ``pages``, see the module of that name), and
-optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``, ``withheld``. Exit status: 0
-clean, 1 something was found, 2 the request or the register cannot be used, 3 the positive control
-failed.
+perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, see the module of
+that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``, ``withheld``.
+Exit status: 0 clean, 1 something was found, 2 the request or the register cannot be used, 3 the
+positive control failed.
+
+A request that is only ``read``, with evidence, is answered with ``readings`` by page number.
 """
 
 from __future__ import annotations
@@ -46,7 +48,11 @@ def main(
         return item if handles is None or "fd" not in item else {**item, "fd": handles[item["fd"]]}
 
     try:
-        register, files, options = _request(json.load(requests, object_hook=with_handle))
+        request = json.load(requests, object_hook=with_handle)
+        if isinstance(request, dict) and set(request) == {"read"}:
+            json.dump({"readings": _read_pages(request["read"])}, answers)
+            return _CLEAN
+        register, files, options = _request(request)
         report = verify_files(register, files, known=known, **options)
     except LockgateError as error:
         failure = {"family": error.family, "code": error.code, "facts": error.facts}
@@ -58,6 +64,12 @@ def main(
         return _UNUSABLE
     json.dump(report.as_dict(), answers)
     return _CLEAN if report.clean else _FOUND
+
+
+def _read_pages(given: Any) -> dict[int, str]:
+    from services.redaction.proof.source_reading import read_source  # noqa: PLC0415 - loads numpy
+
+    return {number: one.dump() for number, one in read_source(_evidence(given)).items()}
 
 
 def _request(request: Any) -> tuple[str, list[tuple[str, bytes | Path]], dict[str, Any]]:
@@ -112,7 +124,9 @@ def _evidence(given: Any) -> Evidence:
     with os.fdopen(given["fd"], "rb") as stream:
         size = os.fstat(stream.fileno()).st_size
         held = mmap.mmap(stream.fileno(), size, access=mmap.ACCESS_READ) if size else b""
-    return read_evidence(given.get("pages"), held)
+    evidence = read_evidence(given.get("pages"), held, given.get("changes"))
+    evidence.models = given.get("models") is not False
+    return evidence
 
 
 def _whole(stream: BinaryIO) -> bytes:

@@ -13,10 +13,25 @@ from datetime import UTC, datetime
 from services.redaction.proof.report import Report
 from shared.domain.errors import Invalid, Refused
 
-FORMAT = "lockgate-certificate/2"
+FORMAT = "lockgate-certificate/3"
 
 Field = str | int | bool | None | list[str]
 Signer = Callable[[dict[str, Field]], bytes]
+
+
+@dataclass(frozen=True, slots=True)
+class Lines:
+    """What became of the lines that text recognition found on the source's pages.
+
+    ``engine`` is the reader's; ``handwriting`` is ``none``, ``checked`` or ``unchecked``.
+    """
+
+    engine: str = ""
+    read: int = 0
+    covered: int = 0
+    passed: int = 0
+    unchecked: int = 0
+    handwriting: str = "none"
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +44,7 @@ class Provenance:
     decisions_sha256: str
     approver_id: str
     created_at: datetime
+    lines: Lines = Lines()
 
 
 def certificate_fields(
@@ -48,7 +64,7 @@ def certificate_fields(
         )
     if provenance.created_at.tzinfo is None or not 0 <= file < len(report.files):
         raise Invalid("certificate-fields", "A certificate needs a zoned time and a known file.")
-    seen = report.files[file]
+    seen, lines = report.files[file], provenance.lines
     return {
         "certificate": FORMAT,
         "source_sha256": provenance.source_sha256,
@@ -66,6 +82,12 @@ def certificate_fields(
         "pages_read": seen.pages_read,
         "pages_same": seen.pages_same,
         "lines_sampled": seen.lines_sampled,
+        "engines": sorted({lines.engine, *seen.engines} - {""}),
+        "lines_read": lines.read,
+        "lines_covered": lines.covered,
+        "lines_passed": lines.passed,
+        "lines_unchecked": lines.unchecked,
+        "handwriting": lines.handwriting,
         "control": report.control,
         "created_at": _instant(provenance.created_at),
     }

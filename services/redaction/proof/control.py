@@ -7,17 +7,22 @@ verifier is broken and no report is given. The OCR engine is tested by whoever u
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from PIL import Image
 
 from services.redaction.proof import planting
+from services.redaction.proof.evidence import Changes
 from services.redaction.proof.looking import look
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.needles import derive
 from services.redaction.proof.ocr import DPI, ocr_views, read_astray, text_views
 from services.redaction.proof.pdf_pages import by_others
+from services.redaction.proof.placed_words import PageReading, Word
 from services.redaction.proof.register import read_values
 from services.redaction.proof.search import View, search
 from services.redaction.proof.sharing import cut_sheet
+from services.redaction.proof.staying_words import StayingWords, paint_mask
 from services.redaction.proof.views import Found
 from shared.domain.errors import Corrupt
 
@@ -68,7 +73,7 @@ def run_control(
     Raises:
         Corrupt: ``verifier-control-failed`` with the kind and the number of silent places.
     """
-    needles = Matcher(derive(read_values(json.dumps(planting.REGISTER), None)))
+    needles = _make_needles()
     for kind in sorted({"unknown", *kinds} & set(_EXPECTED)):
         make, expected = _EXPECTED[kind]
         name = f"{planting.NAME}.bin" if kind == "unknown" else "control.bin"
@@ -84,6 +89,55 @@ def run_control(
         _require("ocr", frozenset(range(1, len(cuts) + 2)) - seen)
         if astray:
             _astray(engine, needles)
+
+
+def require_read_in_place(words: Sequence[Word]) -> None:
+    """Raise Corrupt unless the words of ``page_to_read`` have the name in each of its places."""
+    needles, size = _make_needles(), planting.PLACES[-1][2:]
+    silent = set()
+    for at, place in enumerate(planting.PLACES):
+        mask = paint_mask(size, ([(0, 0, *size)], True), ([place], False))
+        if not _places(StayingWords(words, mask, doubtful=False).list_views(1), needles):
+            silent.add(at)
+    _require("ocr-source", frozenset(silent))
+
+
+def run_pixel_control() -> None:
+    """Plants each way in which a page can be other than claimed; no engine is needed.
+
+    Raises:
+        Corrupt: ``verifier-control-failed``.
+    """
+    from services.redaction.proof import page_proof, pixel_check  # noqa: PLC0415 - loads OpenCV
+
+    source, word = planting.strip_with_name()
+    left, top, right, bottom = box = word.box
+    reading = PageReading("control", "", source.size, (word,))
+    blank, needles = Image.new("L", source.size, 255), _make_needles()
+    half, beside = ((left + right) // 2, top, right, bottom), (0, 0, left, bottom)
+    short = source.copy()
+    short.paste(255, half)
+    planted = {
+        pixel_check.NOT_OPAQUE: (Image.blend(blank, source, 0.03), Changes((box,), (255,))),
+        pixel_check.LOST: (blank, Changes((half,), (255,))),
+        page_proof.HIDDEN_INK: (source, Changes((box,), (255,), written=((box, "[X]"),))),
+        "fragment": (short, Changes((half,), (255,))),
+        "value": (source, Changes((box, beside), (255, 255), moves=((box, box),))),
+    }
+    silent = set()
+    for reason, (shown, changes) in planted.items():
+        expected = pixel_check.ExpectedPage(source, changes)
+        found = expected.find_faults(shown)
+        for one in page_proof.PageProof(needles).check_words(1, shown, expected, changes, reading):
+            found |= (
+                {"value" for _ in _hits([one], needles)} if isinstance(one, View) else {one.reason}
+            )
+        silent |= {reason} - found
+    _require("pixels", frozenset(silent))
+
+
+def _make_needles() -> Matcher:
+    return Matcher(derive(read_values(json.dumps(planting.REGISTER), None)))
 
 
 def _astray(engine: str, needles: Matcher) -> None:

@@ -1,19 +1,23 @@
 """What the source's pages looked like and said, handed over by whoever built an edition.
 
-Evidence is data, not a claim: a page of the source as grey pixels, and the words that were read on
-it with their boxes. Nothing of it is believed before ``sameness`` has found the edition's own
-pixels to be the same. A page whose evidence is missing, damaged or does not fit is read afresh.
+A page of the source comes as pixels, with the verifier's own reading of them or, if it is typed,
+the file's words. Its changes are the builder's claim. Nothing is believed before the edition's
+pixels are compared. A page whose evidence is missing, damaged or does not fit is read afresh.
 """
 
 from __future__ import annotations
 
+import hashlib
 import mmap
 import zlib
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from PIL import Image
+
+from services.redaction.proof.morphology import Box
 
 _MOST_PIXELS = 24_000_000
 _MOST_WORDS = 20_000
@@ -34,28 +38,62 @@ class Seen(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class SourcePage:
-    """One page of the source: its size in pixels, its words, and where its pixels are kept."""
+    """One page of the source: its size in pixels, its words, and where its pixels are kept.
+
+    ``reading`` is the verifier's own, as ``PageReading.dump`` wrote it.
+    """
 
     width: int
     height: int
     words: tuple[Seen, ...]
     at: int
     size: int
+    colour: bool = False
+    reading: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Changes:
+    """What is said to have been done to a page, in this order, and where people kept words.
+
+    Each cover has the grey at its index in ``shades``; a move takes a box of the source to another.
+    """
+
+    covers: tuple[Box, ...] = ()
+    shades: tuple[int, ...] = ()
+    moves: tuple[tuple[Box, Box], ...] = ()
+    written: tuple[tuple[Box, str], ...] = ()
+    kept: tuple[Box, ...] = ()
 
 
 @dataclass(slots=True)
 class Evidence:
-    """The pages of one source by number; ``held`` are their pixels, each page packed by itself."""
+    """The pages of one source by number; ``held`` are their pixels, each page packed by itself.
+
+    Without ``models``, text recognition is switched off, and only tesseract may read its pages.
+    """
 
     pages: Mapping[int, SourcePage] = field(default_factory=dict)
     held: bytes | mmap.mmap = b""
+    changes: Mapping[int, Changes] = field(default_factory=dict)
+    models: bool = True
+
+    def hash_page(self, number: int) -> str:
+        """The digest of a page's packed pixels, which ties a reading to them."""
+        page = self.pages[number]
+        return hashlib.sha256(self.held[page.at : page.at + page.size]).hexdigest()
 
     def picture(self, number: int) -> Image.Image | None:
         """The grey pixels of a page; None where they are not there in full, or too many."""
+        picture = self.open_picture(number)
+        return picture and picture.convert("L")
+
+    def open_picture(self, number: int) -> Image.Image | None:
+        """The same, in colour if the page has any."""
         page = self.pages.get(number)
         if page is None or page.at + page.size > len(self.held):
             return None
-        amount = page.width * page.height
+        amount = page.width * page.height * (3 if page.colour else 1)
         worker = zlib.decompressobj()
         try:
             pixels = worker.decompress(self.held[page.at : page.at + page.size], amount + 1)
@@ -63,17 +101,36 @@ class Evidence:
             return None
         if len(pixels) != amount:
             return None
-        return Image.frombytes("L", (page.width, page.height), pixels)
+        return Image.frombytes("RGB" if page.colour else "L", (page.width, page.height), pixels)
 
 
-def read_evidence(given: object, held: bytes | mmap.mmap) -> Evidence:
+def read_evidence(given: object, held: bytes | mmap.mmap, changes: object = None) -> Evidence:
     """Evidence as a request has it; a page in any other form counts as no evidence."""
     pages: dict[int, SourcePage] = {}
     for one in given if isinstance(given, list) else ():
         page = _page(one)
         if page is not None and isinstance(one["number"], int):
             pages[one["number"]] = page
-    return Evidence(pages, held)
+    claimed: dict[int, Changes] = {}
+    for one in changes if isinstance(changes, list) else ():
+        with suppress(TypeError, KeyError, ValueError):  # then its page is read
+            claimed[int(one["number"])] = _read_changes(one)
+    return Evidence(pages, held, claimed)
+
+
+def _read_changes(given: Any) -> Changes:
+    return Changes(
+        tuple(map(_read_box, given["covers"])),
+        tuple(bytes(list(given["shades"]))),
+        tuple((_read_box(box), _read_box(box, x, y)) for box, x, y in given["moves"]),
+        tuple((_read_box(box), str(text)) for box, text in given["written"]),
+        tuple(map(_read_box, given["kept"])),
+    )
+
+
+def _read_box(given: Any, across: int = 0, down: int = 0) -> Box:
+    left, top, right, bottom = given
+    return int(left + across), int(top + down), int(right + across), int(bottom + down)
 
 
 def _page(given: Any) -> SourcePage | None:
@@ -86,7 +143,8 @@ def _page(given: Any) -> SourcePage | None:
     whole = all(type(number) is int and number >= 0 for number in (width, height, at, size))
     if not whole or not 0 < width * height <= _MOST_PIXELS or len(words) > _MOST_WORDS:
         return None
-    return SourcePage(width, height, words, at, size)
+    colour, reading = given.get("colour") is True, str(given.get("reading", ""))
+    return SourcePage(width, height, words, at, size, colour, reading)
 
 
 def _word(given: Any) -> Seen:

@@ -4,8 +4,8 @@ It never sees a request, an edition or a register, and learns nothing from its c
 starts from the same state and ends with its answer. That state is the loaded code and the glyphs
 of the reference specimen (``reference_glyphs``).
 
-Standard input is a socket for orders. ``FORK`` and ``FORK_FOR_PDF`` bring one descriptor, the
-child's channel, and are answered with its pid; ``END`` and a pid with its exit status. On the
+Standard input is a socket for orders. Each kind of ``FORK`` brings one descriptor, the
+child's channel, and is answered with its pid; ``END`` and a pid with its exit status. On the
 channel come descriptors, one with each ``HANDLE``, then ``REQUEST`` and the JSON that ``__main__``
 describes, in which an ``fd`` is a position among those descriptors. The report goes back on it.
 """
@@ -24,7 +24,8 @@ from functools import partial
 
 from services.redaction.proof import ocr, planting
 from services.redaction.proof.__main__ import NEW_OBJECTS, main
-from services.redaction.proof.fork_wire import END, FORK_FOR_PDF, HANDLE, NUMBER
+from services.redaction.proof.control import run_pixel_control
+from services.redaction.proof.fork_wire import END, FORK_FOR_PAGES, FORK_FOR_PDF, HANDLE, NUMBER
 from services.redaction.proof.reference_glyphs import read_reference
 from services.redaction.proof.verify import verify_files
 
@@ -35,7 +36,7 @@ def serve(control: socket.socket) -> None:
     """Follows orders until the caller closes its end; no child outlives that."""
     children: set[int] = set()
     known: frozenset[Hashable] = frozenset()
-    warm = False
+    prepared: set[bytes] = set()
     gc.freeze()
     gc.set_threshold(NEW_OBJECTS)
     try:
@@ -46,9 +47,13 @@ def serve(control: socket.socket) -> None:
                 children.remove(pid)
                 control.send(NUMBER.pack(_end(pid)))
                 continue
-            if order == FORK_FOR_PDF and not warm:
-                known, warm = _reference(), True
+            if order == FORK_FOR_PDF and order not in prepared:
+                known = _reference()
                 _warm_up()
+            if order == FORK_FOR_PAGES and order not in prepared:
+                run_pixel_control()  # loads OpenCV, which starts no thread here
+                _warm_up()
+            prepared.add(order)
             with socket.socket(fileno=given[0]) as channel:
                 children.add(pid := _fork(partial(_answer, channel, known)))
             control.send(NUMBER.pack(pid))

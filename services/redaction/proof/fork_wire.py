@@ -4,6 +4,6 @@ from __future__ import annotations
 
 import struct
 
-FORK, FORK_FOR_PDF, END = b"F", b"P", b"E"
+FORK, FORK_FOR_PDF, FORK_FOR_PAGES, END = b"F", b"P", b"G", b"E"
 HANDLE, REQUEST = b"H", b"R"
 NUMBER = struct.Struct(">i")

@@ -1,6 +1,6 @@
-"""Reads rendered pages and pictures as an eye would, where an OCR engine is on the machine.
+"""Reads rendered pages and pictures as an eye would: with tesseract, or else the PP-OCR models.
 
-Pictures go to the engine through files in memory, several to a process, so that neither a disk nor
+Pictures go to tesseract through files in memory, several to a process, so that neither a disk nor
 a start for each page is in the way. What is read of a text file is explained in ``specimen``.
 
 The engine reads a page that lies upside down as other words, of most of which it is unsure. Such a
@@ -17,20 +17,24 @@ import re
 import shutil
 import signal
 import subprocess
+from bisect import bisect_right
 from collections import deque
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from functools import partial
+from itertools import accumulate, islice
 from typing import Any
 
 import pypdfium2
 from PIL import Image, ImageOps
 
+from services.redaction.proof import model_client
 from services.redaction.proof.pdf_bytes import PdfBytes, pdf_bytes
 from services.redaction.proof.pdf_pages import own_reader
 from services.redaction.proof.pdf_raw import names
-from services.redaction.proof.rotated_and_faint import cuts_astray
+from services.redaction.proof.placed_words import LEVEL, UNKNOWN, Cut, Word
+from services.redaction.proof.rotated_and_faint import find_astray
 from services.redaction.proof.search import View
 from services.redaction.proof.signature import signature_of
 from services.redaction.proof.specimen import Line, reads_alike
@@ -60,6 +64,8 @@ _OTHER_INK = frozenset({b"Type3", b"Pattern", b"Shading", b"Annots", b"AcroForm"
 
 DONE, BY_SPECIMEN, SHARED = "done", "by-specimen", "shared"
 SPECIMEN, READ = "file/ocr-specimen", "file/ocr"
+MODELS, TESSERACT = "pp-ocr", "tesseract"
+"""The engines' names. The first also stands in place of an engine's path."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +75,7 @@ class Stretch:
     box: tuple[int, int, int, int]
     text: str
     sure: float
+    words: tuple[Word, ...] = ()
 
     def joined(self, word: Stretch) -> Stretch | None:
         """Both as one, or None where they stand further apart than their line is thick."""
@@ -78,7 +85,7 @@ class Stretch:
             return None
         own, more = len(self.text), len(word.text)
         sure = (self.sure * own + word.sure * more) / (own + more)
-        return Stretch(box, f"{self.text} {word.text}", sure)
+        return Stretch(box, f"{self.text} {word.text}", sure, self.words + word.words)
 
 
 @dataclass(slots=True)
@@ -92,6 +99,7 @@ class Read:
     sure: list[tuple[float, int]] = field(default_factory=list)
     stretches: list[Stretch] = field(default_factory=list)
     doubtful: bool = False
+    words: list[Word] = field(default_factory=list)
 
     def add(self, level: str, sure: str, text: str, place: Sequence[str]) -> None:
         """Take in a row of the engine's table; ``place`` is left, top, width and height."""
@@ -99,13 +107,19 @@ class Read:
             self.lines.append([])
         elif level == _WORD and text.strip():
             left, top, wide, high = map(int, place)
-            word = Stretch((left, top, left + wide, top + high), text, float(sure))
-            if self.lines[-1] and (joined := self.stretches[-1].joined(word)):
-                self.stretches[-1] = joined
-            else:
-                self.stretches.append(word)
-            self.lines[-1].append(text)
-            self.sure.append((float(sure), len(text)))
+            way = UNKNOWN if high > wide and len(text) > _LEAST_ASTRAY else LEVEL
+            self.add_word(Word(text, (left, top, left + wide, top + high), way=way), float(sure))
+
+    def add_word(self, word: Word, sure: float) -> None:
+        """Take in the next word of the last line."""
+        self.words.append(word._replace(line=len(self.lines)))
+        stretch = Stretch(word.box, word.text, sure, (self.words[-1],))
+        if self.lines[-1] and (joined := self.stretches[-1].joined(stretch)):
+            self.stretches[-1] = joined
+        else:
+            self.stretches.append(stretch)
+        self.lines[-1].append(word.text)
+        self.sure.append((sure, len(word.text)))
 
     @property
     def text(self) -> str:
@@ -128,13 +142,32 @@ class Read:
 
     def surely(self, letters: int = 0) -> Read:
         """Only the stretches that are sure, of at least so many letters and figures."""
-        sure = (one.text for one in self.stretches if one.sure >= SURE)
-        return Read([[text] for text in sure if sum(map(str.isalnum, text)) >= letters])
+        sure = [
+            one
+            for one in self.stretches
+            if one.sure >= SURE and sum(map(str.isalnum, one.text)) >= letters
+        ]
+        words = [word._replace(line=at) for at, one in enumerate(sure) for word in one.words]
+        return Read([[one.text] for one in sure], words=words)
+
+    def move_words(self, locate: Callable[[Word], Word]) -> Read:
+        """The same, with its words at their places on the page that its picture was made from."""
+        return replace(self, words=[locate(word) for word in self.words])
 
 
 def available() -> str | None:
-    """The engine's path, or None when there is none."""
+    """Tesseract's path, or None when there is none."""
     return shutil.which("tesseract")
+
+
+def choose_engine() -> str | None:
+    """Tesseract's path, else ``MODELS`` if they are installed, else None."""
+    return available() or (MODELS if model_client.find_model_files() else None)
+
+
+def name_engine(engine: str) -> str:
+    """What a report calls an engine."""
+    return MODELS if engine == MODELS else TESSERACT
 
 
 def how_to_read(data: bytes, kind: str) -> str:
@@ -226,7 +259,7 @@ def read_all(
 
     Each picture is read as it stands; a ``whole`` page that may lie askew in every position.
     """
-    lanes = os.cpu_count() or 1
+    lanes = 1 if engine == MODELS else os.cpu_count() or 1
     with ThreadPoolExecutor(lanes) as pool:
         waiting: deque[Future[list[list[Read] | None]]] = deque()
         while batch := list(islice(pictures, _TOGETHER)):
@@ -304,18 +337,29 @@ def stacked(lines: Sequence[Image.Image]) -> Image.Image:
 
 def read_astray(page: Image.Image, engine: str, dpi: int) -> list[Read] | None:
     """What is written on a page sideways, aslant or pale; None when the engine fails."""
-    cuts, found = cuts_astray(page), []
+    cuts, found, edge = find_astray(page), [], _MARGIN // 2
     while batch := list(islice(cuts, _CUTS)):
-        framed = (ImageOps.expand(cut, _MARGIN // 2, 255) for cut in batch)
+        framed = (cut.place(ImageOps.expand(cut.picture, edge, 255), -edge, -edge) for cut in batch)
         ways = [way for cut in framed for way in (cut, cut.rotate(180))]
-        answer = _ask(ways, engine, dpi, _AS_LINES)
+        answer = _ask([way.picture for way in ways], engine, dpi, _AS_LINES)
         if answer is None:
             return None
-        for both in zip(answer[::2], answer[1::2], strict=True):
-            least = max(way.mean for way in both) - _AS_GOOD
+        for at, (read, way) in enumerate(zip(answer, ways, strict=True)):
             # The wrong way up is nonsense, in which a short name would turn up by chance.
-            found += [way.surely(_LEAST_ASTRAY) for way in both if way.mean >= least]
-            found += [replace(way, doubtful=True) for way in both]
+            if read.mean >= answer[at ^ 1].mean - _AS_GOOD:
+                found.append(read.surely(_LEAST_ASTRAY).move_words(way.locate))
+            found.append(replace(read, doubtful=True).move_words(way.locate))
+    return found
+
+
+def read_lines(cuts: Sequence[Image.Image], engine: str) -> list[Read] | None:
+    """What each of some cuts of a line says; None when the engine fails."""
+    found: list[Read] = []
+    for at in range(0, len(cuts), _CUTS):
+        framed = [ImageOps.expand(cut, _EDGE, cut.tobytes()[0]) for cut in cuts[at : at + _CUTS]]
+        if (answer := _ask(framed, engine, DPI, _AS_LINES)) is None:
+            return None
+        found += answer
     return found
 
 
@@ -328,7 +372,7 @@ def _read(
     answer = _ask([pictures[at] for at in inked], engine, dpi) if inked else []
     for at, index in enumerate(inked):
         found[index] = None if answer is None else [answer[at]]
-        if answer is not None and whole:
+        if answer is not None and whole and engine != MODELS:  # they read a line however it lies
             more = _turned(pictures[index], answer[at], engine, dpi)
             found[index] = None if more is None else [answer[at], *more]
     for at, reads in enumerate(found):
@@ -341,28 +385,39 @@ def _read(
 def _turned(picture: Image.Image, read: Read, engine: str, dpi: int) -> list[Read] | None:
     """What a page says in the other positions, or those stretches of it that may lie turned."""
     if _may_lie_askew(read):
-        turned = [picture.rotate(90 * quarters, expand=True) for quarters in (1, 2, 3)]
-        return _ask(turned, engine, dpi)
+        turned = [Cut(picture).rotate(90 * quarters) for quarters in (1, 2, 3)]
+        more = _ask([one.picture for one in turned], engine, dpi)
+        return more and [one.move_words(way.locate) for one, way in zip(more, turned, strict=True)]
     cuts = [cut for one in read.stretches for cut in _other_ways(picture, one)]
     if not cuts:
         return []
-    sheets = [stacked(cuts[at : at + _CUTS]) for at in range(0, len(cuts), _CUTS)]
-    more = _ask(sheets, engine, dpi)
+    sheets = [cuts[at : at + _CUTS] for at in range(0, len(cuts), _CUTS)]
+    more = _ask([stacked([cut.picture for cut in sheet]) for sheet in sheets], engine, dpi)
     # What was upright is nonsense now, and a short name would turn up in it by chance.
-    return more and [one.surely() for one in more]
+    return more and [
+        one.surely().move_words(partial(_locate_stacked, sheet))
+        for one, sheet in zip(more, sheets, strict=True)
+    ]
 
 
-def _other_ways(picture: Image.Image, stretch: Stretch) -> list[Image.Image]:
+def _locate_stacked(cuts: Sequence[Cut], word: Word) -> Word:
+    """A word that was read on ``stacked`` cuts, at its place on their page."""
+    tops = list(accumulate((cut.picture.height + _MARGIN for cut in cuts[:-1]), initial=_MARGIN))
+    at = max(bisect_right(tops, (word.box[1] + word.box[3]) / 2) - 1, 0)
+    return cuts[at].place(cuts[at].picture, -_MARGIN, -tops[at]).locate(word)
+
+
+def _other_ways(picture: Image.Image, stretch: Stretch) -> list[Cut]:
     """A stretch that is in doubt, or runs down the page, turned so that it may read."""
     left, top, right, bottom = stretch.box
     down = bottom - top > right - left
     if len(stretch.text) < _LEAST_TURNED or (not down and stretch.sure >= _SURE_OF_STRETCH):
         return []
     around = (max(left - _EDGE, 0), max(top - _EDGE, 0))
-    cut = picture.crop(
+    cut = Cut(picture).crop(
         (*around, min(right + _EDGE, picture.width), min(bottom + _EDGE, picture.height))
     )
-    return [cut.rotate(degrees, expand=True) for degrees in ((90, 270) if down else (180,))]
+    return [cut.rotate(degrees) for degrees in ((90, 270) if down else (180,))]
 
 
 def _may_lie_askew(read: Read) -> bool:
@@ -387,6 +442,8 @@ def _ask(
 
 
 def _answer(pages: Sequence[bytes], engine: str, dpi: int, layout: str) -> list[Read] | None:
+    if engine == MODELS:
+        return _ask_models(pages, layout)
     handles = [_in_memory(page) for page in pages]
     try:
         listed = "".join(f"/proc/self/fd/{handle}\n" for handle in handles).encode()
@@ -420,6 +477,25 @@ def _answer(pages: Sequence[bytes], engine: str, dpi: int, layout: str) -> list[
         raise _stopped()
     found = _by_page(done.stdout.decode("utf-8", "replace"))
     return found if done.returncode == 0 and len(found) == len(pages) else None
+
+
+def _ask_models(pages: Sequence[bytes], layout: str) -> list[Read] | None:
+    found = []
+    for page in pages:
+        try:
+            lines = model_client.read_picture(page, one_line=layout == _AS_LINES)
+        except OSError as error:
+            raise _stopped() from error
+        if isinstance(lines, int):
+            if lines in _FROM_OUTSIDE:
+                raise _stopped()
+            return None
+        found.append(read := Read())
+        for line in lines:
+            read.lines.append([])
+            for text, sure, box, way in line:
+                read.add_word(Word(text, tuple(box), way=tuple(way)), sure)
+    return found
 
 
 def _stopped() -> Unavailable:

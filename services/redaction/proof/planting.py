@@ -10,8 +10,11 @@ from collections.abc import Sequence
 
 from PIL import Image
 
+from services.redaction.proof.placed_words import Word
+
 NAME = "Quorvelline Zebathorp"
 REGISTER = {"entries": [{"label": "Control", "kind": "person", "names": [NAME]}]}
+PLACES = ((0, 0, 500, 60), (0, 120, 250, 370), (250, 120, 500, 370))
 _FILLER = b"\x00\x01\x02\x03\x07"
 
 
@@ -85,6 +88,32 @@ def page_astray() -> Image.Image:
         ImageDraw.Draw(half).text((125, 125), part, shade, ImageFont.load_default(32), anchor="mm")
         page.paste(half.rotate(degrees, Image.Resampling.BILINEAR, fillcolor=255), (left, 0))
     return page
+
+
+def page_to_read() -> Image.Image:
+    """The name in level print above ``page_astray``; the three lie in ``PLACES``."""
+    from PIL import ImageDraw, ImageFont  # noqa: PLC0415 - seldom needed, and slow to load
+
+    page = Image.new("L", (500, 370), 255)
+    lines = f"{NAME}\nThis line is set so that the page reads"
+    ImageDraw.Draw(page).text((20, 20), lines, 0, ImageFont.load_default(24), spacing=20)
+    page.paste(page_astray(), (0, 120))
+    return page
+
+
+def strip_with_name() -> tuple[Image.Image, Word]:
+    """A small page with one part of the name, and that word with its box."""
+    from PIL import ImageDraw, ImageFont  # noqa: PLC0415 - seldom needed, and slow to load
+
+    page, text, font = (
+        Image.new("L", (160, 40), 255),
+        NAME.split(maxsplit=1)[0],
+        ImageFont.load_default(22),
+    )
+    pen = ImageDraw.Draw(page)
+    pen.text((10, 6), text, 0, font)
+    left, top, right, bottom = map(int, pen.textbbox((10, 6), text, font))
+    return page, Word(text, (left, top, right, bottom))
 
 
 def sheets_with(first: bytes, more: Sequence[Image.Image]) -> bytes:

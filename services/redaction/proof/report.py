@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
@@ -31,7 +31,7 @@ class FileReport:
 
     ``ocr`` as in the report. ``pages_read`` are the pages read whole and ``pages_same`` those of
     which what is the source's was not read again, as ranges ("1-3,7"); ``lines_sampled`` counts
-    the lines of the latter that were read all the same.
+    the lines of the latter that were read all the same. ``engines`` read pages for the verifier.
     """
 
     sha256: str
@@ -41,6 +41,7 @@ class FileReport:
     pages_read: str = ""
     pages_same: str = ""
     lines_sampled: int = 0
+    engines: Sequence[str] = ()
 
 
 def ranges(numbers: Iterable[int]) -> str:

@@ -28,6 +28,7 @@ from services.redaction.proof.morphology import (
     profile,
     spans,
 )
+from services.redaction.proof.placed_words import Cut
 
 _INK, _PALE, _PRINT, _GREY = 56, 7, 130, 160  # levels darker than the ground
 _PLAIN = 80  # levels: so dark, level print is read with the rest of its page
@@ -43,13 +44,18 @@ _LINE = 26  # the engine reads larger letters worse, and each flaw in them
 
 def cuts_astray(page: Image.Image) -> Iterator[Image.Image]:
     """Every piece of such writing, dark on white and level; it may be upside down."""
+    return (cut.picture for cut in find_astray(page))
+
+
+def find_astray(page: Image.Image) -> Iterator[Cut]:
+    """The same pieces, each with its place on the page."""
     grey = page if page.mode == "L" else page.convert("L")
     half = grey.reduce(2)
     yield from _turned(grey, half)
     yield from _pale(grey, half)
 
 
-def _turned(page: Image.Image, half: Image.Image) -> Iterator[Image.Image]:
+def _turned(page: Image.Image, half: Image.Image) -> Iterator[Cut]:
     """Words are blots when the gaps between their letters are filled; level ones are let be."""
     ground = enlarged(closing(half.reduce(2), 4, 4), (4, 4), page.size)
     depth = ImageChops.subtract(ground, page)
@@ -74,10 +80,10 @@ def _turned(page: Image.Image, half: Image.Image) -> Iterator[Image.Image]:
             ):
                 slanted.paste(depth.crop(box), box)
     for box in _joined(sideways):
-        yield _dark_on_white(depth.crop(_times(box, 2, edge=2)).rotate(90, expand=True))
+        yield _dark_on_white(Cut(depth).crop(_times(box, 2, edge=2)).rotate(90))
     for box in _groups(slanted, _CELL):
-        group = slanted.crop(_times(box, _CELL))
-        yield from _lines(group, direction(group))
+        group = Cut(slanted).crop(_times(box, _CELL))
+        yield from _lines(group, direction(group.picture))
 
 
 def _level_lines(ink: Image.Image) -> Image.Image:
@@ -116,7 +122,7 @@ def _joined(boxes: Sequence[Box]) -> list[Box]:
     return made
 
 
-def _pale(page: Image.Image, half: Image.Image) -> Iterator[Image.Image]:
+def _pale(page: Image.Image, half: Image.Image) -> Iterator[Cut]:
     """Pale strokes, each group in its own shade and direction."""
     depth = ImageChops.invert(half)
     # Paper, shadows and rules run on and on; shaded cells and the ground of labels are blocks.
@@ -138,11 +144,11 @@ def _pale(page: Image.Image, half: Image.Image) -> Iterator[Image.Image]:
         own = ImageChops.invert(page).crop(_times(box, 2))
         own = ImageChops.subtract(own, enlarged(ground.crop(box), (2, 2), own.size))
         sparing, free = _without_print(own, grain, shade)
-        degrees = direction(sparing)
+        degrees, corner = direction(sparing), complex(2 * box[0], 2 * box[1])
         if abs(degrees) > _LEVEL or shade < _PLAIN:
-            yield from _lines(sparing, degrees)
+            yield from _lines(Cut(sparing, corner), degrees)
         if abs(degrees) > _LEVEL:
-            yield from _lines(free, degrees)
+            yield from _lines(Cut(free, corner), degrees)
 
 
 def _without_print(depth: Image.Image, grain: int, shade: int) -> tuple[Image.Image, Image.Image]:
@@ -173,24 +179,25 @@ def _groups(ink: Image.Image, cell: int) -> list[Box]:
     return [blot.box for blot in connected_components(near, 1)]
 
 
-def _lines(ink: Image.Image, degrees: float) -> Iterator[Image.Image]:
+def _lines(ink: Cut, degrees: float) -> Iterator[Cut]:
     """The lines of ink that lies level when it is turned so far."""
-    level = ink.rotate(degrees, Image.Resampling.BILINEAR, expand=True)
-    rows = profile(level)
+    level = ink.rotate(degrees, Image.Resampling.BILINEAR)
+    rows = profile(level.picture)
     least = max(rows) / 5
     for top, bottom in spans([row > least for row in rows], 4):
         high = bottom - top
-        box = level.crop((0, top, level.width, bottom)).getbbox()
+        box = level.picture.crop((0, top, level.picture.width, bottom)).getbbox()
         if box is not None and high >= _THINNEST:
             # The rows that are full are those of small letters; others reach above and below.
             line = level.crop((box[0] - 4, top - high // 2, box[2] + 4, bottom + high // 2))
-            line.thumbnail((line.width, 2 * _LINE), Image.Resampling.LANCZOS)
-            yield _dark_on_white(line)
+            wide = line.picture.width
+            line.picture.thumbnail((wide, 2 * _LINE), Image.Resampling.LANCZOS)
+            yield _dark_on_white(line._replace(unit=line.unit * wide / line.picture.width))
 
 
 def _times(box: Box, by: int, edge: int = 0) -> Box:
     return box[0] * by - edge, box[1] * by - edge, box[2] * by + edge, box[3] * by + edge
 
 
-def _dark_on_white(ink: Image.Image) -> Image.Image:
-    return ImageChops.invert(ImageOps.autocontrast(ink))
+def _dark_on_white(ink: Cut) -> Cut:
+    return ink.place(ImageChops.invert(ImageOps.autocontrast(ink.picture)))

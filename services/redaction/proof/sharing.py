@@ -1,9 +1,9 @@
-"""Reads a page edition by eye where it must, and shares what was read on the source elsewhere.
+"""Reads the pages of a page edition that ``page_proof`` leaves, and of typed ones only a part.
 
-A page of which the source's pixels are known is compared with them (``sameness``): only what is
-not the source's is read, with a sample of what is. Every other page is read whole. A sample that
-does not read as the evidence says, or not surely, has its page read whole; one that plainly says
-something else has every page read. So has a page of a few words: the source may have been read
+A page of which the source's pixels and words are known is compared with them (``sameness``): only
+what is not the source's is read, with a sample of what is. Every other page is read whole. A sample
+that does not read as the evidence says, or not surely, has its page read whole; one that plainly
+says something else has every page read. So has a page of a few words: the source may have been read
 upside down, and the sample would be too. Writing that is sideways, aslant or pale
 (``rotated_and_faint``) is read on every page, whatever the evidence says.
 """
@@ -11,7 +11,7 @@ upside down, and the sample would be too. Writing that is sideways, aslant or pa
 from __future__ import annotations
 
 import io
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Collection, Generator, Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
@@ -23,6 +23,7 @@ from PIL import Image, ImageChops
 from services.redaction.proof import ocr
 from services.redaction.proof.evidence import Evidence, Seen
 from services.redaction.proof.morphology import Box
+from services.redaction.proof.pdf_bytes import pdf_bytes
 from services.redaction.proof.sameness import (
     compare,
     cut_of,
@@ -32,6 +33,7 @@ from services.redaction.proof.sameness import (
     sample,
 )
 from services.redaction.proof.search import View
+from services.redaction.proof.signature import signature_of
 from services.redaction.proof.specimen import likeness
 from services.redaction.proof.views import Found, Unreadable
 from shared.domain.errors import Unavailable
@@ -67,14 +69,19 @@ class _Asked:
 
 
 def shared_views(
-    data: bytes, engine: str, evidence: Evidence, key: bytes, account: Account
+    data: bytes,
+    engine: str,
+    evidence: Evidence,
+    key: bytes,
+    account: Account,
+    done: Collection[int] = (),
 ) -> Iterator[Found]:
-    """What an eye reads on every page, words proven the same included.
+    """What an eye reads on every page that is not ``done``, words proven the same included.
 
     ``key`` chooses the sample; ``account`` is told which pages were read how.
     """
     try:
-        yield from _Sharing(data, engine, evidence, key, account).views()
+        yield from _Sharing(data, engine, evidence, key, account, done).views()
     except Unavailable:
         raise
     except Exception:  # noqa: BLE001 - whatever a damaged file does to the library is one answer
@@ -92,9 +99,17 @@ def cut_sheet(data: bytes, *, blank: bool) -> Image.Image:
 
 class _Sharing:
     def __init__(
-        self, data: bytes, engine: str, evidence: Evidence, key: bytes, account: Account
+        self,
+        data: bytes,
+        engine: str,
+        evidence: Evidence,
+        key: bytes,
+        account: Account,
+        done: Collection[int],
     ) -> None:
         self._document = pypdfium2.PdfDocument(data)
+        self._signatures = count_signatures(data)
+        self._numbers = [at for at in range(1, len(self._document) + 1) if at not in done]
         self._engine, self._evidence, self._key = engine, evidence, key
         self._account = account
         self._asked: list[_Asked] = []
@@ -129,16 +144,16 @@ class _Sharing:
                 continue
             alike = likeness(asked.says, reads[0].text)
             if alike < _OTHER:
-                again.update(range(1, len(self._document) + 1))
+                again.update(self._numbers)
             elif alike < _ALIKE or not reads[0].is_sure(ocr.SURE):
                 again.add(asked.page)
         return again
 
     def _pictures(self) -> Iterator[Image.Image]:
-        for number in range(1, len(self._document) + 1):
+        for number in self._numbers:
             known = self._evidence.pages.get(number)
             source = self._evidence.picture(number) if known is not None else None
-            shown = _picture(self._document[number - 1]) if source is not None else None
+            shown = source and extract_picture(self._document[number - 1], self._signatures)
             if known is None or source is None or shown is None or _is_short(known.words):
                 self._account.whole.add(number)
                 continue
@@ -200,10 +215,15 @@ def _lone(shown: Image.Image, paper: int, line: Sequence[Seen]) -> Image.Image:
     return sheet
 
 
-def _picture(page: Any) -> Image.Image | None:
+def count_signatures(data: bytes) -> int:
+    """1 if a file's only annotation is its signature, in the one form that draws nothing."""
+    return int(signature_of(data, pdf_bytes(data).objects) is not None)
+
+
+def extract_picture(page: Any, signatures: int) -> Image.Image | None:
     """The one picture that all of a page is; None when the page shows anything else or differs."""
     try:
-        item = _only_picture(page)
+        item = _only_picture(page, signatures)
         if item is None:
             return None
         bitmap = item.get_bitmap()
@@ -216,8 +236,8 @@ def _picture(page: Any) -> Image.Image | None:
         page.close()
 
 
-def _only_picture(page: Any) -> Any:
-    if page.get_rotation() or pdfium.FPDFPage_GetAnnotCount(page):
+def _only_picture(page: Any, signatures: int) -> Any:
+    if page.get_rotation() or pdfium.FPDFPage_GetAnnotCount(page) > signatures:
         return None
     pictures = []
     for at in range(pdfium.FPDFPage_CountObjects(page)):

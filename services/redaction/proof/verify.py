@@ -13,13 +13,14 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Hashable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import chain
 from pathlib import Path
 
+from services.redaction.proof import model_client
 from services.redaction.proof import ocr as eyes
 from services.redaction.proof.case_secrets import SecretRuns
-from services.redaction.proof.control import run_control
+from services.redaction.proof.control import run_control, run_pixel_control
 from services.redaction.proof.evidence import Evidence
 from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.kept import Kept
@@ -36,7 +37,7 @@ from services.redaction.proof.views import Found, Unreadable, sniff
 from services.redaction.proof.withheld import Runs, Withheld
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
-VERIFIER = "lockgate-proof/6"
+VERIFIER = "lockgate-proof/7"
 _BEYOND_ASCII = 128
 _CHECKS = (
     "file-name", "raw-bytes", "utf16", "hex", "base64", "streams", "containers", "metadata",
@@ -71,12 +72,13 @@ def verify_files(
         Corrupt: ``verifier-control-failed`` when the planted value was not found everywhere.
     """
     needles = made_ready(derive(read_values(register_json, audience)), kept)
-    engine = eyes.available() if ocr else None
+    engine = eyes.choose_engine() if ocr else None
     reports: list[FileReport] = []
     findings: set[Finding] = set()
-    looked = _Looked(withheld=Runs(withheld) if withheld else None, known=known)
+    looked = _Looked(withheld=Runs(withheld) if withheld else None, known=known, needles=needles)
     if withheld and withheld.secrets:
         looked.secrets = SecretRuns(withheld.secrets)
+    shared = False
     for index, (name, content) in enumerate(files):
         data = content if isinstance(content, bytes) else content.read_bytes()
         kind = sniff(data)
@@ -90,20 +92,24 @@ def verify_files(
             }
         seen = looked.account
         state = _ocr_state(engine, looked, asked=ocr)
-        reports.append(
-            FileReport(
-                digest, len(data), kind, state, ranges(seen.whole), ranges(seen.same), seen.sampled
-            )
-        )
-    shared = any(report.pages_same for report in reports)
+        pages = ranges(seen.whole), ranges(seen.same | looked.proved), seen.sampled
+        reports.append(FileReport(digest, len(data), kind, state, *pages, sorted(looked.engines)))
+        shared |= bool(seen.same)
+    seen_by_eye = engine is not None and any(one.ocr != "not-available" for one in reports)
     more = {
-        "structure": edition, "kept": bool(kept), "ocr": engine is not None, "same-pixels": shared,
+        "structure": edition, "kept": bool(kept), "ocr": seen_by_eye,
+        "same-pixels": shared or looked.compared, "covers": looked.compared,
         "withheld": withheld is not None and bool(withheld.source.strip()),
     }  # fmt: skip
     astray = shared or any(report.pages_read for report in reports)
     kinds = {report.kind for report in reports}
     used = engine if looked.engine_used else None
-    run_control(kinds, used, others=looked.others, shared=shared, astray=astray)
+    try:
+        run_control(kinds, used, others=looked.others, shared=shared, astray=astray)
+    finally:
+        model_client.close()
+    if looked.compared:
+        run_pixel_control()
     return Report(
         VERIFIER,
         audience or "",
@@ -123,22 +129,46 @@ def views(
     engine: str | None,
     evidence: Evidence | None,
     looked: _Looked,
-) -> Iterator[Found]:
-    """Every view of one file, what an eye would read included."""
+) -> Iterator[Found | Finding]:
+    """Every view of one file, what an eye would read included, and findings in its pixels."""
     yield from look(name, data)
     if engine is None or kind not in {"pdf", "image"}:
         return
     by_specimen = eyes.how_to_read(data, kind) == eyes.BY_SPECIMEN
+    if by_specimen and engine == eyes.MODELS:
+        return  # loading them would cost a typed letter ten times all the rest
     if by_specimen and not eyes.unread_typefaces(data, looked.known):
         looked.specimen = True
         return
-    looked.engine_used = True
+    if kind == "pdf" and not by_specimen and evidence is not None and evidence.pages:
+        yield from _view_page_edition(data, engine, evidence, looked)
+        return
+    looked.note_use(engine)
     if by_specimen:
         yield from looked.reading(eyes.specimen_views(data, engine, looked.known))
-    elif kind == "pdf" and evidence is not None and evidence.pages:
-        yield from shared_views(data, engine, evidence, looked.key, looked.account)
     else:
         yield from looked.reading(eyes.ocr_views(data, kind, engine))
+
+
+def _view_page_edition(
+    data: bytes, engine: str, evidence: Evidence, looked: _Looked
+) -> Iterator[Found | Finding]:
+    """Pages are proved by pixels where their changes are known, and read where that is not all."""
+    may_read = evidence.models or engine != eyes.MODELS
+    if evidence.changes and looked.needles is not None:
+        from services.redaction.proof.page_proof import PageProof  # noqa: PLC0415 - loads OpenCV
+
+        proof = PageProof(looked.needles, typed=engine == eyes.MODELS)
+        yield from proof.check_file(data, evidence)
+        looked.compared, looked.proved = True, proof.done
+        looked.engines |= proof.engines
+        if proof.unmatched and may_read:
+            looked.engine_used = True
+            yield from proof.read_unmatched(engine)
+    if may_read:
+        yield from shared_views(data, engine, evidence, looked.key, looked.account, looked.proved)
+    if looked.account.whole or looked.account.same:
+        looked.note_use(engine)
 
 
 @dataclass(slots=True)
@@ -155,13 +185,22 @@ class _Looked:
     secrets: SecretRuns | None = None
     known: frozenset[Hashable] = frozenset()
     engine_used: bool = False
+    needles: Matcher | None = None
+    compared: bool = False
+    proved: set[int] = field(default_factory=set)
+    engines: set[str] = field(default_factory=set)
+
+    def note_use(self, engine: str) -> None:
+        """Notes that an engine reads pages of this file."""
+        self.engine_used = True
+        self.engines.add(eyes.name_engine(engine))
 
     def begin(self, secret: str) -> None:
         """Forgets the file before; the secret is what whoever made the source cannot know."""
         self.letters.clear()
         self.said.clear()
         self.specimen = False
-        self.account = Account()
+        self.account, self.proved, self.engines = Account(), set(), set()
         self.key = hashlib.sha256(secret.encode()).digest()
 
     def reading(self, found: Iterator[Found]) -> Iterator[Found]:
@@ -202,7 +241,7 @@ def _faults(data: bytes, kind: str, looked: _Looked) -> Iterator[str]:
 
 def _findings(
     index: int,
-    found: Iterator[Found],
+    found: Iterator[Found | Finding],
     needles: Matcher,
     looked: _Looked,
     kept: Sequence[Kept],
@@ -211,6 +250,9 @@ def _findings(
 ) -> Iterator[Finding]:
     seams = SeamSearch(needles, kept)
     for view in found:
+        if isinstance(view, Finding):
+            yield replace(view, file=index)
+            continue
         if isinstance(view, Unreadable):
             yield Finding(index, view.place, view.reason, view.page or 0)
             continue
@@ -237,9 +279,9 @@ def _findings(
 def _ocr_state(engine: str | None, looked: _Looked, *, asked: bool) -> str:
     if not asked:
         return "not-asked"
-    if engine is None:
+    if engine is None or (engine == eyes.MODELS and not looked.engines):
         return "not-available"
-    if looked.account.same:
+    if looked.account.same or looked.proved:
         return eyes.SHARED
     return eyes.BY_SPECIMEN if looked.specimen else eyes.DONE
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register import EntryKind, Register
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category
 from services.redaction.handlers.deadlines import FOI, is_running
 from services.redaction.handlers.reviews import name_documents
 from services.redaction.web.desk import Desk
@@ -40,6 +40,7 @@ _FOUND = {
     BY_HAND: "added by a person",
     BY_SENDER: "the sender hid it",
     "register": "matches the register",
+    BY_VERIFIER: "a second reading of the page found a personal detail here",
     "identifiers": "has the form of a number or contact",
     "codes": "has the form of a reference",
     "dates": "reads as a date or an age",

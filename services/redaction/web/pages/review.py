@@ -81,6 +81,7 @@ SPOTS = SPOT_NAMES
 _SPOT = (29, 112, 184, 255)
 WHY = {
     "verifier-found": "the check found something that identifies somebody",
+    "lines-not-checked": "a scanned page has writing that was not read, covered or confirmed",
     "decisions-changed": "the decisions were changed after approval",
     "register-changed": "the register was changed after approval",
 }

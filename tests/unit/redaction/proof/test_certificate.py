@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import hashlib
 import json
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta, timezone
 from functools import partial
 from pathlib import Path
@@ -16,6 +17,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.redaction.proof import verify_files
 from services.redaction.proof.certificate import (
+    Lines,
     Provenance,
     certificate_fields,
     issue_certificate,
@@ -137,3 +139,31 @@ def test_certificate_time_is_in_utc():
     """Whatever zone the caller used, the certificate says UTC."""
     fields = certificate_fields(provenance(created_at=datetime(2026, 1, 1, tzinfo=UTC)), report())
     assert fields["created_at"] == "2026-01-01T00:00:00Z"
+
+
+def test_a_certificate_of_the_earlier_format_still_fits_the_schema():
+    """It has none of the fields about engines and lines, and a new one may not lack them."""
+    schema, key = json.loads(SCHEMA.read_text()), Ed25519PrivateKey.generate()
+    added = {
+        "engines",
+        "lines_read",
+        "lines_covered",
+        "lines_passed",
+        "lines_unchecked",
+        "handwriting",
+    }
+    fields = {k: v for k, v in certificate_fields(provenance(), report()).items() if k not in added}
+    old = sign_receipt(key, {**fields, "certificate": "lockgate-certificate/2"})
+    jsonschema.validate(json.loads(old), schema)
+    with pytest.raises(jsonschema.ValidationError):
+        jsonschema.validate(json.loads(sign_receipt(key, fields)), schema)
+
+
+@pytest.mark.parametrize(
+    ("verifiers", "engines"), [("pp-ocr", ["pp-ocr"]), ("tesseract", ["pp-ocr", "tesseract"])]
+)
+def test_certificate_says_whether_one_engine_read_the_pages_or_two(verifiers, engines):
+    """The reader's and the verifier's are named once each."""
+    made = report()
+    made = replace(made, files=(replace(made.files[0], engines=[verifiers]),))
+    assert certificate_fields(provenance(lines=Lines("pp-ocr")), made)["engines"] == engines

@@ -1,0 +1,103 @@
+"""What the verifier is told of a page edition: the source's pages, and the builder's claims."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Self
+
+from services.redaction.domain.page_changes import PageChanges, PixelBox
+from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.reading import Reading, Word
+from services.redaction.domain.recognised import Range, overlaps
+from services.redaction.engine.shown_pages import (
+    MOST_BYTES,
+    ShownPages,
+    list_scanned_pages,
+    may_use_models,
+)
+from services.redaction.readers.host.client import RenderedPage
+
+WITNESS_BYTES = MOST_BYTES
+_AROUND = 2  # pixels by which two engines' boxes of one word may differ
+
+
+class Witness:
+    """Sees each page of the source before the builder does, and hears what the builder did to it.
+
+    ``shown`` are pages that were drawn and read before; else it keeps up to ``most`` bytes itself.
+    """
+
+    def __init__(self, most: int = WITNESS_BYTES, shown: ShownPages | None = None) -> None:
+        self.pages: list[dict[str, Any]] = []
+        self.shown = ShownPages(most) if shown is None else shown
+        self._scanned: list[int] = []
+        self._models = True
+        self._changes: list[dict[str, Any]] = []
+        self._kept: dict[int, list[PixelBox]] = {}
+        self._kept_ranges: Sequence[Range] = ()
+        self._hidden_ranges: Sequence[Range] = ()
+
+    def __enter__(self) -> Self:
+        """Itself."""
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        """Forgets."""
+        self.close()
+
+    def note_kept(self, kept: Sequence[Range], hidden: Sequence[Range]) -> None:
+        """Say which ranges of the text people kept, and which they took out.
+
+        The verifier may have read a kept word otherwise, so it lets it by at its place.
+        """
+        self._kept_ranges, self._hidden_ranges = merge_ranges(kept), merge_ranges(hidden)
+
+    def see(self, reading: Reading, page: RenderedPage) -> None:
+        """Note one page as it was drawn; of a typed one also the file's words."""
+        self.shown.add(page)
+        known = next((one for one in reading.pages if one.number == page.number), None)
+        if known is None or page.number not in self.shown:
+            return
+        scale, scanned = page.dpi / 72, any(one is known for one in list_scanned_pages(reading))
+        words = [] if scanned else [_noted(reading.text, word, scale) for word in known.words]
+        self.pages.append({"number": page.number, "words": words})
+        self._models = may_use_models(reading)
+        self._scanned += [page.number] * scanned
+        self._kept[page.number] = [
+            _widen(word, scale)
+            for word in (known.words if self._kept_ranges else ())
+            if overlaps(self._kept_ranges, word.start, word.end)
+            and not overlaps(self._hidden_ranges, word.start, word.end)
+        ]
+
+    def hear(self, changes: PageChanges) -> None:
+        """Note what the builder says it did to a page."""
+        self._changes.append({
+            "number": changes.number, "covers": changes.covers, "shades": changes.shades,
+            "moves": changes.moves, "written": changes.written,
+            "kept": self._kept.get(changes.number, ()),
+        })  # fmt: skip
+
+    def describe(self) -> dict[str, Any]:
+        """The verifier's evidence. It first reads the scanned pages that it has not read."""
+        self.shown.read(self._scanned, models=self._models)
+        pages = [self.shown.describe(page["number"]) | page for page in self.pages]
+        return {"pages": pages, "changes": self._changes, "models": self._models}
+
+    def handle(self) -> int:
+        """The descriptor of the file in memory."""
+        return self.shown.handle()
+
+    def close(self) -> None:
+        """Forget everything."""
+        self.pages, self._changes, self.shown = [], [], ShownPages(0)
+
+
+def _noted(text: str, word: Word, scale: float) -> list[str | float]:
+    edges = (round(edge * scale, 1) for edge in (word.x0, word.y0, word.x1, word.y1))
+    return [text[word.start : word.end], *edges, word.line]
+
+
+def _widen(word: Word, scale: float) -> PixelBox:
+    left, top, right, bottom = (round(edge * scale) for edge in word[2:6])
+    return left - _AROUND, top - _AROUND, right + _AROUND, bottom + _AROUND

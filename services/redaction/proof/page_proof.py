@@ -1,0 +1,154 @@
+"""Proves the pages of a page edition against their source, without recognising any of them.
+
+``pixel_check`` shows that a page is the source with the claimed changes, ``written_check`` that its
+new ink says what is claimed, and ``staying_words`` which of the source's words are left. A page
+whose evidence is missing or does not fit is not proved here, and the caller reads it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+import numpy as np
+import pypdfium2
+from PIL import Image
+
+from services.redaction.proof import ocr, sharing
+from services.redaction.proof.evidence import Changes, Evidence, SourcePage
+from services.redaction.proof.matcher import Matcher
+from services.redaction.proof.pixel_check import LOST, ExpectedPage
+from services.redaction.proof.placed_words import PageReading, Word
+from services.redaction.proof.report import Finding
+from services.redaction.proof.search import View
+from services.redaction.proof.staying_words import PLACE, StayingWords, paint_mask
+from services.redaction.proof.views import Found, Unreadable
+from services.redaction.proof.written_check import WrittenCheck, is_hidden_ink
+
+PIXELS, WRITTEN = "file/pixels", "file/written"
+HIDDEN_INK = "hidden-ink-as-label"
+
+
+@dataclass(slots=True)
+class PageProof:
+    """The proof of one file's pages. ``done`` are those that need no reading afterwards.
+
+    ``typed`` says that typed pages are proved here too, by the file's own words, because no engine
+    will read them. ``engines`` read the sources; ``unmatched`` is new ink that one must still read.
+    """
+
+    needles: Matcher
+    typed: bool = False
+    done: set[int] = field(default_factory=set)
+    engines: set[str] = field(default_factory=set)
+    unmatched: list[tuple[int, Image.Image]] = field(default_factory=list)
+    _written: WrittenCheck = field(default_factory=WrittenCheck)
+
+    def check_file(self, data: bytes, evidence: Evidence) -> Iterator[Found | Finding]:
+        """Views of the words that each page still shows, and findings in its pixels."""
+        try:
+            document = pypdfium2.PdfDocument(data)
+        except pypdfium2.PdfiumError:
+            return  # whoever reads the pages reports it
+        signatures = sharing.count_signatures(data)
+        try:
+            for number, changes in evidence.changes.items():
+                if not 1 <= number <= len(document):
+                    yield Finding(0, PIXELS, LOST, number)
+                elif (shown := _extract_picture(document, number, signatures)) is not None:
+                    yield from self._check_known(number, shown, changes, evidence)
+        finally:
+            document.close()
+
+    def _check_known(
+        self, number: int, shown: Image.Image, changes: Changes, evidence: Evidence
+    ) -> Iterator[Found | Finding]:
+        known = evidence.pages.get(number)
+        # Without a source it may be a page of remarks, which is only what is written on it.
+        source = evidence.open_picture(number) if known else Image.new("L", shown.size, 255)
+        if source is None or source.size != shown.size:
+            return
+        try:
+            expected = ExpectedPage(source, changes)
+        except ValueError:
+            return
+        faults = expected.find_faults(shown)
+        if known is None:
+            if not faults:
+                yield from self.check_words(number, shown, expected, changes, None)
+            return
+        yield from (Finding(0, PIXELS, fault, number) for fault in faults)
+        if (reading := self._choose_reading(known, evidence, number)) is not None:
+            yield from self.check_words(number, shown, expected, changes, reading)
+
+    def _choose_reading(
+        self, known: SourcePage, evidence: Evidence, number: int
+    ) -> PageReading | None:
+        with suppress(ValueError):  # none, or a damaged one
+            reading = PageReading.load(known.reading)
+            return reading if reading.sha256 == evidence.hash_page(number) else None
+        if not (self.typed and known.words):
+            return None
+        words = tuple(
+            Word(one.text, (round(one.x0), round(one.y0), round(one.x1), round(one.y1)), one.line)
+            for one in known.words
+        )
+        return PageReading("", "", (known.width, known.height), words)
+
+    def check_words(
+        self,
+        number: int,
+        shown: Image.Image,
+        expected: ExpectedPage,
+        changes: Changes,
+        reading: PageReading | None,
+    ) -> Iterator[Found | Finding]:
+        """What a page says, given that its pixels are as expected."""
+        self.done.add(number)
+        pixels, recognised = np.asarray(shown), bool(reading and reading.engine)
+        for box, text in changes.written:
+            if not self._written.is_as_claimed(pixels, expected, box, text):
+                self.unmatched.append((number, shown.crop(box)))
+                # The words of a typed line are set again, and look like those under its cover.
+                if recognised and text.startswith("[") and is_hidden_ink(pixels, expected, box):
+                    yield Finding(0, PIXELS, HIDDEN_INK, number)
+        yield View(WRITTEN, _write_new_words(changes), number)
+        if reading is None:
+            return
+        self.engines.update([reading.engine] * recognised)
+        moved = [box for box, _ in changes.moves]
+        mask = paint_mask(shown.size, (changes.covers, True), (moved, False), (changes.kept, True))
+        for words, doubtful in ((reading.words, False), (reading.doubtful, True)):
+            staying = StayingWords(words, mask, doubtful=doubtful)
+            yield from staying.list_views(number)
+            for needle, _ in staying.find_cut_values(self.needles):
+                yield Finding(0, PLACE, "fragment", number, needle.entry, needle.kind)
+
+    def read_unmatched(self, engine: str) -> Iterator[Found]:
+        """What an engine reads in the new ink that no drawing matched."""
+        reads = ocr.read_lines([cut for _, cut in self.unmatched], engine)
+        for at, (number, _) in enumerate(self.unmatched):
+            if reads is None:
+                yield Unreadable(WRITTEN, "ocr-failed", number)
+            else:
+                yield from ocr.text_views([reads[at]], number, WRITTEN)
+
+
+def _write_new_words(changes: Changes) -> str:
+    """What is claimed as written, in its order; words that are level share a line."""
+    said: list[str] = []
+    middle = -1.0
+    for box, text in changes.written:
+        said += [" " if box[1] < middle < box[3] else "\n", text]
+        middle = (box[1] + box[3]) / 2
+    return "".join(said)
+
+
+def _extract_picture(
+    document: pypdfium2.PdfDocument, number: int, signatures: int
+) -> Image.Image | None:
+    try:
+        return sharing.extract_picture(document[number - 1], signatures)
+    except pypdfium2.PdfiumError:
+        return None

@@ -1,0 +1,94 @@
+"""The verifier's one reading of a source's pages: every word with the box of its ink.
+
+Pages are read as a whole file's are (``ocr``), writing that is turned or pale included. A page with
+a planted name is read with them, and each part of it must be found at its place.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import count
+
+import numpy as np
+from numpy.typing import NDArray
+from PIL import Image
+
+from services.redaction.proof import model_client, ocr, planting
+from services.redaction.proof.control import require_read_in_place
+from services.redaction.proof.evidence import Evidence
+from services.redaction.proof.morphology import spans
+from services.redaction.proof.placed_words import LEVEL, PageReading, Word
+
+_LEAST_CONTRAST = 24  # levels
+_RULE = 0.9  # of a row of a word's box: so much ink is a line through or under the word
+
+
+def read_source(evidence: Evidence) -> dict[int, PageReading]:
+    """The reading of each page that an engine could read; none without an engine.
+
+    Raises:
+        Corrupt: ``verifier-control-failed``.
+        Unavailable: ``engine-stopped``.
+    """
+    engine = ocr.choose_engine() if evidence.models else ocr.available()
+    if engine is None:
+        return {}
+    numbers: list[int] = []
+
+    def list_pictures() -> Iterator[Image.Image]:
+        yield planting.page_to_read()
+        for number in evidence.pages:
+            if (picture := evidence.picture(number)) is not None:
+                numbers.append(number)
+                yield picture
+
+    name, readings = ocr.name_engine(engine), {}
+    try:
+        found = ocr.read_all(list_pictures(), engine, ocr.DPI, whole=True)
+        control = next(found)
+        require_read_in_place(_list_words(control or [], planting.page_to_read())[0])
+        for at, reads in enumerate(found):
+            picture = evidence.picture(numbers[at])
+            if reads is not None and picture is not None:
+                digest, words = evidence.hash_page(numbers[at]), _list_words(reads, picture)
+                readings[numbers[at]] = PageReading(name, digest, picture.size, *words)
+    finally:
+        model_client.close()
+    return readings
+
+
+def _list_words(reads: Sequence[ocr.Read], page: Image.Image) -> list[tuple[Word, ...]]:
+    """The sure words and the doubtful ones, their lines numbered through all the reads."""
+    grey, numbers = np.asarray(page), count()
+    found: list[list[Word]] = [[], []]
+    for read in reads:
+        lines = {line: next(numbers) for line in dict.fromkeys(word.line for word in read.words)}
+        found[read.doubtful] += [
+            _fit_to_ink(word._replace(line=lines[word.line]), grey) for word in read.words
+        ]
+    return [tuple(words) for words in found]
+
+
+def _fit_to_ink(word: Word, grey: NDArray[np.uint8]) -> Word:
+    """An engine's box may take in a rule, or part of the next line: the word's own rows stay."""
+    left, top, right, bottom = (max(edge, 0) for edge in word.box)
+    shades = grey[top:bottom, left:right].astype(np.int16)
+    if word.way != LEVEL or not shades.size:
+        return word
+    depth = np.abs(shades - int(np.median(shades)))
+    if depth.max() < _LEAST_CONTRAST:
+        return word
+    ink = depth > depth.max() // 2
+    if ink.shape[1] > 2 * ink.shape[0]:
+        ink[ink.mean(axis=1) > _RULE] = False
+    rows = ink.sum(axis=1)
+    bands = list(spans((rows > rows.max() // 8).tolist(), 1))
+    if not bands:
+        return word
+    first, last = max(bands, key=lambda band: rows[band[0] : band[1]].sum())
+    reach = (last - first) // 2  # for the few strokes above and below the small letters
+    top_row, end_row = next(one for one in spans(rows.tolist(), 1) if one[1] >= last)
+    first, last = max(top_row, first - reach), min(end_row, last + reach)
+    columns = np.flatnonzero(ink[first:last].any(axis=0))
+    start, end = left + int(columns[0]), left + int(columns[-1]) + 1
+    return word._replace(box=(start, top + first, end, top + last))
