@@ -11,7 +11,16 @@ from pathlib import Path
 
 PROJECT = Path(__file__).resolve().parents[1]
 PAGE = PROJECT / "docs" / "benchmarks.md"
-SECTIONS = ("A whole case", "Redaction", "Workbench", "Reader", "Chronology", "Vault")
+SECTIONS = (
+    "A whole case",
+    "Scans",
+    "A long scan",
+    "Redaction",
+    "Workbench",
+    "Reader",
+    "Chronology",
+    "Vault",
+)
 _HEAD = """\
 # Benchmarks
 

@@ -12,13 +12,14 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
+from itertools import pairwise
 from pathlib import Path
 
 import pypdfium2
 
 from benchmarks.case import server
-from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot
-from benchmarks.case.review import Review
+from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot, make_scan
+from benchmarks.case.review import RECIPIENTS, Review
 from benchmarks.speed.cost import list_descendants, spent
 from benchmarks.speed.limits import draw_grey_pages, run_tesseract
 from services.commands.demo.command import wait_until_up
@@ -45,6 +46,28 @@ def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dic
             counts = review.play(papers)
             cpu = spent() - time.process_time() - before
     return {**asdict(counts), "cpu": cpu, "peak": max(held)}
+
+
+def measure_scan(tree: Path, pages: int) -> dict[str, float]:
+    """CPU seconds a page of one scan, step by step, and the peak of memory.
+
+    A scan of one page goes first, unmeasured.
+    """
+    family = Family()
+    papers, (first, *further) = [make_scan(family, size) for size in (1, pages)], RECIPIENTS
+    with _serve(tree) as settings:
+        review = Review.open(settings, family.register)
+        review.share(review.prepare(papers[0], 0), [first])
+        with _watch_memory(files=True) as held:
+            marks = [spent() - time.process_time()]
+            document = review.prepare(papers[1], 1)
+            for keys in ([first], further):
+                marks.append(spent() - time.process_time())
+                review.share(document, keys)
+            marks.append(spent() - time.process_time())
+    read, one, rest = ((after - before) / pages for before, after in pairwise(marks))
+    each = rest / len(further)
+    return {"read": read, "first": one, "each": each, "five": read + one + rest, "peak": max(held)}
 
 
 def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
@@ -85,13 +108,15 @@ def _serve(tree: Path) -> Iterator[Settings]:
 
 
 @contextmanager
-def _watch_memory() -> Iterator[list[float]]:
+def _watch_memory(*, files: bool = False) -> Iterator[list[float]]:
     """Bytes that all descendants hold together, each second; a shared page counts once."""
     held, stop = [0.0], threading.Event()
 
     def sample() -> None:
         while not stop.wait(_SAMPLE_SECONDS):
-            held.append(sum(_read_proportional_size(pid) for pid, _ in list_descendants()))
+            pids = [pid for pid, _ in list_descendants()]
+            more = _measure_files_in_memory(pids) if files else 0
+            held.append(sum(map(_read_proportional_size, pids)) + more)
 
     watcher = threading.Thread(target=sample)
     watcher.start()
@@ -100,6 +125,18 @@ def _watch_memory() -> Iterator[list[float]]:
     finally:
         stop.set()
         watcher.join()
+
+
+def _measure_files_in_memory(pids: Sequence[str]) -> float:
+    """The bytes of the anonymous files that the processes hold; no set size has them all."""
+    sizes = {}
+    for pid in pids:
+        with suppress(OSError):  # it has just ended, or is confined
+            for handle in Path(f"/proc/{pid}/fd").iterdir():
+                with suppress(OSError):
+                    if handle.readlink().name.startswith("memfd:"):
+                        sizes[handle.stat().st_ino] = handle.stat().st_size
+    return sum(sizes.values())
 
 
 def _read_proportional_size(pid: str) -> float:

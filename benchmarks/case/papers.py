@@ -113,6 +113,11 @@ def make_lot(family: Family, number: int) -> Iterator[Paper]:
     yield _repeat(_scan(on_paper[1], Random(f"{number}/once more")))
 
 
+def make_scan(family: Family, pages: int) -> Paper:
+    """A clean scan of full pages that repeat nothing."""
+    return _scan(_type(family.write_pages(pages)), Random(pages))
+
+
 def _repeat(paper: Paper) -> Paper:
     return Paper(paper.name, paper.content, paper.pages, paper.pdf, paper.pages, paper.scanned)
 

@@ -105,6 +105,18 @@ class Review:
         self.counts.whole = time.monotonic() - began
         return self.counts
 
+    def prepare(self, paper: Paper, number: int) -> str:
+        """Upload one file and take it as far as the second reader; the answer is its document."""
+        upload = self._upload(paper, AGENCIES[0], number)
+        document = self._await_reading(AGENCIES[0], upload, time.monotonic())
+        self._decide(document, paper)
+        return document
+
+    def share(self, document: str, keys: Sequence[str]) -> None:
+        """Approve a document for some recipients, and wait until they have it."""
+        if not (self._approve(document, keys) and self._await_editions({document}, keys)):
+            raise StoryError("a document was sent back")
+
     def _upload(self, paper: Paper, agency: str, number: int) -> str:
         officer, content = self.story.players[f"{agency}-officer"], paper.content
         start = {"size": len(content), "name": f"{number} {paper.name}"}
@@ -172,9 +184,9 @@ class Review:
                 if one["error"]:
                     raise StoryError(f"a change was refused: {one['error']}")
 
-    def _approve(self, document: str) -> bool:
+    def _approve(self, document: str, keys: Sequence[str] = tuple(RECIPIENTS)) -> bool:
         approver, place = self.story.players["approver"], _place(document)
-        audiences = list(RECIPIENTS.values())
+        audiences = [RECIPIENTS[key] for key in keys]
         asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
         if asked["clashes"]:
             return False
@@ -189,11 +201,13 @@ class Review:
         _call(approver, "POST", f"{place}/approvals", json={"audiences": audiences})
         return True
 
-    def _await_editions(self, approved: set[str]) -> set[str]:
+    def _await_editions(
+        self, approved: set[str], keys: Sequence[str] = tuple(RECIPIENTS)
+    ) -> set[str]:
         """The documents that every recipient has, once each of the others was stopped."""
         for _ in _keep_looking("the editions", 2 * _PAUSE):
             approved -= {key for key, now in self._list_states().items() if now == "proposed"}
-            if all(self._list_released(key) >= approved for key in reversed(RECIPIENTS)):
+            if all(self._list_released(key) >= approved for key in reversed(keys)):
                 break
         return approved
 

@@ -13,22 +13,22 @@ NAME = "0.2.0"
 _PROJECT = Path(__file__).resolve().parents[2]
 
 
-def lacks() -> str:
+def lacks(commit: str = COMMIT) -> str:
     """Why the release cannot be measured here; empty when it can."""
     if shutil.which("git") is None:
         return "git is not installed"
-    asked = ["git", "cat-file", "-e", f"{COMMIT}^{{commit}}"]
+    asked = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
     if subprocess.run(asked, cwd=_PROJECT, capture_output=True, check=False).returncode:
-        return f"git's history lacks commit {COMMIT} (clone all of it, or `git fetch --unshallow`)"
+        return f"git's history lacks commit {commit} (clone all of it, or `git fetch --unshallow`)"
     return ""
 
 
-def unpacked(folder: Path) -> str:
+def unpacked(folder: Path, commit: str = COMMIT) -> str:
     """Where its packages are, unpacked, built and compiled when first asked for."""
-    tree = folder / COMMIT
+    tree = folder / commit
     if not tree.exists():
         tree.mkdir()
-        asked = ["git", "archive", COMMIT, "services", "shared", "deploy"]
+        asked = ["git", "archive", commit, "services", "shared", "deploy"]
         archive = subprocess.run(asked, cwd=_PROJECT, capture_output=True, check=True).stdout
         subprocess.run(["tar", "-x"], cwd=tree, input=archive, check=True)
         subprocess.run([sys.executable, "deploy/assets/build.py"], cwd=tree, check=True)

@@ -1,0 +1,98 @@
+"""What a scanned page costs in the service, beside release 0.3.0, and a long scan's memory.
+
+python -m benchmarks.scans [--long] [--out FILE]
+"""
+
+from __future__ import annotations
+
+import argparse
+import shutil
+import sys
+import tempfile
+from pathlib import Path
+
+from benchmarks.case.measure import measure_scan
+from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.speed import release
+from benchmarks.speed.report import Row, table
+
+COMMIT, NAME = "c3768a0e", "0.3.0"
+_PAGES, _LONG = 10, 300
+_RUN = "Measured by `python -m benchmarks.scans{option}` on commit {commit}: {machine}."
+_TEXT = """\
+## Scans
+
+{run}
+
+A clean scan of {pages} full pages at 200 dpi goes through one `lockgate run`, with tesseract
+installed. It is approved for one recipient and, once they have it, for four more. Figures are CPU
+seconds a page, of all the service's processes and the requests that people make, in one run of
+each version. A scan of one page goes first, so that starting up is not counted.
+
+{table}
+"""
+_LONG_TEXT = """\
+## A long scan
+
+{run}
+
+The same with {pages} pages. Memory is the proportional set sizes of all the service's processes
+each second, and the whole size of their anonymous files.
+
+{table}
+"""
+_STEPS = (
+    ("read, decided and submitted", "read", ""),
+    ("the first recipient", "first", ""),
+    ("each further recipient", "each", "0.25 or less"),
+    ("a page for five recipients", "five", "1 or less"),
+)
+
+
+def compare_with_release() -> list[Row]:
+    """Each step's CPU seconds a page, here and in the release."""
+    own = measure_scan(PROJECT, _PAGES)
+    with tempfile.TemporaryDirectory() as folder:
+        old = measure_scan(Path(release.unpacked(Path(folder), COMMIT)), _PAGES)
+    return [
+        Row(
+            what,
+            f"{own[key]:.2f} s",
+            f"{NAME}: {old[key]:.2f} s",
+            f"{own[key] / old[key]:.2f}",
+            aim,
+        )
+        for what, key, aim in _STEPS
+    ]
+
+
+def measure_long_scan() -> list[Row]:
+    """The peak of memory, and the CPU seconds a page."""
+    own = measure_scan(PROJECT, _LONG)
+    return [
+        Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "", "below 2,000 MB"),
+        Row(_STEPS[-1][0], f"{own['five']:.2f} s", "", ""),
+    ]
+
+
+def main() -> int:
+    """Measures, prints the table and writes the section."""
+    parser = argparse.ArgumentParser(description="A scan through the service.")
+    parser.add_argument("--long", action="store_true", help=f"the memory of {_LONG} pages")
+    parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
+    options = parser.parse_args()
+    lacks = release.lacks(COMMIT) or ("" if shutil.which("tesseract") else "tesseract is missing")
+    if lacks and not options.long:
+        print(f"Scans are not measured, because {lacks}.", file=sys.stderr)
+        return 0
+    option = " --long" * options.long
+    run = _RUN.format(option=option, commit=name_commit(), machine=describe_machine())
+    lines = table(measure_long_scan() if options.long else compare_with_release())
+    print(lines)
+    text, pages = (_LONG_TEXT, _LONG) if options.long else (_TEXT, _PAGES)
+    write_section(options.out, text.format(run=run, pages=pages, table=lines))
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
