@@ -107,7 +107,7 @@ class Read:
             self.lines.append([])
         elif level == _WORD and text.strip():
             left, top, wide, high = map(int, place)
-            way = UNKNOWN if high > wide and len(text) > _LEAST_ASTRAY else LEVEL
+            way = UNKNOWN if high > 2 * wide and len(text) >= _LEAST_ASTRAY else LEVEL
             self.add_word(Word(text, (left, top, left + wide, top + high), way=way), float(sure))
 
     def add_word(self, word: Word, sure: float) -> None:

@@ -6,9 +6,11 @@ a planted name is read with them, and each part of it must be found at its place
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Sequence
 from itertools import count
 
+import cv2
 import numpy as np
 from numpy.typing import NDArray
 from PIL import Image
@@ -20,7 +22,10 @@ from services.redaction.proof.morphology import spans
 from services.redaction.proof.placed_words import LEVEL, PageReading, Word
 
 _LEAST_CONTRAST = 24  # levels
-_RULE = 0.9  # of a row of a word's box: so much ink is a line through or under the word
+_RULE = 25  # pixels, or the box's height and a half: so long a run of ink is a line, not a letter
+_ABOVE_RULE = 0.7  # of a word's height, from the top
+
+cv2.setNumThreads(1)
 
 
 def read_source(evidence: Evidence) -> dict[int, PageReading]:
@@ -79,8 +84,8 @@ def _fit_to_ink(word: Word, grey: NDArray[np.uint8]) -> Word:
     if depth.max() < _LEAST_CONTRAST:
         return word
     ink = depth > depth.max() // 2
-    if ink.shape[1] > 2 * ink.shape[0]:
-        ink[ink.mean(axis=1) > _RULE] = False
+    run = np.ones((1, max(_RULE, 3 * len(ink) // 2) | 1), np.uint8)
+    ink &= cv2.morphologyEx(ink.view(np.uint8), cv2.MORPH_OPEN, run, borderValue=0) == 0
     rows = ink.sum(axis=1)
     bands = list(spans((rows > rows.max() // 8).tolist(), 1))
     if not bands:
@@ -89,6 +94,8 @@ def _fit_to_ink(word: Word, grey: NDArray[np.uint8]) -> Word:
     reach = (last - first) // 2  # for the few strokes above and below the small letters
     top_row, end_row = next(one for one in spans(rows.tolist(), 1) if one[1] >= last)
     first, last = max(top_row, first - reach), min(end_row, last + reach)
-    columns = np.flatnonzero(ink[first:last].any(axis=0))
+    columns = np.flatnonzero(ink[first : first + math.ceil(_ABOVE_RULE * (last - first))].any(0))
     start, end = left + int(columns[0]), left + int(columns[-1]) + 1
-    return word._replace(box=(start, top + first, end, top + last))
+    return word._replace(
+        text=word.text.strip("_") or word.text, box=(start, top + first, end, top + last)
+    )
