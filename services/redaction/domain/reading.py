@@ -200,6 +200,7 @@ class Reading:
     ``handwritten`` are words recognised in handwriting and ``doubtful`` words that recognition is
     not sure of, both in order. They serve detection and search, and are not the record's words.
     ``engine`` recognised its scanned pages; it is empty where tesseract did, up to version 0.3.
+    ``recognised`` are the words of typed pages that were read from a picture or from outlines.
     """
 
     file_type: str
@@ -217,3 +218,4 @@ class Reading:
     handwritten: tuple[tuple[int, int], ...] = ()
     doubtful: tuple[tuple[int, int], ...] = ()
     engine: str = ""
+    recognised: tuple[tuple[int, int], ...] = ()

@@ -18,7 +18,9 @@ from services.redaction.domain.reading import (
     Words,
 )
 
-_OPTIONAL = "bold page_starts blacked_out page_breaks handwritten doubtful engine".split()
+_OPTIONAL = (
+    "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised".split()
+)
 
 
 def to_bytes(reading: Reading) -> bytes:
@@ -55,6 +57,7 @@ def from_bytes(data: bytes) -> Reading:
         blacked_out=tuple((start, end) for start, end in raw.get("blacked_out", ())),
         handwritten=tuple((start, end) for start, end in raw.get("handwritten", ())),
         doubtful=tuple((start, end) for start, end in raw.get("doubtful", ())),
+        recognised=tuple((start, end) for start, end in raw.get("recognised", ())),
         engine=raw.get("engine", ""),
     )
 

@@ -14,6 +14,7 @@ from services.redaction.readers.marks.mark import OPTIONS
 UNCLEAR = "unclear word"
 _WORD = re.compile(r"[^\W\d_]{3,}")
 _FIGURES = re.compile(r"[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){1,4}(?![\w/:])(?![.,]\d)")
+_WHOLE = 10  # figures of a whole telephone or NHS number
 _DIGITS = (7, 13)  # of a telephone number, or of one that is like it
 
 
@@ -23,7 +24,7 @@ def allow_for_misreading(reading: Reading, spans: Sequence[Span]) -> list[Span]:
     for page in (page for page in reading.pages if page.source is PageSource.OCR):
         for number in _FIGURES.finditer(reading.text, page.start, page.end):
             if _DIGITS[0] <= sum(map(str.isdigit, number[0])) <= _DIGITS[1]:
-                _take_whole(judged, *number.span())
+                _take_whole(reading.text, judged, *number.span())
     return judged
 
 
@@ -40,11 +41,14 @@ def _judge_person(reading: Reading, span: Span) -> Iterator[Span]:
         yield span._replace(category=Category.OTHER, label=UNCLEAR)
 
 
-def _take_whole(spans: list[Span], start: int, end: int) -> None:
+def _take_whole(text: str, spans: list[Span], start: int, end: int) -> None:
     """Widen the spans that take a part of a range until they have all of it between them."""
     touching = [at for at, span in enumerate(spans) if span.start < end and start < span.end]
     if any(spans[at].category in {*READ_BY_SOME, Category.DATE_OF_BIRTH} for at in touching):
         return  # a date beside a figure
+    taken = "".join(text[max(spans[at].start, start) : spans[at].end] for at in touching)
+    if sum(map(str.isdigit, taken)) >= _WHOLE:
+        return  # what is left is another figure, perhaps a dose
     for at in touching:
         span = spans[at]
         first = min(span.start, start) if at == touching[0] else span.start

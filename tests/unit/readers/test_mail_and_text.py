@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import io
 import re
-import shutil
 import struct
 from dataclasses import replace
 from email.message import EmailMessage
@@ -452,7 +451,6 @@ def test_fax_stored_sideways_keeps_its_shape(read):
     assert (round(page.width), round(page.height)) == (610, 792)
 
 
-@pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 def test_picture_words_come_from_its_pixels(read):
     """With recognition a picture's words stand where they are drawn."""
     reading = read(files.picture_file(["Amelia Okafor was seen"]), ocr=True).reading

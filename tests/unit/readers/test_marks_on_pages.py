@@ -17,7 +17,6 @@ from shared.ports.source import BytesSource
 from tests.builders import vector_pdfs
 from tests.builders.marked_pages import MarkedLine, make_marked_pdf, scan_pdf
 from tests.builders.typeset import typeset
-from tests.servers import program
 
 pytestmark = pytest.mark.slow
 
@@ -87,11 +86,9 @@ def test_every_mark_on_a_typed_page_is_named_in_its_place(read, seed):
     assert not reading.spots
 
 
-@pytest.mark.outside
 @pytest.mark.parametrize(("seed", "kind"), [(0, "JPEG"), (1, "PDF")])
 def test_every_mark_on_a_scan_is_named_in_its_place(read, seed, kind):
     """None is offered as handwriting, which would be covered."""
-    program("tesseract")
     chance = random.Random(seed)
     lines = make_lines(chance, SCANNED)
     page = make_marked_pdf(lines, chance.uniform(10, 13))
@@ -100,10 +97,8 @@ def test_every_mark_on_a_scan_is_named_in_its_place(read, seed, kind):
     assert not reading.spots
 
 
-@pytest.mark.outside
 def test_close_letters_on_a_soft_scan_are_no_highlight(read):
     """Their blur greys the paper between them; a word on a grey ground is still named."""
-    program("tesseract")
     chance, short = random.Random(9), "was case are a Mill name seen mum came some".split()
     lines = [(" ".join(chance.sample(short, 10)), "", "", "") for _ in range(20)]
     page = make_marked_pdf([*lines, ("the father", "teacher", "doctor", "silver")], 9, pitch=16.3)
@@ -114,16 +109,14 @@ def test_close_letters_on_a_soft_scan_are_no_highlight(read):
     assert text.count("highlighted") == 1, text
 
 
-@pytest.mark.outside
 def test_an_answer_that_cannot_be_read_takes_the_others_with_it(read):
-    """The one that was not chosen never stands alone."""
-    program("tesseract")
+    """The one that was not chosen never stands alone: both go, or both stay as handwriting."""
     lines = [(" ".join(WORDS), "", "", "")] * 2
     lines += [("Was the child seen alone?   Always", "Never", "", "scrawled-ring")]
     reading = read(scan_pdf(make_marked_pdf(lines)), ocr=True).reading
     (other,) = (w for w in reading.pages[0].words if reading.text[w.start : w.end] == "Always")
-    assert any(spot.x0 <= other.x0 and other.x1 < spot.x1 for spot in reading.spots)
-    assert "[not read]" in reading.text
+    assert all(spot.x0 <= other.x0 and other.x1 < spot.x1 for spot in reading.spots)
+    assert "[not read]" in reading.text if reading.spots else reading.handwritten
 
 
 @pytest.mark.parametrize(

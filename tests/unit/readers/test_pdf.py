@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import shutil
 
 import pytest
 from reportlab.pdfgen import canvas
@@ -19,8 +18,6 @@ pytestmark = pytest.mark.slow
 
 NEEDLE = "Zebulon-Quint"
 LINES = ["Amelia Okafor was seen at home by the health visitor.", "She had a bruise on her arm."]
-
-needs_ocr = pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 
 
 def test_pdf_words_have_ranges_and_boxes_on_the_page(read):
@@ -223,7 +220,6 @@ def test_pdf_scan_without_ocr_is_admitted_unread(read):
     assert reading.edition is EditionKind.PAGE
 
 
-@needs_ocr
 def test_pdf_scan_is_read_by_ocr(read):
     """With the engine, the scan's words have boxes where they stand."""
     reading = read(files.pdf_scanned(LINES), ocr=True).reading
@@ -234,7 +230,6 @@ def test_pdf_scan_is_read_by_ocr(read):
     assert 30 < word.y0 < 60
 
 
-@needs_ocr
 def test_a_scanned_table_is_read_cell_by_cell(read):
     """A name that goes on in the next line of its cell stays whole beside its neighbours."""
     table = [
@@ -250,7 +245,6 @@ def test_a_scanned_table_is_read_cell_by_cell(read):
     assert rows(reading) == [[" ".join(cell) for cell in row] for row in table]
 
 
-@needs_ocr
 @pytest.mark.parametrize(
     ("builder", "askew"), [(files.pdf_scanned, 1), (files.pdf_scanned, 2), (files.picture_file, 3)]
 )
@@ -272,7 +266,6 @@ def test_a_scan_that_lies_askew_is_read_and_shown_upright(read, sandbox, builder
     assert first.y1 < page.height / 6
 
 
-@needs_ocr
 @pytest.mark.parametrize("note", [["Please ring about", "Noah Moss", "today"], ["Noah"]])
 @pytest.mark.parametrize("askew", [1, 2, 3])
 @pytest.mark.long
@@ -283,7 +276,6 @@ def test_a_short_note_that_lies_askew_is_read(read, note, askew):
     assert reading.pages[0].turned == 4 - askew
 
 
-@needs_ocr
 @pytest.mark.parametrize(
     ("name", "joined"), [("Amelia Okafor", False), ("Amelia Okafor", True), ("HELEN LILLY", False)]
 )
@@ -315,7 +307,6 @@ def test_pdf_words_drawn_as_outlines_wait_for_a_person_without_ocr(read, joined)
     )
 
 
-@needs_ocr
 def test_pdf_text_layer_behind_a_scan_is_not_believed(read):
     """A layer that says something else than the pixels is flagged and kept from the page."""
     data = files.pdf_scanned(LINES, layer=[f"Entirely different words about {NEEDLE} here"])
@@ -332,7 +323,6 @@ def test_pdf_text_layer_without_ocr_stays_unread(read):
     assert "hidden-text-layer" in reading.warnings
 
 
-@needs_ocr
 def test_pdf_font_that_lies_is_caught_by_the_pixels(read):
     """A font whose letters mean something else than they show is read from the pixels."""
     lines = [f"{line} Amelia Okafor came to school late again." for line in LINES * 2]
@@ -482,7 +472,6 @@ def test_pdf_pictures_on_text_pages(read, side, source, edition):
     assert "images-not-read" in reading.warnings
 
 
-@needs_ocr
 def test_pdf_words_inside_pictures_are_read(read):
     """With the engine, words that only a picture on the page holds are found."""
     reading = read(files.pdf_with_logo(LINES, side=250), ocr=True).reading

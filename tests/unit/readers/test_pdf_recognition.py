@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import shutil
 import string
 
 import pikepdf
@@ -21,7 +20,6 @@ from tests.builders import files
 
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine"),
 ]
 
 LINES = [

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import shutil
 
 import pikepdf
 import pytest
@@ -23,8 +22,6 @@ from tests.builders.typeset import typeset
 from tests.unit.readers.parts import texts
 
 pytestmark = pytest.mark.slow
-
-needs_ocr = pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 
 
 def form(answer, drawing, *, asks=True, boxes=0):
@@ -125,7 +122,6 @@ def test_any_square_begins_an_item_of_a_list(read):
     assert texts(read(data).reading, BlockKind.LIST_ITEM) == items
 
 
-@needs_ocr
 def test_a_chat_in_dark_mode_is_words_and_no_picture(read):
     """Covered as a picture, all that it says would be lost."""
     screen = Image.new("RGB", (750, 800), (11, 20, 26))

@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 import math
 import random
-import shutil
 
 import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFont
@@ -26,8 +25,6 @@ pytestmark = pytest.mark.slow
 
 A4 = (595, 842)
 FONT = ImageFont.load_default(size=12)
-
-needs_ocr = pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 
 
 class Sheet:
@@ -97,11 +94,11 @@ def test_a_typed_page_offers_nothing(paper):
 
 
 def test_writing_by_hand_in_the_margin_is_offered():
-    """Ink that no word covers is writing, and its box holds the ink."""
+    """Strokes in which detection found no line are not guessed at, and the box holds the ink."""
     sheet = letter()
     sheet.scrawl(60, 110)
     ((box, kind),) = find_spots(sheet.image, sheet.words)
-    assert kind is SpotKind.HANDWRITING
+    assert kind is SpotKind.PICTURE
     assert box[0] <= 60
     assert box[2] >= 175
     assert box[1] <= 110 <= box[3]
@@ -112,7 +109,7 @@ def test_words_recognition_doubts_do_not_cover_the_writing():
     sheet = letter()
     sheet.scrawl(60, 110)
     sheet.words.append(RawWord("Wwvw", 55, 90, 190, 130, 12, sure=11.0))
-    assert sheet.kinds() == [SpotKind.HANDWRITING]
+    assert sheet.kinds() == [SpotKind.PICTURE]
 
 
 @pytest.mark.parametrize("asks", ["Signed:", "Signature", "Yours sincerely"])
@@ -125,11 +122,11 @@ def test_a_scrawl_by_the_word_that_asks_for_it_is_a_signature(asks):
     assert sheet.kinds() == [SpotKind.SIGNATURE]
 
 
-def test_a_wide_scrawl_low_on_the_page_is_a_signature():
-    """The last thing on a page, wide and low."""
+def test_a_wide_scrawl_low_on_the_page_is_offered():
+    """It may be a signature, though no word asks for one."""
     sheet = letter()
     sheet.scrawl(60, 760)
-    assert sheet.kinds() == [SpotKind.SIGNATURE]
+    assert sheet.kinds() == [SpotKind.PICTURE]
 
 
 def test_unread_writing_that_runs_down_the_page_is_offered():
@@ -137,10 +134,9 @@ def test_unread_writing_that_runs_down_the_page_is_offered():
     sheet, slip = letter(), Sheet()
     slip.type(2, 2, "Amelia Moss")
     sheet.image.paste(slip.image.crop((0, 0, 70, 18)).rotate(90, expand=True), (499, 600))
-    assert sheet.kinds() == [SpotKind.HANDWRITING]
+    assert sheet.kinds() == [SpotKind.PICTURE]
 
 
-@needs_ocr
 def test_words_that_lie_turned_on_an_upright_page_are_read_and_offered(read):
     """Detection gets the names, and a person the places; what is upright stays as it was read."""
     reading = read(files.picture_with_slips({1: "Tilly Doyle", 2: "Kofi Mensah"}), ocr=True).reading
@@ -171,10 +167,10 @@ def test_a_photograph_without_a_head_has_no_face():
 
 
 def test_a_small_picture_at_the_head_of_the_page_is_a_logo():
-    """In the top or bottom band, small."""
+    """Where the file says that it is a picture; of a scan's ink nothing is guessed."""
     sheet = letter()
     sheet.photograph((450, 30, 550, 90))
-    assert sheet.kinds() == [SpotKind.LOGO]
+    assert sheet.kinds() == [SpotKind.PICTURE]
     known = (450.0, 30.0, 550.0, 90.0)
     assert sheet.kinds([known]) == [SpotKind.LOGO]
 
@@ -253,14 +249,12 @@ def test_a_signature_drawn_in_a_pdf_is_offered(read):
     assert 298 < spot.x0 < 302
 
 
-@needs_ocr
 def test_a_photograph_in_a_pdf_is_offered_with_its_face(read):
     """A picture object of a text page, and the head in it."""
     kinds = [spot.kind for spot in read(pdf(photo=True), ocr=True).reading.spots]
     assert kinds == [SpotKind.PICTURE, SpotKind.FACE]
 
 
-@needs_ocr
 def test_writing_on_a_scan_is_offered_and_print_is_not(read):
     """The printed lines of a scan are words; the scrawl under them is a region."""
     image = files.picture(["Amelia Okafor was seen at home.", "Signed:"], height=1754)
@@ -278,7 +272,6 @@ def test_writing_on_a_scan_is_offered_and_print_is_not(read):
     assert found["plain"] == []
 
 
-@needs_ocr
 def test_a_photograph_without_words_counts_as_read_by_nobody(read):
     """Recognition that finds no word in a picture has not read it; a person must look."""
     sheet = Sheet()
@@ -423,7 +416,6 @@ def test_more_ink_than_can_be_told_apart_is_offered_whole():
     assert (0, 0, 2600, 2000) in [box for box, _ in found]
 
 
-@needs_ocr
 @pytest.mark.parametrize("kind", ["JPEG", "PDF"])
 @pytest.mark.long
 def test_a_photograph_as_a_telephone_takes_it_waits_for_a_person(read, kind):
@@ -435,7 +427,6 @@ def test_a_photograph_as_a_telephone_takes_it_waits_for_a_person(read, kind):
     assert page.width == (842 if kind == "JPEG" else 2600)
 
 
-@needs_ocr
 @pytest.mark.long
 def test_a_page_too_large_to_be_searched_waits_for_a_person(read):
     """Drawn smaller, its regions would be offered in the wrong places."""

@@ -92,8 +92,7 @@ class Assembly:
         self.completeness = Completeness()
         self._bold: list[int] = []
         self._blacked_out: list[tuple[int, int]] = []
-        self.handwritten: list[tuple[int, int]] = []
-        self.doubtful: list[tuple[int, int]] = []
+        self.ranges: dict[str, list[tuple[int, int]]] = {}  # by their field of a reading
         self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
         self.page_breaks: list[int] = []  # the same, also where some pages are not known
         self.pictures: dict[bytes, dict[object, str]] = {}  # notes, by digest and by what shows
@@ -285,9 +284,8 @@ class Assembly:
         self.flush()
         if self.completeness.falls_short():
             self.warn(LEFT_OUT)
-        if self.handwritten:
+        if "handwritten" in self.ranges:
             self.warn("handwriting")
-        guesses = {"handwritten": self.handwritten, "doubtful": self.doubtful}
         self.emit(
             {
                 "end": {
@@ -302,8 +300,7 @@ class Assembly:
                     "blacked_out": [at for one in merge_ranges(self._blacked_out) for at in one],
                     **{
                         name: [at for one in merge_ranges(ranges) for at in one]
-                        for name, ranges in guesses.items()
-                        if ranges
+                        for name, ranges in self.ranges.items()
                     },
                 }
             }

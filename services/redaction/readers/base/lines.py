@@ -34,8 +34,8 @@ class RawWord:
     how sure text recognition was, of a hundred. ``cell`` is the table, row and column it stands in,
     where drawn lines tell, and ``down`` how many further rows that is merged with. A ``turned``
     word was read upside down or on its side. A ``spaced`` one ends a line with a space drawn after
-    it. A ``boxed`` one is written one character to a box. Of recognised words, a ``doubtful`` one
-    may be misread, and an ``unread`` one is part of a line that could not be read.
+    it. A ``boxed`` one is written one character to a box. Of ``recognised`` words, a ``doubtful``
+    one may be misread, and an ``unread`` one is part of a line that could not be read.
     """
 
     text: str
@@ -53,6 +53,7 @@ class RawWord:
     spaced: bool = False
     boxed: bool = False
     down: int = 0
+    recognised: bool = False
     handwritten: bool = False
     doubtful: bool = False
     unread: bool = False

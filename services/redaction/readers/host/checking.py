@@ -116,6 +116,7 @@ class ReadingCheck:
             blacked_out=_ranges(untrusted_end.get("blacked_out", []), len(text)),
             handwritten=_ranges(untrusted_end.get("handwritten", []), len(text)),
             doubtful=_ranges(untrusted_end.get("doubtful", []), len(text)),
+            recognised=_ranges(untrusted_end.get("recognised", []), len(text)),
             engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
 

@@ -15,7 +15,7 @@ from operator import itemgetter
 from PIL import Image, ImageChops, ImageStat
 
 from services.redaction.imaging.components import Component, find_components
-from services.redaction.imaging.pixels import above, below
+from services.redaction.imaging.pixels import above, below, opened
 from services.redaction.readers.base.lines import Box, RawWord, around
 from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.mark import Mark, get_box, pad_box
@@ -145,11 +145,20 @@ class Fills:
         return all(any(abs(x - side) <= 2 * _RIM for x in walls) for side in box[::2])
 
 
-def _name_colours(page: Image.Image, grey: Image.Image) -> Image.Image:
-    """For each pixel its place in ``_COLOURS``; 0 for the paper and for tints close to it."""
+def has_fills(page: Image.Image) -> bool:
+    """Whether a page in colour has any area without paper that is large enough to be a mark."""
+    return opened(_find_inked(page), (_RIM, _LEAST // 2)).getbbox() is not None
+
+
+def _find_inked(page: Image.Image) -> Image.Image:
     paper = tuple(ImageStat.Stat(page).median)
     apart = ImageChops.difference(page, Image.new("RGB", page.size, paper)).split()
-    inked = above(reduce(ImageChops.lighter, apart), _TINT)
+    return above(reduce(ImageChops.lighter, apart), _TINT)
+
+
+def _name_colours(page: Image.Image, grey: Image.Image) -> Image.Image:
+    """For each pixel its place in ``_COLOURS``; 0 for the paper and for tints close to it."""
+    inked = _find_inked(page)
     colours = Image.new("L", page.size)
     if box := inked.getbbox():
         cut = page.crop(box)

@@ -66,16 +66,16 @@ def place_marked(
 ) -> list[Placed]:
     """Append the lines with their marks named, and report what is blacked out or only guessed."""
     placed = _place_marked(assembly, lines, marks, walls, scanned=scanned)
-    guessed = [
-        w for line in lines for w in line.words if w.group >= 0 and (w.handwritten or w.doubtful)
-    ]
-    for start, end, x0, y0, x1, y1, _ in placed if guessed else ():
-        x, y = (x0 + x1) / 2, (y0 + y1) / 2
-        under = [w for w in guessed if w.x0 <= x <= w.x1 and w.y0 <= y <= w.y1]
-        if any(word.handwritten for word in under):
-            assembly.handwritten.append((start, end))
-        if any(word.doubtful for word in under):
-            assembly.doubtful.append((start, end))
+    recognised = [word for line in lines for word in line.words if word.recognised]
+    for name, words in {
+        "handwritten": [word for word in recognised if word.handwritten],
+        "doubtful": [word for word in recognised if word.doubtful],
+        "recognised": [] if scanned else recognised,
+    }.items():
+        for start, end, x0, y0, x1, y1, _ in placed if words else ():
+            x, y = (x0 + x1) / 2, (y0 + y1) / 2
+            if any(word.x0 <= x <= word.x1 and word.y0 <= y <= word.y1 for word in words):
+                assembly.ranges.setdefault(name, []).append((start, end))
     return placed
 
 

@@ -9,6 +9,7 @@ from PIL import Image, ImageChops, ImageStat
 from services.redaction.imaging.components import find_components
 from services.redaction.imaging.pixels import below, closed, opened
 from services.redaction.readers.base.lines import Box
+from services.redaction.readers.marks.mark import pad_box
 
 _INK = 70  # shades below the paper
 _BAND, _GAP, _LEAST, _QUIET = 4, 4, 14, 2  # points; the gap reaches to either side
@@ -64,7 +65,9 @@ def _find_squares(ink: Image.Image, scale: float) -> Iterator[Pixels]:
     small = ink.reduce(step).point(lambda share: 255 * (share > 0))
     blocks = opened(closed(small, (_GAP // 2,) * 2), (_LEAST // 2,) * 2)
     for block in find_components(blocks) if blocks.getbbox() else ():
-        x0, y0, x1, y1 = (edge * step for edge in block.box)
+        around = pad_box([edge * step for edge in block.box], _GAP * step)  # for its ragged edge
+        left, top, right, bottom = ink.crop(around).getbbox() or (0, 0, 0, 0)
+        x0, y0, x1, y1 = around[0] + left, around[1] + top, around[0] + right, around[1] + bottom
         short, long = sorted((x1 - x0, y1 - y0))
         if block.density < _SOLID or long > _SQUARE * short:
             continue

@@ -115,6 +115,7 @@ def _list_words(
             x0, y0, x1, y1 = Turn(quarters).box(tuple(edge * scale for edge in box), size)
             said, lone = "".join(clean(text).split()) or UNKNOWN, _count_letters(text) <= 1
             word = RawWord(said, x0, y0, x1, y1, y1 - y0, sure=100 * least, unread=not legible)
+            word.recognised = True
             word.handwritten = by_hand and not lone  # a tick is no handwriting
             word.doubtful = not legible or min(least, mean) < _DOUBT or (by_hand and lone)
             word.turned = line["quarters"] != quarters and len(text) > 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from itertools import groupby
 from operator import itemgetter
+from statistics import median
 
 from PIL import Image, ImageChops, ImageStat
 
@@ -26,6 +27,7 @@ _CLOSED = 0.84
 _LEAST, _HIGHEST, _WIDEST = 13, 70, 300  # points
 _DPI, _INK, _THIN, _PEN = 144, 190, 0.36, 4  # the last in pixels
 _SURE, _LEFT_OVER = 40.0, 0.15
+_HIGHER = 1.2
 _OVAL = 1.5  # of its height: no round letter is so wide
 
 
@@ -49,7 +51,7 @@ def read_rings(
     ink, scale = below(page.reduce(step), _INK), dpi / 72 / step
     paper = ImageStat.Stat(page).median[0]
     rings = []
-    for one in find_components(ink):
+    for one in find_components(ink) if _has_more_than_print(ink, words, scale) else ():
         box = _scale_box(one.box, 1 / scale)
         sized = _LEAST <= box[2] - box[0] <= _WIDEST and _LEAST <= box[3] - box[1] <= _HIGHEST
         if not sized or one.density > _THIN or not is_ring(draw_runs(one.runs, one.box)):
@@ -76,6 +78,14 @@ def read_rings(
     read = [box for box in rings if count_ink(unread, box) < _LEFT_OVER * count_ink(ink, box)]
     marks = [Mark(RING, box, on_words=True) for box in read]
     return (again, clean, marks) if marks else (words, image, [])
+
+
+def _has_more_than_print(ink: Image.Image, words: list[RawWord], scale: float) -> bool:
+    """Whether enough ink for a ring lies outside the words that are no higher than most."""
+    rest, usual = ink.copy(), median([word.size for word in words] or [0])
+    for word in (word for word in words if word.y1 - word.y0 <= _HIGHER * usual):
+        rest.paste(0, pad_box(_scale_box(get_box(word), scale), 2))
+    return rest.histogram()[255] > _LEAST * scale
 
 
 def _is_letter(box: Box, words: list[RawWord]) -> bool:

@@ -17,6 +17,7 @@ from typing import NamedTuple
 
 from services.redaction.imaging.ruled_lines import Rules
 from services.redaction.readers.base.lines import RawWord
+from services.redaction.readers.marks.mark import is_option
 from services.redaction.readers.recognition.ocr import GreyImage
 
 _AROUND = 1.0  # points that a wall reaches above and below a line of words
@@ -51,7 +52,7 @@ def cell_by_cell(words: Sequence[RawWord], image: GreyImage, dpi: float) -> list
         if not ruled or abs(walls[0] - edges[0]) + abs(walls[-1] - edges[1]) > 2 * _ASKEW:
             runs += _cells(table, next(tables))
             table = []
-            rows = page.levels(walls[0]) if ruled else []
+            rows = next(filter(None, map(page.levels, walls[:-1])), []) if ruled else []
         if ruled:
             edges = walls[0], walls[-1]
             table += page.placed(line, walls, rows)
@@ -88,7 +89,13 @@ class _Page:
         """The upright lines at the height of a line of words."""
         middle = median((w.y0 + w.y1) / 2 for w in line)  # of a line that may run askew
         half = median(w.y1 - w.y0 for w in line) / 2
-        return self._rules.walls(middle - half, middle + half)
+        found = self._rules.walls(middle - half, middle + half)
+        # The sides of a box to tick are part of a word.
+        return [
+            x
+            for x in found
+            if not any(w.x0 - _AROUND < x < w.x1 + _AROUND and _is_tick(w) for w in line)
+        ]
 
     def placed(
         self, line: Sequence[RawWord], walls: Sequence[float], rows: Sequence[float]
@@ -114,6 +121,10 @@ class _Page:
             found = [y for x in starts for y in self._rules.floors(x, x + _STRETCH)]
             self._floors[key] = _seen_twice(sorted(found))
         return self._floors[key]
+
+
+def _is_tick(word: RawWord) -> bool:
+    return is_option(word) or not word.text.isascii()
 
 
 def _seen_twice(levels: Sequence[float]) -> list[float]:
@@ -150,6 +161,10 @@ def _nearest(levels: Sequence[float], y: float) -> float:
 
 def _cells(table: Sequence[_Placed], number: int) -> Iterator[list[RawWord]]:
     """The lines of each cell, row by row, every word with its cell."""
+    if table and max(one.wall for one in table) - min(one.wall for one in table) <= _ASKEW:
+        # All in one column: a frame round the page, beside the scanner's edge.
+        yield from ([one.word for one in line] for _, line in groupby(table, lambda one: one.top))
+        return
     columns: dict[float, int] = {}
     before, column = -_ASKEW, -1
     lines = {one.top: one.walls[:-1] for one in table}.values()

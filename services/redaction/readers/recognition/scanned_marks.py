@@ -12,7 +12,7 @@ from services.redaction.domain.reading import SpotKind
 from services.redaction.readers.base.assemble import Found
 from services.redaction.readers.base.lines import Box, RawWord, around
 from services.redaction.readers.marks import mark
-from services.redaction.readers.marks.fills import Fills
+from services.redaction.readers.marks.fills import Fills, has_fills
 from services.redaction.readers.marks.mark import Mark, get_box, pad_box
 from services.redaction.readers.recognition.unread_regions import find_spots
 
@@ -34,7 +34,7 @@ def find_scanned_marks(
     for box in codes:
         page.paste(tuple(ImageStat.Stat(page).median), pad_box(box, 1))
     read = [word for word in words if _is_read(word, grey)]
-    fills = Fills(_erase_words(page, read), grey, read).find_marks()
+    fills = Fills(_erase_words(page, read), grey, read).find_marks() if has_fills(page) else ()
     marks = [*rings, *(one for one in fills if _is_in_line(one, read) and _is_as_named(one, grey))]
     explained = [
         RawWord("", *pad_box(one.box, 2 * (one.name in {mark.HIGHLIGHT, mark.REDACTION})), 0.0)

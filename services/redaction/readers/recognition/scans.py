@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from PIL import ImageStat
+
 from services.redaction.imaging.pixels import dark_on_light
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.turning import Turn
@@ -17,7 +19,7 @@ from services.redaction.readers.recognition.rings import read_rings
 from services.redaction.readers.recognition.ruled_tables import cell_by_cell
 from services.redaction.readers.recognition.skew import tilt_of
 
-_PAPER = 255
+_DIMMEST, _BRIGHT, _PAPER = 110, 235, 255
 
 
 def read_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, Turn]:
@@ -34,6 +36,8 @@ def read_ringed_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None
     if ocr.engine() is None:
         return None, Turn(), rings
     page = without_specks(evenly_lit(dark_on_light(image.picture()), dpi), dpi)
+    if _DIMMEST < (paper := ImageStat.Stat(page).median[0]) < _BRIGHT:  # as a camera sees it
+        page = page.point(lambda shade: min(shade * _PAPER // paper, _PAPER))
     turn = Turn(tilt=tilt_of(page))
     level = turn.image(page)
     codes = find_codes(level, dpi)

@@ -43,7 +43,7 @@ _WORD_MARGIN = 2.0
 _DOUBT, _SURE, _LEAST_LETTERS = 40.0, 80.0, 3
 _MOST_INK = 0.15  # of the area of a text: loose ink on its paper
 _LEAST_WIDE, _LEAST_HIGH, _LEAST_CELLS, _TICK = 20, 8, 8, 30
-_LETTER_GAP = 2  # to either side: letters stand closer, boxes to tick do not
+_LETTER_GAP = 3  # to either side: letters stand closer, boxes to tick do not
 _THREAD = 2 * _CELL
 _TOP_BAND, _BOTTOM_BAND, _LOGO_SHARE = 0.16, 0.9, 0.08
 _LOW_ON_PAGE = 0.7
@@ -230,9 +230,11 @@ def _is_more_than_marks(ink: Image.Image, patch: _Patch) -> bool:
     x0, y0, x1, y1 = patch.box
     if max(x1 - x0, y1 - y0) <= _TICK:
         return False
+    m = 2 * _LETTER_GAP + 1
+    roomy = (x0 - m, y0 - m, x1 + m, y1 + m)
     sides = (
         sorted((one.box[2] - one.box[0], one.box[3] - one.box[1]))
-        for one in find_components(closed(ink.crop(patch.box), (_LETTER_GAP,) * 2))
+        for one in find_components(closed(ink.crop(roomy), (_LETTER_GAP,) * 2))
     )
     return any(long > _TICK and short > 1.5 * _CELL for short, long in sides)
 

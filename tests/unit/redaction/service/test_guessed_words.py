@@ -1,152 +1,74 @@
-"""What a machine guessed of handwriting can be searched, and is quoted to nobody."""
+"""What is claimed of words that may be misread, and what the command does with them."""
 
 from __future__ import annotations
 
+import json
+
 import pytest
+from PIL import ImageFilter
 
-from services.redaction.chronology import tables
-from services.redaction.chronology.accounting import account_for
-from services.redaction.chronology.copies import copy_of
-from services.redaction.chronology.lines import read_lines
-from services.redaction.chronology.rows import Flag, Reason
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.reading import (
-    Block,
-    BlockKind,
-    EditionKind,
-    Page,
-    PageSource,
-    Reading,
-)
-from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category, Span
-from services.redaction.domain.spans import Reason as Why
-from services.redaction.engine import pipeline
-from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
+from services.commands.demo.cast import REGISTER
+from services.redaction.commands import redact
+from services.redaction.domain.reading import Page, PageSource, Reading
+from services.redaction.domain.register import load_register
+from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.engine.guessed_words import allow_for_misreading
 from shared.domain.audience import Audience
-from shared.edition_guesses import read_guesses
-from shared.ports.vault import Actor
-from tests.unit.redaction.service.handwritten import (
-    API,
-    ITEM,
-    NOTE,
-    call,
-    change,
-    plan_edition,
-    receive,
-    write_by_hand,
+from tests.build_once import SANDBOX
+from tests.builders.handwriting import save_png, write_by_hand
+from tests.platform_kit import START
+
+
+def judge(text, found, category=Category.PERSON, doubtful="", entry=""):
+    """What is left of one finding on a scanned page."""
+    doubts = ((text.index(doubtful), text.index(doubtful) + len(doubtful)),) if doubtful else ()
+    page = Page(1, 595, 842, 0, len(text), PageSource.OCR)
+    start = text.index(found)
+    span = Span(start, start + len(found), category, "Person", Reason.DIRECT_ID, "x", 0.9, entry)
+    spans = allow_for_misreading(Reading("png", text, (), (page,), doubtful=doubts), [span])
+    return [(text[one.start : one.end], one.category) for one in spans]
+
+
+@pytest.mark.parametrize(
+    ("found", "doubtful", "entry", "left"),
+    [
+        ("Tevg", "Tevg", "", [("Tevg", Category.OTHER)]),
+        ("Tevg", "Tevg", "Child A", [("Tevg", Category.PERSON)]),
+        ("Tevg Brown", "Tevg", "", [("Tevg Brown", Category.PERSON)]),
+        ("NO", "NO", "", []),
+    ],
 )
-from tests.unit.redaction.service.room import CASE, OFFICER
-from tests.unit.redaction.service.site import MANAGER, Site, reading_site
+def test_a_doubtful_word_is_taken_out_but_made_no_person(found, doubtful, entry, left):
+    """The register, or a word beside it that was surely read, may say who it is."""
+    assert judge("Seen by Tevg Brown NO", found, doubtful=doubtful, entry=entry) == left
 
-ROWS = (
-    ("Date", "Source", "Event"),
-    ("01/02/2016", "Clinic notes", "Weighed and given 150 mg"),
-    ("03/02/2016", "Diary", "Amelia fell downstairs"),
+
+@pytest.mark.parametrize(
+    ("text", "found", "category", "taken"),
+    [
+        ("Ring (0161) 496 0l23 today", "(0161)", Category.PHONE, "(0161) 496 0l23"),
+        ("Ring 07700 9OO123.", "9OO123", Category.CASE_NUMBER, "07700 9OO123"),
+        ("NHS 999 000 0018 1.50 ml", "999 000 0018", Category.HEALTH_NUMBER, "999 000 0018"),
+        ("NHS 999 000 0018 250 mg", "999 000 0018", Category.HEALTH_NUMBER, "999 000 0018"),
+        ("On 12-03-2024 15 came", "12-03-2024", Category.DATE, "12-03-2024"),
+    ],
 )
-BELOW = "Rang again later"
+def test_a_number_goes_whole_and_a_dose_beside_it_stays(text, found, category, taken):
+    """One misread figure must not leave the rest of a telephone number."""
+    assert judge(text, found, category) == [(taken, category)]
 
 
-@pytest.fixture
-def site(make_database, clock) -> Site:
-    """A case without documents."""
-    return reading_site(make_database, clock)
-
-
-def fill_in_form() -> Reading:
-    """A scanned chronology with a doubtful figure, and its last row and a note in handwriting."""
-    text, blocks = "", []
-    for row in ROWS:
-        start, cells = len(text), []
-        for cell in row:
-            cells.append((len(text), len(text) + len(cell)))
-            text += f"{cell}\t"
-        text = f"{text[:-1]}\n"
-        blocks.append(Block(BlockKind.ROW, start, len(text) - 1, 0, tuple(cells), 0, not start))
-    blocks.append(Block(BlockKind.PARAGRAPH, len(text), len(text) + len(BELOW)))
-    text += BELOW
-    page, figure = Page(1, 595, 842, 0, len(text), PageSource.OCR), text.index("150")
-    return Reading(
-        "pdf", text, tuple(blocks), (page,), EditionKind.PAGE,
-        handwritten=((blocks[2].start, len(text)),), doubtful=((figure, figure + 3),),
-    )  # fmt: skip
-
-
-def list_searchable(site: Site, reading: Reading, audience: str) -> dict[int, str]:
-    """What is sealed for one audience's search, checked by the real verifier."""
-    item, key = site.items("doc-1")[0], f"edition-{audience[0]}.0"
-    wanted = plan_edition(site, audience)
-    keep_searchable_guesses(key, item, reading, wanted, pipeline.prove, site.units, site.vault)
-    return read_guesses(CASE, key, site.vault, Actor("test", "test"))
-
-
-def test_a_chronology_says_where_handwriting_is_and_takes_no_date_from_it():
-    """The row stays a row, a note below it is listed, and a label stays in its place."""
-    reading = fill_in_form()
-    lines = read_lines(reading)
-    found = tables.tables_in(lines)
-    rows = account_for(lines, found, found, paged=True)
-    typed, written = rows.rows
-    assert lines[typed.lines[0]].cells[2] == "Weighed and given [Unclear print] mg"
-    assert lines[written.lines[0]].cells == ["[In handwriting]"] * 3
-    assert (written.when.start, bool(written.flags & Flag.DATE)) == ("", True)
-    assert [reason for _, reason in rows.listed] == [Reason.HANDWRITTEN]
-    at = reading.text.index("Amelia")
-    name = Span(at, at + 6, Category.PERSON, "Child A", Why.DIRECT_ID, "register", 1.0, "Child A")
-    wanted = pipeline.Wanted(Audience.parse("REVIEWER"), Register(CASE, ()), [name], "")
-    copy = copy_of(reading, lines, wanted, Labeller())
-    assert [" ".join(line.cells).strip() for line in copy.lines[1:]] == [
-        "01/02/2016 Clinic notes Weighed and given [Unclear print] mg",
-        "[In handwriting] [In handwriting] [Child A] [In handwriting]",
-        "[In handwriting]",
-    ]
-
-
-def test_the_partners_reader_and_the_preview_quote_no_guess(site):
-    """Typed words on another page are quoted as ever."""
-    site.hear("reading.chosen", names=True, number=1)
-    receive(site, write_by_hand(NOTE, "Typed words"))
-    page = site.browser(MANAGER).get("/documents/doc-1/read")
-    assert "[In handwriting]" in page
-    assert "Typed words" in page
-    assert "downstairs" not in page
-    preview = call(site, OFFICER, "GET", f"{API}/preview?audience=REVIEWER")["text"]
-    assert preview == "[Mother] [In handwriting] [Child A] [In handwriting]\nTyped words"
-
-
-def test_only_words_that_a_recipient_sees_can_be_searched(site):
-    """Not what is covered, moved, withheld from them or typed, nor even their own name."""
-    reading = write_by_hand("Becky says Aunt Zoe hid bruises badly", "Typed words")
-    receive(site, reading)
-    change(site, "box", item=ITEM, page=1, x0=380, y0=55, x1=390, y1=60)
-    change(
-        site,
-        "box",
-        item=ITEM,
-        page=1,
-        x0=9,
-        y0=400,
-        x1=99,
-        y1=420,
-        mark=site.proposals("doc-1")[1].id,
-    )
-    at = reading.text.index("badly")
-    change(
-        site,
-        "withhold",
-        item=ITEM,
-        start=at,
-        end=at + 5,
-        audiences=["FAMILY:Mother"],
-        reason="harm",
-    )
-    assert list_searchable(site, reading, "REVIEWER") == {1: "says Aunt | bruises badly"}
-    assert list_searchable(site, reading, "FAMILY:Mother") == {1: "says Aunt | bruises"}
-
-
-def test_nothing_is_searchable_if_the_verifier_finds_a_registered_name(site):
-    """Detection missed it, since it is in capitals."""
-    reading = write_by_hand("AMELIA fell downstairs")
-    receive(site, reading)
-    assert not site.proposals("doc-1")
-    assert list_searchable(site, reading, "REVIEWER") == {}
+@pytest.mark.slow
+def test_the_command_says_that_handwriting_was_not_checked_and_holds_back_a_scrawl(tmp_path):
+    """It has no person to read either."""
+    page = write_by_hand(["She came to school with a bruise on her arm."] * 2, (1240, 420))
+    (tmp_path / "neat.png").write_bytes(save_png(page))
+    smeared = page.filter(ImageFilter.GaussianBlur(5.5)).point(lambda v: 5 * v - 1020)
+    (tmp_path / "scrawl.png").write_bytes(save_png(smeared))
+    register, said = load_register(json.dumps(REGISTER)), []
+    run = redact.Run(SANDBOX, register, Audience.parse("REVIEWER"), tmp_path / "out", ocr=True, now=START)  # fmt: skip
+    neat, scrawl = redact.redact(run, [tmp_path / "neat.png", tmp_path / "scrawl.png"], said.append)
+    assert neat["status"] == "released"
+    assert "Handwriting was not checked" in said[0]
+    assert (scrawl["status"], scrawl["reason"]) == ("quarantined", "page-not-read")
+    assert "Most of the writing on page 1" in said[1]

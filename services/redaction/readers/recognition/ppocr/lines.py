@@ -18,11 +18,11 @@ from services.redaction.readers.recognition.ppocr.models import EXACT, FRAME, QU
 
 _QUICK_SHARE = 0.8  # of a line's box: the quick model has no rows for its margins
 _WIDEST = 6400  # pixels of a line
-_SURE_SIGN, _SURE_LINE = 0.85, 0.9
+_SURE_SIGN, _SURE_LINE = 0.75, 0.9
 _UPSIDE_DOWN = 0.9
 _SAMPLE, _LONG = 3, 12.0  # lines, and their length in heights
 _PITCH, _NARROWEST = 14.0, 0.65  # pixels that a sign of clean print needs; of a line's width
-_CLEARLY = 1.1
+_CLEARLY, _FEW = 1.1, 2.0  # two letters say nothing of how they lie: "No" is "ON"
 
 
 class Sign(NamedTuple):
@@ -43,8 +43,8 @@ class ReadLine:
 
     @property
     def sureness(self) -> list[float]:
-        """How sure each letter and figure is."""
-        return [sign.sure for sign in self.signs if sign.text.isalnum()]
+        """How sure each letter and figure is; not the signs without case that ticks are read as."""
+        return [s.sure for s in self.signs if s.text.isdigit() or s.text.lower() != s.text.upper()]
 
     @property
     def mean(self) -> float:
@@ -99,8 +99,8 @@ def _read_line(page: Grey, narrow: float, box: LineBox) -> ReadLine:
     flipped = len(line.signs) > 1 and models.judge_upside_down(start) > _UPSIDE_DOWN
     if flipped or line.mean < _SURE_LINE:
         other = _read_quickly(page, box.flip(), narrow)
-        lead = 1 / _CLEARLY if flipped and line.sense > _SAMPLE else _CLEARLY
-        if other.sense > lead * max(line.sense, 1.0) and other.mean >= line.mean / _CLEARLY:
+        lead = 1 / _CLEARLY if flipped and line.sense > _FEW else _CLEARLY
+        if other.sense > max(lead * line.sense, _FEW) and other.mean >= line.mean / _CLEARLY:
             line = other
     if min(line.sureness, default=0.0) >= _SURE_SIGN:
         return line

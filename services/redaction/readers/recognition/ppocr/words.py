@@ -23,6 +23,7 @@ from services.redaction.readers.recognition.ppocr.models import Grey
 Mask = NDArray[np.bool_]
 
 _HIGH, _ROOM = 32, 8  # pixels of a line's box, and above and below it
+_BEYOND = 24  # pixels by which a line's first and last strokes may leave its box
 _CORE = 5  # pixels to either side of the middle, which every letter reaches
 _INK, _LEAST_INK = 0.35, 12  # of the line's contrast; shades
 _RULE = 2 * _HIGH
@@ -48,17 +49,21 @@ class FoundWord(NamedTuple):
 
 def find_words(page: Grey, line: ReadLine) -> list[FoundWord]:
     """The words of a line from its beginning, without those that have no ink."""
-    tall = line.box._replace(high=line.box.high * (_HIGH + 2 * _ROOM) / _HIGH)
-    size = max(round(line.box.long * _HIGH / line.box.high), 1), _HIGH + 2 * _ROOM
+    pixel = line.box.high / _HIGH
+    long = max(round(line.box.long / pixel), 1)
+    size = long + 2 * _BEYOND, _HIGH + 2 * _ROOM
+    tall = line.box._replace(long=size[0] * pixel, high=size[1] * pixel)
     ink, matrix = _find_ink(tall.cut(page, *size)), tall.map_to_page(*size)
     columns = ink[_ROOM:-_ROOM].sum(0)
     signs = [one._replace(text=one.text.translate(_FULL_WIDTH)) for one in line.signs]
-    signs = [one._replace(at=one.at * size[0]) for one in signs]
+    signs = [one._replace(at=_BEYOND + one.at * long) for one in signs]
     space = _SPACE if line.hand.mean() > 0 else _measure_space(signs, columns)
     words = list(_part_words(signs, columns, space))
-    hand = np.interp(np.linspace(0, 1, size[0]), np.linspace(0, 1, len(line.hand)), line.hand)
+    frames = np.linspace(_BEYOND, _BEYOND + long, len(line.hand))
+    hand = np.interp(np.arange(size[0]), frames, line.hand)
     found = []
-    for word, left, right in _share_columns(words, columns):
+    for word, start, end in _share_columns(words, columns):
+        left, right = _trim_columns(word, columns, start, end)
         near = hand[max(left - _CONTEXT, 0) : right + _CONTEXT][
             columns[max(left - _CONTEXT, 0) : right + _CONTEXT] > 0
         ]
@@ -88,12 +93,16 @@ def _find_ink(cut: Grey) -> Mask:
     ink = (depth > least).astype(np.uint8)
     for rule in ((1, _RULE + 1), (len(cut) - 1, 1)):
         whole = cv2.morphologyEx(ink, cv2.MORPH_OPEN, np.ones(rule, np.uint8), borderValue=0)
+        whole -= cv2.morphologyEx(whole, cv2.MORPH_OPEN, np.ones((_ROOM, _ROOM), np.uint8))
         ink[cv2.dilate(whole, np.ones((3, 3), np.uint8)) > 0] = 0
+    under = ink[len(cut) // 2 + _CORE :]  # what is left of a line that was written on
+    under[cv2.morphologyEx(under, cv2.MORPH_OPEN, np.ones((1, _BEYOND - 1), np.uint8)) > 0] = 0
     _, labels, stats, _ = cv2.connectedComponentsWithStats(ink)
     top, high = stats[:, 1], stats[:, 3]
     middle = len(cut) // 2
     reaches = (top < middle + _CORE) & (top + high > middle - _CORE)
     own = reaches | ((top >= _ROOM) & (top + high <= len(cut) - _ROOM))
+    own &= (stats[:, 0] < cut.shape[1] - _BEYOND) & (stats[:, 0] + stats[:, 2] > _BEYOND)
     own[0] = False
     kept: Mask = own[labels]
     return kept
@@ -112,8 +121,9 @@ def _measure_space(signs: Sequence[Sign], columns: NDArray[Any]) -> float:
 def _part_words(signs: Sequence[Sign], columns: NDArray[Any], space: float) -> Iterator[list[Sign]]:
     """Words end at spaces, and where the model left one out: at a wide gap, a colon, a tick."""
     word: list[Sign] = []
+    address = "@" in _join(signs)
     for sign in signs:
-        blank = sign.text.isspace() or (sign.text == "_" and not (word and "@" in _join(signs)))
+        blank = sign.text.isspace() or (sign.text == "_" and not (word and address))
         if word and (
             blank
             or _is_symbol(sign) != _is_symbol(word[-1])
@@ -146,10 +156,28 @@ def _is_symbol(sign: Sign) -> bool:
 def _find_gap(columns: NDArray[Any], start: float, end: float) -> tuple[int, int]:
     """The middle of the widest run of columns with the least ink, and its width if it has none."""
     first = min(int(start), len(columns) - 1)
-    between = columns[first : max(int(end) + 1, first + 1)]
-    edges = np.flatnonzero(np.diff(np.r_[0, between == between.min(), 0]))
-    left, right = max(zip(edges[::2], edges[1::2], strict=True), key=lambda run: run[1] - run[0])
-    return first + int(left + right) // 2, 0 if between.min() else int(right - left)
+    between = columns[first : max(int(end) + 1, first + 1)].tolist()
+    least, best, run = min(between), (0, 0), 0
+    for at, ink in enumerate(between, 1):
+        run = run + 1 if ink == least else 0
+        if run > best[1]:
+            best = (at, run)
+    return first + best[0] - (best[1] + 1) // 2, 0 if least else best[1]
+
+
+def _trim_columns(
+    word: Sequence[Sign], columns: NDArray[Any], left: int, right: int
+) -> tuple[int, int]:
+    """A word's columns up to the first gap as wide as one of its letters, on either side."""
+    if len(word) < 2:  # noqa: PLR2004
+        return left, right
+    first, last = word[0].at, word[-1].at
+    inked = left + np.flatnonzero(columns[left:right])
+    gaps = np.flatnonzero(np.diff(inked) > (last - first) / (len(word) - 1))
+    starts, ends = inked[gaps + 1], inked[gaps] + 1
+    return int(max(starts[starts <= first], default=left)), int(
+        min(ends[ends > last], default=right)
+    )
 
 
 def _share_columns(
