@@ -191,6 +191,7 @@ class Workbench:
             "picture": picture if page.printed else None,
             "words": [word[:6] for word in words],
             "bold": _clip_ranges(file.reading.bold, page),
+            "handwritten": _clip_ranges(file.reading.handwritten, page),
             "paragraphs": _clip_ranges(paragraphs, page),
             "blocks": [_some(block, _BLOCK) for block in page.blocks],
         }

@@ -176,7 +176,7 @@ function box(bench, thing) {
     state: "Covered",
     facts: [
       label && `Label: ${label}.`,
-      replaces ? "It takes the place of a mark: whoever may read those words sees what is under it." : thing.entry && `In a copy for ${label}, or for whom the register keeps their details, it is not covered.`,
+      replaces ? "It takes the place of a mark: whoever may read those words sees what is under it." : thing.entry && `A recipient who may read ${label}’s details sees what is under it.`,
       "Drag it to move it, or its edge to change its size. Or use the arrow keys, with Shift for its size.",
     ],
     actions: [["k", "Remove the box", () => bench.decide("The box was removed.", { op: "unbox", box: thing.id })], ["l", "Change label", relabel], ...offerPeople(bench, thing, give)],

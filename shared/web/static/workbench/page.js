@@ -102,6 +102,10 @@ export class PicturePage extends Page {
     return lines.map(([x0, y0, x1, y1]) => [x0, y0 - 1.5, x1, y1 + 1.5]);
   }
 
+  isHandwritten([start]) {
+    return this.content.handwritten.some(([from, to]) => from <= start && start < to);
+  }
+
   /** The edges of the smallest box around a range of words. */
   findEdges(range) {
     const lines = this.#lines(range);

@@ -112,7 +112,7 @@ export class Selecting {
       const [x, y] = press.sheet.shown.pointAt(event);
       return this.#show(shiftBox(press.sheet, press.box, press.edges, x - press.point[0], y - press.point[1]));
     }
-    if (press.point && (!press.word || press.sheet.page.handwritten)) return this.#show(frame(press.sheet, press.point, press.sheet.shown.pointAt(event)));
+    if (press.point && (!press.word || press.sheet.shown.isHandwritten(press.word))) return this.#show(frame(press.sheet, press.point, press.sheet.shown.pointAt(event)));
     const over = this.viewer.sheetOf(document.elementFromPoint(event.clientX, event.clientY));
     const word = over?.page.item === press.sheet.page.item && over.shown?.wordAt(event, Infinity);
     if (!word) return;
