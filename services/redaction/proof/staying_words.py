@@ -12,6 +12,7 @@ from itertools import accumulate, groupby, pairwise
 
 from PIL import Image
 
+from services.redaction.proof.fold import plain, tight
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.needles import Needle
@@ -59,7 +60,9 @@ class StayingWords:
             cut = self._search(matcher, words) if shown >= _LEAST_SHOWN else set()
             for reach in (0, 1) if cut else ():
                 under = [_keep_hidden(*pair, reach) for pair in zip(words, flags, strict=True)]
+                letters = tight(plain(write_lines(under)))  # some count only inside a file's name
                 cut -= self._search(matcher, under)
+                cut = {one for one in cut if tight(one.form) not in letters}
             for needle in sorted(cut, key=repr):
                 first, last = self._narrow(matcher, needle, words)
                 yield needle, words[first:last]

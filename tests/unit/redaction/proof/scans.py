@@ -30,6 +30,7 @@ ENTRY = {
     "phones": ["0113 496 0123"],
 }
 REGISTER = json.dumps({"entries": [ENTRY]})
+FONT = ImageFont.truetype(FONT_FILES / "faces/tinos-regular.ttf", 28)
 LINES = (
     "The meeting began with a summary of the events of that winter",
     "and the family told Okafor that they would move house soon.",
@@ -41,7 +42,7 @@ LINES = (
 def scan(lines=LINES, paper: int | tuple[int, ...] = 232) -> tuple[Image.Image, list[Word]]:
     """Lines of print on grainy paper, and their words."""
     page, words = Image.new("L" if isinstance(paper, int) else "RGB", SIZE, paper), []
-    pen, font = ImageDraw.Draw(page), ImageFont.truetype(FONT_FILES / "faces/tinos-regular.ttf", 28)
+    pen, font = ImageDraw.Draw(page), FONT
     for line, text in enumerate(lines):
         at = (40.0, 30 + 50 * line)
         for word in text.split():

@@ -10,7 +10,7 @@ from PIL import Image
 from services.redaction.proof import ocr, page_proof, pixel_check, staying_words
 from services.redaction.proof.control import run_pixel_control
 from shared.domain.errors import Corrupt
-from tests.unit.redaction.proof.scans import LINES, SIZE, Builder, scan
+from tests.unit.redaction.proof.scans import FONT, LINES, SIZE, Builder, scan
 
 PAPERS = {"grey": 232, "white": 252, "yellow": (250, 238, 190)}
 
@@ -185,6 +185,24 @@ def test_a_builder_that_lies_or_errs_is_caught(engine_reads_nothing, fault, pape
     build, reason = FAULTS[fault]
     build(made := begin(PAPERS[paper]))
     assert reason in {one.reason for one in made.prove().findings}
+
+
+def test_the_rest_of_a_word_may_stay_beside_a_covered_name(engine_reads_nothing):
+    """A file's name, a possessive and a heading that is joined on are not the name."""
+    for word, before, name in (
+        ("ameliarose-map.pdf", "", "ameliarose"), ("Okafor's", "", "Okafor"), ("Re:Okafor", "Re:", "Okafor"),
+    ):  # fmt: skip
+        made = Builder(*scan([word]))
+        left, top, _, bottom = made.find(word)
+        made.cover(
+            (
+                left + round(FONT.getlength(before)),
+                top,
+                left + 4 + round(FONT.getlength(before + name)),
+                bottom,
+            )
+        )
+        assert made.prove().findings == (), word
 
 
 def test_a_word_that_a_person_kept_passes_at_its_place_only(engine_reads_nothing):
