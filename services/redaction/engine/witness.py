@@ -7,7 +7,7 @@ from typing import Any, Self
 
 from services.redaction.domain.page_changes import PageChanges, PixelBox
 from services.redaction.domain.ranges import merge_ranges
-from services.redaction.domain.reading import Reading, Word
+from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import Range, overlaps
 from services.redaction.engine.shown_pages import (
     MOST_BYTES,
@@ -30,7 +30,8 @@ class Witness:
     def __init__(self, most: int = WITNESS_BYTES, shown: ShownPages | None = None) -> None:
         self.pages: list[dict[str, Any]] = []
         self.shown = ShownPages(most) if shown is None else shown
-        self._scanned: list[int] = []
+        self._known: dict[int, Page] = {}
+        self._scanned: set[int] = set()
         self._models = True
         self._changes: list[dict[str, Any]] = []
         self._kept: dict[int, list[PixelBox]] = {}
@@ -55,14 +56,16 @@ class Witness:
     def see(self, reading: Reading, page: RenderedPage) -> None:
         """Note one page as it was drawn; of a typed one also the file's words."""
         self.shown.add(page)
-        known = next((one for one in reading.pages if one.number == page.number), None)
+        if not self._known:
+            self._known = {one.number: one for one in reading.pages}
+            self._scanned = {one.number for one in list_scanned_pages(reading)}
+            self._models = may_use_models(reading)
+        known = self._known.get(page.number)
         if known is None or page.number not in self.shown:
             return
-        scale, scanned = page.dpi / 72, any(one is known for one in list_scanned_pages(reading))
+        scale, scanned = page.dpi / 72, page.number in self._scanned
         words = [] if scanned else [_noted(reading.text, word, scale) for word in known.words]
         self.pages.append({"number": page.number, "words": words})
-        self._models = may_use_models(reading)
-        self._scanned += [page.number] * scanned
         self._kept[page.number] = [
             _widen(word, scale)
             for word in (known.words if self._kept_ranges else ())
@@ -80,7 +83,7 @@ class Witness:
 
     def describe(self) -> dict[str, Any]:
         """The verifier's evidence. It first reads the scanned pages that it has not read."""
-        self.shown.read(self._scanned, models=self._models)
+        self.shown.read(sorted(self._scanned), models=self._models)
         pages = [self.shown.describe(page["number"]) | page for page in self.pages]
         return {"pages": pages, "changes": self._changes, "models": self._models}
 
@@ -90,7 +93,7 @@ class Witness:
 
     def close(self) -> None:
         """Forget everything."""
-        self.pages, self._changes, self.shown = [], [], ShownPages(0)
+        self.pages, self._changes, self._known, self.shown = [], [], {}, ShownPages(0)
 
 
 def _noted(text: str, word: Word, scale: float) -> list[str | float]:

@@ -185,6 +185,11 @@ def how_to_read(data: bytes, kind: str) -> str:
     return BY_SPECIMEN if found.enough and found.lines() and not used & _OTHER_INK else DONE
 
 
+def is_typeset(data: bytes, kind: str) -> bool:
+    """Whether a file is a PDF without a picture among its objects."""
+    return kind == "pdf" and not any(b"Image" in names(one.body) for one in pdf_bytes(data).objects)
+
+
 def ocr_views(data: bytes, kind: str, engine: str) -> Iterator[Found]:
     """What the engine reads on every page of a PDF, or in a picture.
 
@@ -370,11 +375,12 @@ def _read(
     inked = [at for at, picture in enumerate(pictures) if _has_ink(picture)]
     found: list[list[Read] | None] = [[Read()] for _ in pictures]
     answer = _ask([pictures[at] for at in inked], engine, dpi) if inked else []
+    if answer is not None and whole and engine != MODELS:  # they read a line however it lies
+        more = _turned([pictures[at] for at in inked], answer, engine, dpi)
+    else:
+        more = [[] for _ in inked]
     for at, index in enumerate(inked):
-        found[index] = None if answer is None else [answer[at]]
-        if answer is not None and whole and engine != MODELS:  # they read a line however it lies
-            more = _turned(pictures[index], answer[at], engine, dpi)
-            found[index] = None if more is None else [answer[at], *more]
+        found[index] = None if answer is None or more is None else [answer[at], *more[at]]
     for at, reads in enumerate(found):
         if whole and reads is not None:  # also where nothing is dark enough to count as ink
             more = read_astray(pictures[at], engine, dpi)
@@ -382,22 +388,28 @@ def _read(
     return found
 
 
-def _turned(picture: Image.Image, read: Read, engine: str, dpi: int) -> list[Read] | None:
-    """What a page says in the other positions, or those stretches of it that may lie turned."""
-    if _may_lie_askew(read):
-        turned = [Cut(picture).rotate(90 * quarters) for quarters in (1, 2, 3)]
-        more = _ask([one.picture for one in turned], engine, dpi)
-        return more and [one.move_words(way.locate) for one, way in zip(more, turned, strict=True)]
-    cuts = [cut for one in read.stretches for cut in _other_ways(picture, one)]
-    if not cuts:
-        return []
-    sheets = [cuts[at : at + _CUTS] for at in range(0, len(cuts), _CUTS)]
-    more = _ask([stacked([cut.picture for cut in sheet]) for sheet in sheets], engine, dpi)
-    # What was upright is nonsense now, and a short name would turn up in it by chance.
-    return more and [
-        one.surely().move_words(partial(_locate_stacked, sheet))
-        for one, sheet in zip(more, sheets, strict=True)
-    ]
+def _turned(
+    pages: Sequence[Image.Image], reads: Sequence[Read], engine: str, dpi: int
+) -> list[list[Read]] | None:
+    """What each page says in the other positions, or those stretches of it that may lie turned."""
+    found: list[list[Read]] = [[] for _ in pages]
+    sheets: list[tuple[int, list[Cut]]] = []
+    for at, (page, read) in enumerate(zip(pages, reads, strict=True)):
+        if _may_lie_askew(read):
+            turned = [Cut(page).rotate(90 * quarters) for quarters in (1, 2, 3)]
+            if (more := _ask([one.picture for one in turned], engine, dpi)) is None:
+                return None
+            found[at] = [one.move_words(way.locate) for one, way in zip(more, turned, strict=True)]
+        else:
+            cuts = [cut for one in read.stretches for cut in _other_ways(page, one)]
+            sheets += [(at, cuts[first : first + _CUTS]) for first in range(0, len(cuts), _CUTS)]
+    pictures = [stacked([cut.picture for cut in cuts]) for _, cuts in sheets]
+    if (more := _ask(pictures, engine, dpi) if sheets else []) is None:
+        return None
+    for (at, cuts), read in zip(sheets, more, strict=True):
+        # What was upright is nonsense now, and a short name would turn up in it by chance.
+        found[at].append(read.surely().move_words(partial(_locate_stacked, cuts)))
+    return found
 
 
 def _locate_stacked(cuts: Sequence[Cut], word: Word) -> Word:

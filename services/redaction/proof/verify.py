@@ -76,6 +76,7 @@ def verify_files(
     reports: list[FileReport] = []
     findings: set[Finding] = set()
     looked = _Looked(withheld=Runs(withheld) if withheld else None, known=known, needles=needles)
+    looked.edition = edition
     if withheld and withheld.secrets:
         looked.secrets = SecretRuns(withheld.secrets)
     shared = False
@@ -135,7 +136,7 @@ def views(
     if engine is None or kind not in {"pdf", "image"}:
         return
     by_specimen = eyes.how_to_read(data, kind) == eyes.BY_SPECIMEN
-    if by_specimen and engine == eyes.MODELS:
+    if engine == eyes.MODELS and (by_specimen or (looked.edition and eyes.is_typeset(data, kind))):
         return  # loading them would cost a typed letter ten times all the rest
     if by_specimen and not eyes.unread_typefaces(data, looked.known):
         looked.specimen = True
@@ -186,6 +187,7 @@ class _Looked:
     known: frozenset[Hashable] = frozenset()
     engine_used: bool = False
     needles: Matcher | None = None
+    edition: bool = False
     compared: bool = False
     proved: set[int] = field(default_factory=set)
     engines: set[str] = field(default_factory=set)

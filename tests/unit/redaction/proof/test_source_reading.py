@@ -16,7 +16,7 @@ from services.redaction.proof.placed_words import Cut, PageReading, Word
 from services.redaction.proof.source_reading import read_source
 from shared.domain.errors import Corrupt
 from tests.unit.redaction.proof.scans import REGISTER
-from tests.unit.redaction.proof.test_eyes import engine
+from tests.unit.redaction.proof.test_eyes import engine, typed
 from tests.unit.redaction.proof.test_rotated_and_faint import printed, stamped
 
 pytestmark = pytest.mark.slow
@@ -96,3 +96,12 @@ def test_the_models_run_confined_and_without_rapidocrs_code():
         "import sys, services.redaction.proof.model_engine; assert 'rapidocr' not in sys.modules"
     )
     subprocess.run([sys.executable, "-c", program], check=True, env=model_client._ENVIRONMENT)
+
+
+def test_typed_text_does_not_load_the_models(monkeypatch):
+    """Neither a plain file does, nor an edition that draws a shape; the report says so."""
+    monkeypatch.setattr(ocr, "available", lambda: None)
+    monkeypatch.setattr(model_client, "_start", pytest.fail)
+    shaped = typed("The quick brown fox", draw=lambda page: page.circle(50, 50, 20))
+    for data, edition in ((typed("The quick brown fox"), False), (shaped, True)):
+        assert verify_files(REGISTER, [("a.pdf", data)], edition=edition).ocr == "not-available"
