@@ -27,7 +27,7 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason, Span
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category, Reason, Span
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Refused
 
@@ -126,8 +126,8 @@ def _overrules(proposal: Proposal) -> bool:
 
 
 def matches_register(proposal: Proposal) -> bool:
-    """Whether the register proposed it, whatever label a person has given it since."""
-    return proposal.detector == "register" or _overrules(proposal)
+    """Whether the register or the verifier proposed it, whatever label it was given since."""
+    return proposal.detector in {"register", BY_VERIFIER} or _overrules(proposal)
 
 
 def in_doubt(proposal: Proposal) -> bool:
@@ -152,7 +152,8 @@ def reaches(state: ProposalState, mention: Proposal) -> bool:
     Taking out and reopening do. Keeping leaves a match of the register alone: to keep the word
     "hope" is not to keep the child called Hope. Nor does it show what a sender hid.
     """
-    return state is not ProposalState.REJECTED or mention.detector not in {"register", BY_SENDER}
+    spared = {"register", BY_SENDER, BY_VERIFIER}
+    return state is not ProposalState.REJECTED or mention.detector not in spared
 
 
 def is_overtaken(found: Proposal | Spot, seen: str | None, wanted: str, person: str) -> bool:

@@ -13,6 +13,7 @@ from functools import partial
 from typing import Protocol
 
 from services.redaction.domain.chronology_records import ChronologyFile
+from services.redaction.domain.decisions import matches_register
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import POLICY_VERSION, replacements
 from services.redaction.domain.reading import EditionKind, Reading
@@ -21,6 +22,8 @@ from services.redaction.domain.records import (
     Edition,
     EditionState,
     Item,
+    Proposal,
+    ProposalState,
     Review,
     ReviewState,
 )
@@ -43,7 +46,11 @@ from services.redaction.handlers.reviews import current_items, open_reading, sou
 from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
 from services.redaction.handlers.secret_origins import announce_secrets
 from services.redaction.handlers.unlocked_copies import UNLOCKED
-from services.redaction.handlers.verifier_readings import VerifierReadings, add_missed
+from services.redaction.handlers.verifier_readings import (
+    VerifierReadings,
+    add_missed,
+    list_kept_as_read,
+)
 from services.redaction.handlers.withdrawals import announce_end
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Lines, Provenance, Signer, issue_certificate
@@ -179,11 +186,23 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
 
 
 def _build(job: _Job, labeller: Labeller, witness: pipeline.Witness, workshop: Workshop) -> bytes:
-    """The edition, its scanned pages made from the pixels that the verifier has read."""
-    if workshop.verifier and pipeline.is_paged(job.reading, job.wanted):
-        witness.shown = workshop.verifier.open_pages(job.item, job.reading, _BUILDER)
+    """The edition, its scanned pages made from the pixels that the verifier has read.
+
+    The witness hears of no word that one person alone kept: a value read there is a finding.
+    """
+    wanted = job.wanted
+    if pipeline.is_paged(job.reading, wanted):
+        with workshop.units() as uow:
+            marks = uow.find(Proposal, item=job.item.id, state=ProposalState.REJECTED)
+        alone = {
+            (p.start, p.end) for p in list_kept_as_read(job.reading.text, marks, wanted.register)
+        }
+        alone -= {(p.start, p.end) for p in marks if matches_register(p)}
+        wanted = replace(wanted, kept=[one for one in wanted.kept if one not in alone])
+        if workshop.verifier:
+            witness.shown = workshop.verifier.open_pages(job.item, job.reading, _BUILDER)
     render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
-    return pipeline.build(job.reading, job.wanted, labeller, render, witness)
+    return pipeline.build(job.reading, wanted, labeller, render, witness)
 
 
 def _stop(

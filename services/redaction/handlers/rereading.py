@@ -154,9 +154,10 @@ def _search_verifiers(
     if verifier is None or not (readings := verifier.list_readings(item, reading, READER)):
         return [], []
     with verifier.units() as uow:
-        out = uow.find(Proposal, item=item.id, state=ProposalState.ACCEPTED)
+        known = uow.find(Proposal, item=item.id)
         boxes = uow.find(Region, item=item.id)
-    return propose_missed(item, reading, readings, [*fresh, *out], secrets, detect, boxes)
+    marks = list(_merged(fresh, known).values())
+    return propose_missed(item, reading, readings, marks, secrets, detect, boxes)
 
 
 def _propose_again(

@@ -20,8 +20,10 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
+from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Detect
 from services.redaction.editions.pixels import Region as Box
+from services.redaction.engine.kept_values import list_kept, select_registered
 from services.redaction.engine.shown_pages import (
     ShownPages,
     extract_readings,
@@ -110,11 +112,18 @@ class VerifierReadings:
         return f"{item.reading}.verifier{_FORM}-{self.dpi}"
 
 
+def list_kept_as_read(text: str, marks: Sequence[Proposal], register: Register) -> list[Proposal]:
+    """The kept marks that nobody took for a registered value, and so one person could keep."""
+    kept = list_kept(marks)
+    registered = select_registered(text, kept, register)
+    return [one for one in kept if one.id not in registered]
+
+
 def propose_missed(
     item: Item,
     reading: Reading,
     readings: Mapping[int, str],
-    marks: Iterable[Proposal],
+    marks: Sequence[Proposal],
     secrets: CaseSecrets,
     detect: Detect | None = None,
     boxes: Sequence[Region] = (),
@@ -123,7 +132,9 @@ def propose_missed(
     if not readings:
         return [], []
     covers = [Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in boxes]
-    found = find_missed(reading, readings, map(span_of, marks), secrets.register, detect, covers)
+    shown = {one.id for one in list_kept_as_read(reading.text, marks, secrets.register)}
+    spans = [span_of(one) for one in marks if one.id not in shown]
+    found = find_missed(reading, readings, spans, secrets.register, detect, covers)
     spots = {one.id: one for one in (_make_spot(item, spot) for spot in found.spots)}
     return proposed(item, reading.text, found.spans, secrets.salt), list(spots.values())
 

@@ -33,7 +33,7 @@ from tests.builders.files import pdf_text
 from tests.platform_kit import START
 from tests.unit.redaction.proof.scans import DPI, SIZE, scan
 from tests.unit.redaction.service.handwritten import change
-from tests.unit.redaction.service.room import REGISTER
+from tests.unit.redaction.service.room import OFFICER, REGISTER
 from tests.unit.redaction.service.site import Site, make_site
 
 pytestmark = pytest.mark.slow
@@ -148,18 +148,37 @@ def test_a_name_that_is_registered_later_is_found_in_the_sealed_reading(site, wo
     assert work == ["render_pages", "ask_verifier"]
 
 
-def test_a_find_that_the_officer_keeps_does_not_stop_the_copy(site):
-    """A person looked at the place, and the verifier's reading is not the last word."""
-    receive(site, Amelia="them")
-    (find,) = (one for one in site.proposals("doc-1") if one.detector == "verifier")
+def keep(site: Site, reading: Reading, words: str) -> None:
+    """The officer keeps every proposal on some words."""
     with site.units() as uow:
-        kept = replace(
-            find, state=ProposalState.REJECTED, decided_by="per-officer", decided_at=START
-        )
-        uow.save(kept)
+        for one in reviews.current_proposals(site.review("doc-1"), uow):
+            if reading.text[one.start : one.end] == words:
+                kept = replace(
+                    one, state=ProposalState.REJECTED, decided_by=OFFICER, decided_at=START
+                )
+                uow.save(kept)
         uow.commit()
-    site.through("doc-1")
+
+
+def test_a_find_passes_when_two_people_agree_to_keep_it(site):
+    """The verifier's reading is not the last word, and neither is one officer's."""
+    keep(site, receive(site, Amelia="them"), "them")
+    site.decide_all("doc-1")
+    site.submit("doc-1")
+    assert "registered-kept" in {one.risk.kind for one in site.look("doc-1").risks}
+    site.answer("doc-1")
+    site.approve("doc-1")
+    site.work()
     assert [one.state for one in site.editions("doc-1")] == [EditionState.PROVED]
+
+
+def test_a_registered_name_that_was_kept_as_another_word_stops_the_copy(site):
+    """Nobody was asked about it as a registered value, so it is proposed as one."""
+    reading = receive(site, Amelia="Gertrude")
+    keep(site, reading, "Gertrude")
+    site.through("doc-1")
+    assert [one.reason for one in site.editions("doc-1")] == ["verifier-found"]
+    assert list_finds(site, reading) == ["Gertrude"]
 
 
 def test_an_identical_scan_and_a_second_attempt_take_what_is_sealed(site, work, monkeypatch):
