@@ -115,9 +115,9 @@ def narrow(by: float) -> tuple[bytes, Evidence]:
     """Masks that begin after the name does, and nothing is set on them."""
     fill = strips.PagePainter._fill
 
-    def narrowed(self, blank):
-        x0, y0, x1, y1 = blank.box
-        fill(self, replace(blank, box=(x0 + by, y0, x1, y1)))
+    def narrowed(self, room, *rest):
+        x0, y0, x1, y1 = room.box
+        fill(self, room._replace(box=(x0 + round(by * DPI / 72), y0, x1, y1)), *rest)
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(strips.PagePainter, "_fill", narrowed)

@@ -6,6 +6,7 @@ Rules:
 * A label appears once: in the first block or cell where its range holds a visible character.
   What the range covers in later blocks and cells is removed without a trace.
 * A label is its own piece, so that an edition can draw it; it is never merged with other text.
+* Words that recognition only guessed never come out either: a note stands for them.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ from dataclasses import dataclass
 
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions.guesses import replace_guesses
 from shared.domain.errors import Invalid
 
 
@@ -78,7 +80,7 @@ def apply_replacements(
 def edited_blocks(reading: Reading, replacements: Sequence[Replacement]) -> Iterator[EditedBlock]:
     """The same, each made when it is asked for."""
     check_replacements(len(reading.text), replacements)
-    cutter = _Cutter(reading, replacements)
+    cutter = _Cutter(reading, replace_guesses(reading, replacements))
     return (_edited(block, cutter) for block in reading.blocks)
 
 

@@ -3,33 +3,64 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from functools import cached_property
+from typing import Protocol
 
 import numpy as np
 from PIL import Image
 
 from services.redaction.domain.page_changes import Move, PageChanges, PixelBox, Written
 from services.redaction.editions.chips import Chip
+from services.redaction.editions.ink import Mask, Shades
+from services.redaction.imaging.pixels import DARK_GROUND
 
-if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
-    Mask = NDArray[np.bool_]
+_GLANCE = 16  # every so many pixels tell a page's usual shade
 
 Fill = int | tuple[int, ...]
 """A shade of grey, or a level for each band of the picture."""
 
 
-class Canvas:
-    """Changes ``image`` in place; ``source`` stays as the page was handed in."""
+class Lettering(Protocol):
+    """What can write itself on a page."""
 
-    def __init__(self, image: Image.Image) -> None:
-        self.image = image
+    def write_on(self, canvas: Canvas, left: int, top: int) -> None:
+        """Put it on a page."""
+
+
+class Canvas:
+    """Changes ``image`` in place; ``source`` stays as the page was handed in.
+
+    ``scale`` pixels make a point. ``given_up`` is where the source's ink may be lost.
+    """
+
+    def __init__(self, image: Image.Image, scale: float) -> None:
+        self.image, self.scale = image, scale
         self.source = image.copy()
+        self.given_up: Mask = np.zeros(image.size[::-1], np.bool_)
+        self.moves: list[Move] = []
         self._covers: list[PixelBox] = []
         self._shades: list[int] = []
-        self._moves: list[Move] = []
         self._written: list[Written] = []
+        self._deferred: list[tuple[Lettering, PixelBox]] = []
+
+    @cached_property
+    def grey(self) -> Shades:
+        """The source in grey."""
+        return np.asarray(self.source if self.source.mode == "L" else self.source.convert("L"))
+
+    @cached_property
+    def inverted(self) -> bool:
+        """Whether the page is in light letters on a dark ground."""
+        return bool(np.median(self.grey[::_GLANCE, ::_GLANCE]) < DARK_GROUND)
+
+    def measure_paper(self, box: PixelBox) -> Fill:
+        """The commonest colour of the source in a box."""
+        counts = np.reshape(self.source.crop(box).histogram(), (-1, 256))
+        return tuple(counts.argmax(axis=1).tolist())
+
+    def give_up(self, ink: Mask, left: int, top: int) -> None:
+        """Note that the ink under a mask, whose corner is at this place, is meant to go."""
+        self.given_up[top : top + ink.shape[0], left : left + ink.shape[1]] |= ink
 
     def cover(self, box: PixelBox, fill: Fill) -> None:
         """Paint a box in one colour."""
@@ -47,7 +78,17 @@ class Canvas:
     def move(self, box: PixelBox, across: int) -> None:
         """Put a box of the source's own pixels further along its line."""
         self.image.paste(self.source.crop(box), (box[0] + across, box[1]))
-        self._moves.append(Move(box, across))
+        self.moves.append(Move(box, across))
+
+    def defer(self, lettering: Lettering, box: PixelBox) -> None:
+        """Keep a label for ``write_deferred``, so that no later cover can lie over it."""
+        self._deferred.append((lettering, box))
+
+    def write_deferred(self) -> None:
+        """Write the labels that were kept."""
+        while self._deferred:
+            lettering, box = self._deferred.pop(0)
+            lettering.write_on(self, box[0], box[1])
 
     def write(self, chip: Chip, left: int, top: int, text: str, ink: Fill = 0) -> None:
         """Lay a chip that says ``text`` on the page."""
@@ -63,7 +104,7 @@ class Canvas:
 
     def list_changes(self, number: int) -> PageChanges:
         """All that was done so far, as that of the page with this number."""
-        done = tuple(self._covers), tuple(self._moves), tuple(self._written)
+        done = tuple(self._covers), tuple(self.moves), tuple(self._written)
         return PageChanges(number, *done, shades=tuple(self._shades))
 
 

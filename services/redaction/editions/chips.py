@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 import json
+from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import islice
 from typing import NamedTuple
@@ -52,6 +53,9 @@ _TEMPLATE = rb"""
   block(width: left * pixel, height: most * pixel)
 }
 """
+LABEL_SHADE = 218
+ON_CHIP = 0.784  # of a chip's height: where its base line is
+_CUT = 4  # letters: words up to here are not shortened
 _KEPT = 3_000
 _SHEET = 640.0  # points of font size that are set at once: 64 usual words, or a huge one alone
 
@@ -87,6 +91,11 @@ class Chip:
         size = max(1, round(self.width * scale)), max(1, round(self.height * scale))
         shades = None if self.shades is None else self.shades.resize(size)
         return Chip(self.cover.resize(size), shades)
+
+    def cut_rows(self, top: int, bottom: int) -> Chip:
+        """The part between two heights."""
+        box = (0, top, self.width, bottom)
+        return Chip(self.cover.crop(box), self.shades and self.shades.crop(box))
 
     def lay_on(
         self, image: Image.Image, left: int, top: int, ink: int | tuple[int, ...] = 0
@@ -136,6 +145,25 @@ class Chips:
             Chip(cover.crop(box), shades.crop(box) if key.label else None)
             for key, box in zip(keys, boxes, strict=True)
         ]
+
+
+def clipped(label: str) -> str:
+    """A label with its longer words cut: "Soc. Wor. 2"."""
+    return " ".join(f"{w[:3]}." if w.isalpha() and len(w) > _CUT else w for w in label.split())
+
+
+def initials(label: str) -> str:
+    """A label's initials with its letter or number: "SW 2"."""
+    shown = [w[0] if w[:1].isalpha() and len(w) > 1 else f" {w}" for w in label.split()]
+    return "".join(shown).strip()
+
+
+SHORTER: tuple[Callable[[str], str], ...] = (clipped, initials)
+
+
+def shorten(label: str, form: int) -> str:
+    """A label, with or without its brackets, in the first or second shorter form; whole for 0."""
+    return SHORTER[form - 1](bracketed(label)[1:-1]) if form else label
 
 
 def _shown(key: ChipKey) -> str:

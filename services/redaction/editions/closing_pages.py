@@ -9,6 +9,7 @@ from itertools import groupby
 
 from PIL import Image
 
+from services.redaction.domain.page_changes import PageChanges, Written
 from services.redaction.domain.pagination import A4
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.spans import Replacement
@@ -97,6 +98,18 @@ def draw_closing_pages(
         top += _LINE // 2
     if layer:
         yield image, layer
+
+
+def list_written(number: int, layer: Sequence[Sequence[Placed]]) -> PageChanges:
+    """A closing page for the verifier: white paper with these words written on it."""
+    written = [
+        Written(
+            (round(x0 * _SCALE), round(y0 * _SCALE), round(x1 * _SCALE), round(y1 * _SCALE)), text
+        )
+        for words in layer
+        for text, x0, y0, x1, y1, _ in words
+    ]
+    return PageChanges(number, written=tuple(written))
 
 
 def _wrap(paragraph: Sequence[Piece], chips: Chips, room: int) -> Iterator[_Line]:

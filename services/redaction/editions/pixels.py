@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from PIL import Image
 
-from services.redaction.domain.reading import Page, Word
+from services.redaction.domain.reading import Page, Spot, Word
 from services.redaction.editions.pdf_writer import Placed
 from services.redaction.imaging.pixels import tinted
 from services.redaction.readers.host.client import RenderedPage
@@ -14,6 +14,7 @@ from shared.domain.errors import Invalid
 
 REMOVED = "Removed"
 _SLACK_PX = 2
+_SLIVER, _EDGE = 0.1, 0.25  # of a word's height: what a box may take of its ends, and of its top
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,9 +33,27 @@ class Region:
         room = self.x0 - other.x0, self.y0 - other.y0, other.x1 - self.x1, other.y1 - self.y1
         return min(room) >= 0 and any(room)
 
-    def meets(self, box: Region | Placed | Word) -> bool:
+    def meets(self, box: Region | Placed | Word | Spot) -> bool:
         """Whether it overlaps another box of the same page."""
         return self.x0 < box.x1 and box.x0 < self.x1 and self.y0 < box.y1 and box.y0 < self.y1
+
+    def cuts(self, word: Word) -> bool:
+        """Whether it hides so much of a word that this might be misread, or all of it."""
+        across, down = _measure_core(word)
+        within = self.x0 < word.x1 - across and word.x0 + across < self.x1
+        return within and self.y0 < word.y1 - down and word.y0 + down < self.y1
+
+    def hides(self, word: Word) -> bool:
+        """Whether it leaves no more than the edges of a word."""
+        across, down = _measure_core(word)
+        within = self.x0 <= word.x0 + across and word.x1 - across <= self.x1
+        return within and self.y0 <= word.y0 + down and word.y1 - down <= self.y1
+
+
+def _measure_core(word: Word) -> tuple[float, float]:
+    """How far inside a word's box, across and down, the part begins that it is read by."""
+    wide, high = word.x1 - word.x0, word.y1 - word.y0
+    return _SLIVER * min(high, wide), _EDGE * min(high, wide)
 
 
 def as_image(pixels: RenderedPage, page: Page) -> Image.Image:

@@ -7,13 +7,17 @@ whole segment is set again, so that no distance inside it can tell the width of 
 A wide gap alone is not a column gap: in justified text it may be what is left over beside a name.
 The gaps of a line count when every run of words after one starts where other lines start
 something too.
+
+Recognised words are never set again, so a recognised segment has no remnants of words, and every
+wide gap ends it.
 """
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import groupby, pairwise
 from operator import attrgetter
@@ -22,7 +26,9 @@ from typing import NamedTuple
 
 from services.redaction.domain.page_remarks import REMARK
 from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word
+from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions.guesses import PARTLY_HIDDEN, find_note
 from services.redaction.editions.pixels import Region
 from services.redaction.imaging.ruled_lines import Rules
 
@@ -34,6 +40,9 @@ _LEFT, _RIGHT, _LINE = attrgetter("x0"), attrgetter("x1"), attrgetter("line")
 _TOP, _BOTTOM = attrgetter("y0"), attrgetter("y1")
 _SEVERAL = 3  # lines that start something at one place before touched lines may count
 _LARGE = 2.5  # times as high as a usual line
+GOES_ON = "…"
+"""The label of a recognised value's further words, so that none of them goes without a trace."""
+_TICK_BOX = re.compile(r"[()\[\]_xX\u2610-\u2612\u25a0-\u25ff\u2713-\u2718]+")
 _MARGIN = 36.0
 _TOUCHING = 0.5  # points by which a word's box may reach into a drawn line
 _SAME_STOP = {PageSource.TEXT: 0.2, PageSource.OCR: 2.0, PageSource.NONE: 0.0}
@@ -57,12 +66,22 @@ class Item(NamedTuple):
 class Segment:
     """Words of one line between wide gaps; ``items`` is None when nothing in it is touched.
 
-    ``walls`` are the drawn lines to its left and right, where there are any.
+    ``walls`` are the drawn lines to its left and right, where there are any. ``recognised`` words
+    were read from pixels. The words of a ``fixed`` segment must stay where they are. ``notes`` has,
+    by a word's start, what the text layer says in its place, which may be nothing.
     """
 
     words: tuple[Word, ...]
     items: tuple[Item, ...] | None
     walls: tuple[float | None, float | None] = (None, None)
+    recognised: bool = False
+    fixed: bool = False
+    notes: Mapping[int, str] = field(default_factory=dict, compare=False)
+
+    @property
+    def names_a_ring(self) -> bool:
+        """Whether a remark in it says that a word is ringed."""
+        return any("ringed]" in item.text or "[ringed" in item.text for item in self.items or ())
 
     @cached_property
     def x0(self) -> float:
@@ -109,7 +128,7 @@ class Segmenter:
     def __init__(
         self, reading: Reading, replacements: Sequence[Replacement], regions: Sequence[Region]
     ) -> None:
-        self._text = reading.text
+        self._reading, self._text = reading, reading.text
         self._items = replacements
         self._ends = [item.end for item in replacements]
         self._regions = regions
@@ -121,19 +140,80 @@ class Segmenter:
 
     def lines(self, page: Page, rules: Rules) -> tuple[list[list[Segment]], Stops]:
         """The page's lines, each a list of segments from left to right, and its stops."""
-        ordered = sorted(page.words, key=_LINE)
+        every = [list(line) for _, line in groupby(sorted(page.words, key=_LINE), _LINE)]
+        typed: list[list[Word]] = []
+        recognised: list[list[list[Word]]] = []
+        for words in every:
+            if self._is_recognised(page, words):
+                recognised.append(self._split(words, []))
+            else:
+                typed.append(words)
         split = []
         walls = []
-        for words in self._whole([list(line) for _, line in groupby(ordered, _LINE)]):
+        for words in self._whole(typed):
             touched = self._touched(words)
             walls.append(self._find_walls(page, words, rules) if touched else [])
             split.append(self._split(words, walls[-1]))
-        stops = self._stops(split, _SAME_STOP[page.source])
+        stops = self._stops(split + recognised, _SAME_STOP[page.source])
         lines = [
             [self._segment(page, run, between) for run in self._joined(line, stops, between)]
             for line, between in zip(split, walls, strict=True)
         ]
-        return self._under_watermarks(page, ordered, lines, rules), stops
+        lines = self._under_watermarks(page, [w for line in typed for w in line], lines, rules)
+        lines += [[self._cut_recognised(page, run) for run in line] for line in recognised]
+        boxes = [region for region in self._regions if region.page == page.number]
+        if boxes or self._reading.handwritten or self._reading.doubtful:
+            lines = [[self._add_notes(segment, boxes) for segment in line] for line in lines]
+        return lines, stops
+
+    def _is_recognised(self, page: Page, line: Sequence[Word]) -> bool:
+        """Whether a line was read from pixels, as that of a picture on a page of text is.
+
+        Stored readings do not say so. There, boxes that hug their letters tell it: a font gives
+        all of its words one height.
+        """
+        start, end = min(word.start for word in line), max(word.end for word in line)
+        if page.source is not PageSource.TEXT or find_note(self._reading, start, end):
+            return True
+        if overlaps(self._reading.recognised, start, end):
+            return True
+        heights = {round(word.y1 - word.y0, 1) for word in line}
+        return page.has_images and len(heights) > max(len(line) // 3, 1)
+
+    def _cut_recognised(self, page: Page, words: list[Word]) -> Segment:
+        """Handwriting is fixed, and so is a line with a tick box, a ring or an unread mark."""
+        if not self._touched(words):
+            return Segment(tuple(words), None, recognised=True)
+        made = self._set_anew(page, words, [], GOES_ON)
+        top, bottom = made.height
+        fixed = page.source is PageSource.NONE or any(
+            word.start in self._remarks
+            or overlaps(self._reading.handwritten, word.start, word.end)
+            or _TICK_BOX.fullmatch(self._text, word.start, word.end)
+            for word in words
+        )
+        fixed = fixed or any(
+            spot.page == page.number and Region(0, made.x0, top, made.x1, bottom).meets(spot)
+            for spot in self._reading.spots
+        )
+        items = tuple(item for item in made.items or () if item.label or item.word)
+        return replace(made, items=items, recognised=True, fixed=fixed)
+
+    def _add_notes(self, segment: Segment, boxes: Sequence[Region]) -> Segment:
+        """A word that a box touches fixes its segment, unless the box hides it altogether."""
+        notes, fixed = {}, segment.fixed
+        top, bottom = segment.height
+        level = [box for box in boxes if box.y0 < bottom and top < box.y1]
+        for word in segment.words:
+            met = [box for box in level if box.meets(word)]
+            if any(box.hides(word) for box in met):
+                notes[word.start] = ""
+                continue
+            fixed = fixed or bool(met)
+            note = find_note(self._reading, word.start, word.end)
+            if note or any(box.cuts(word) for box in met):
+                notes[word.start] = note or PARTLY_HIDDEN
+        return replace(segment, notes=notes, fixed=fixed)
 
     def _find_walls(self, page: Page, line: list[Word], rules: Rules) -> list[float]:
         """Drawn lines and the sides of boxes: words that are set anew must not slide under one."""
@@ -242,16 +322,15 @@ class Segmenter:
             return Segment(tuple(words), None)
         return self._set_anew(page, words, walls)
 
-    def _set_anew(self, page: Page, words: list[Word], walls: Sequence[float]) -> Segment:
+    def _set_anew(
+        self, page: Page, words: list[Word], walls: Sequence[float], again: str = ""
+    ) -> Segment:
         items: list[Item] = []
         for word in words:
-            if not (self._regions and self.covered(page, word)):
-                items.extend(self._parts(word))
+            if not any(box.page == page.number and box.hides(word) for box in self._regions):
+                items.extend(self._parts(word, again))
         right = _wall_after(walls, max(word.x1 for word in words))
         left = _wall_before(walls, min(word.x0 for word in words))
-        if page.source is not PageSource.TEXT:  # a remark has no pixels to cut out or to mask
-            items = [i._replace(word=None) if i.at in self._remarks else i for i in items]
-            words = [word for word in words if word.start not in self._remarks] or words
         return Segment(tuple(words), tuple(items), (left, right))
 
     def covered(self, page: Page, word: Word) -> bool:
@@ -265,7 +344,8 @@ class Segmenter:
             for r in self._regions
         )
 
-    def _parts(self, word: Word) -> list[Item]:
+    def _parts(self, word: Word, again: str) -> list[Item]:
+        """What is set for a word; ``again`` stands for a label that was shown before."""
         if not self._touches(word.start, word.end):
             return [Item(written(self._text, word), word.start, word=word)]
         indexes = self.touching(word.start, word.end)
@@ -274,9 +354,9 @@ class Segmenter:
         for index in indexes:
             item = self._items[index]
             _keep(parts, self._text[at : max(at, item.start)], at)
-            if item.text and index not in self._shown:
+            if label := item.text and (again if index in self._shown else item.text):
                 begins = max(item.start, word.start)
-                parts.append(Item(item.text, begins, label=True, glued=bool(parts)))
+                parts.append(Item(label, begins, label=True, glued=bool(parts)))
             self._shown.add(index)
             at = min(word.end, item.end)
         # What follows a name that began in an earlier word must not lose its place beside it.

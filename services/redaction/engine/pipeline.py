@@ -20,6 +20,7 @@ from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
+from services.redaction.editions.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.pixels import REMOVED
@@ -172,7 +173,8 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
         return None
     labels = _replaced(reading, wanted, labeller)
     marks = {one.text for one in (*labels, *wanted.withheld)} | {r.label for r in wanted.regions}
-    marks |= {REMOVED} if wanted.regions else set()
+    marks |= {REMOVED, PARTLY_HIDDEN} if wanted.regions or wanted.withheld else set()
+    marks |= {HANDWRITING, UNCLEAR} if reading.handwritten or reading.doubtful else set()
     own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
     own.append(COMMENTS_LEFT_OUT)
     secrets, text = wanted.secrets, reading.text if wanted.withheld else ""

@@ -369,21 +369,6 @@ def test_words_of_a_scan_follow_the_label_at_a_constant_place():
     assert len(places) <= 2  # a pixel of rounding at the right edge, not the name's width
 
 
-def test_words_of_a_scan_are_cut_out_in_black():
-    """Cut-out words are pure black, so that no grey edge tells a fraction of a pixel."""
-    lines = [(50, 100, "Amelia went home"), (50, 130, "Untouched words stand here.")]
-    pdf = line_pdf(lines)
-    reading = read_pdf(pdf, PageSource.OCR)
-    found = replace_all(reading.text, {"Amelia": "A"})
-    out = io.BytesIO()
-    build_page_edition(reading, found, render(pdf, 200), out, title="x")
-    with pikepdf.open(io.BytesIO(out.getvalue())) as file:
-        picture = pikepdf.PdfImage(file.pages[0].Resources.XObject["/I"]).as_pil_image()
-    strip = picture.convert("L").crop((200, 250, 500, 283))
-    counts = strip.histogram()
-    assert sum(counts[:60]) + sum(counts[200:]) > 0.97 * sum(counts)
-
-
 def test_high_low_and_middle_characters_of_a_scan_keep_their_height():
     """Commas, dashes and quotes are set where such characters stand, not on the base line."""
     lines = [(50, 100, 'Amelia " - ; went * yes'), (50, 130, "Untouched words stand here.")]
@@ -408,8 +393,8 @@ def test_nothing_of_a_text_that_nobody_checked_is_written():
     assert beside[1] > 250, "what it covers does not come back"
 
 
-def test_dark_scan_gets_white_strips():
-    """A page that is mostly dark gets white strips, where a label can be read."""
+def test_dark_scan_gets_a_pale_cover():
+    """On a page that is mostly dark a label can be read, and the rest of its line stays dark."""
     pdf = line_pdf([(50, 100, "Amelia went"), (50, 130, "More")])
     reading = read_pdf(pdf, PageSource.OCR)
     page = next(render(pdf, 72))
@@ -417,7 +402,9 @@ def test_dark_scan_gets_white_strips():
     out = io.BytesIO()
     found = replace_all(reading.text, {"Amelia": "A"})
     build_page_edition(reading, found, [dark], out, title="x")
-    assert pixels(out.getvalue(), 72).getpixel((500, 96)) > 240
+    made = pixels(out.getvalue(), 72)
+    assert made.getpixel((52, 96)) > 200
+    assert made.getpixel((500, 96)) < 20
 
 
 def test_black_and_white_pages_stay_lossless():

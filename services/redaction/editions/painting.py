@@ -1,0 +1,151 @@
+"""Paints the pages of a page edition one after the other, and checks each for lost ink."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby, pairwise
+from operator import attrgetter
+
+import numpy as np
+
+from services.redaction.domain.page_changes import PixelBox
+from services.redaction.domain.reading import Page, PageSource, Reading
+from services.redaction.editions.canvas import Canvas
+from services.redaction.editions.chips import ChipKey, Chips
+from services.redaction.editions.content import bracketed
+from services.redaction.editions.covers import DARK_COVER
+from services.redaction.editions.faces import FaceMatcher, find_plain_face
+from services.redaction.editions.guesses import HANDWRITING
+from services.redaction.editions.ink import grow_box
+from services.redaction.editions.ink_check import keeps_ink
+from services.redaction.editions.pdf_writer import Placed
+from services.redaction.editions.pixels import REMOVED, Region, as_image
+from services.redaction.editions.segments import Segmenter
+from services.redaction.editions.strip_places import LEGIBLE
+from services.redaction.editions.strips import PagePainter
+from services.redaction.imaging.ruled_lines import Rules
+from services.redaction.readers.host.client import RenderedPage
+from shared.domain.errors import Invalid
+
+_TOGETHER, _HELD = 5, 10_000_000  # pages that wait for their chips at most, and bytes of them
+_PALE_COVER, _FRAME = 200, 3.0  # a shade, and points
+_LARGE = 0.03  # of a page: a larger box has only its frame dark, or OCR misreads the rest
+_COVER_LABEL = 10.0
+_AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
+
+
+def paint_pages(
+    reading: Reading, pages: Iterable[RenderedPage], segmenter: Segmenter, regions: Sequence[Region]
+) -> Iterator[tuple[Page, Canvas, list[list[Placed]]]]:
+    """Each page with its finished picture, and its text layer by paragraph.
+
+    A page that lost ink is painted again with every value covered in place.
+
+    Raises:
+        Invalid: ``pages-do-not-match``, ``text-not-typesettable``, or ``ink-lost`` if even that
+            takes ink that should stay.
+    """
+    starts = [block.start for block in reading.blocks]
+    for painter in _with_chips(_blanked(reading, pages, segmenter, regions)):
+        own = [region for region in regions if region.page == painter.page.number]
+        for paint in (painter.set, painter.set_in_place):
+            placed = paint() + _cover_regions(painter, own)
+            if keeps_ink(painter.canvas):
+                break
+        else:
+            raise Invalid(
+                "ink-lost",
+                "A cover would hide writing or a mark that should stay. Draw a box over that part "
+                "of the page, or ask for a clearer copy.",
+                page=painter.page.number,
+            )
+        placed.sort(key=attrgetter("at"))
+        said = placed[:1] + [b for a, b in pairwise(placed) if not a.text == b.text == HANDWRITING]
+        paragraphs = groupby(said, lambda one: bisect_right(starts, one.at))
+        yield painter.page, painter.canvas, [list(words) for _, words in paragraphs]
+
+
+def _blanked(
+    reading: Reading, pages: Iterable[RenderedPage], segmenter: Segmenter, regions: Sequence[Region]
+) -> Iterator[PagePainter]:
+    """Every page with its touched lines blanked, still to be set."""
+    chips: dict[float, Chips] = {}
+    rendered, matcher = iter(pages), FaceMatcher()
+    for page in reading.pages:
+        pixels = next(rendered, None)
+        if pixels is None:
+            raise _mismatch(page.number)
+        image, dpi = as_image(pixels, page), pixels.dpi
+        rules = Rules(image, dpi, _AROUND[page.source])
+        boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
+        painter = PagePainter(page, image, dpi, chips.setdefault(dpi, Chips(dpi)), rules, boxes)
+        painter.blank(*segmenter.lines(page, rules), reading.text, matcher)
+        yield painter
+    if next(rendered, None) is not None:
+        raise _mismatch(len(reading.pages) + 1)
+
+
+def _with_chips(painters: Iterable[PagePainter]) -> Iterator[PagePainter]:
+    """The same pages, the chips of a few drawn together.
+
+    A page has a dozen new words, and starting the typesetter costs as much as setting ten.
+    """
+    waiting: list[PagePainter] = []
+    for painter in painters:
+        waiting.append(painter)
+        if len(waiting) >= _TOGETHER or sum(one.held for one in waiting) >= _HELD:
+            yield from _drawn(waiting)
+    yield from _drawn(waiting)
+
+
+def _drawn(waiting: list[PagePainter]) -> Iterator[PagePainter]:
+    """The list is used up, so that no page is in memory longer than needed."""
+    for chips, alike in groupby(waiting, attrgetter("chips")):
+        chips.draw([key for painter in alike for key in painter.wanted])
+    while waiting:
+        yield waiting.pop(0)
+
+
+def _to_pixels(region: Region, dpi: float) -> PixelBox:
+    s = dpi / 72
+    return int(region.x0 * s), int(region.y0 * s), int(region.x1 * s) + 2, int(region.y1 * s) + 2
+
+
+def _cover_regions(painter: PagePainter, regions: Sequence[Region]) -> list[Placed]:
+    """Cover the boxes of a page; answers their labels for the text layer."""
+    canvas = painter.canvas
+    for region in regions:
+        left, top, right, bottom = box = _to_pixels(region, painter.dpi)
+        canvas.give_up(np.ones_like(canvas.given_up[top:bottom, left:right]), left, top)
+        canvas.cover(box, DARK_COVER)
+        if (right - left) * (bottom - top) > _LARGE * canvas.given_up.size:
+            frame = round(_FRAME * canvas.scale)
+            canvas.cover(grow_box(box, -frame, -frame), _PALE_COVER)
+    labelled = [region for region in regions if region.label]
+    return [_label_cover(painter, r) for r in labelled if not any(map(r.is_inside, labelled))]
+
+
+def _label_cover(painter: PagePainter, region: Region) -> Placed:
+    """Write the label in the middle of a box: else "[Removed]", else "[…]", as there is room."""
+    s, page, face = painter.dpi / 72, painter.page, find_plain_face()._replace(bold=True)
+    x0, y0, x1, y1 = region.x0, region.y0, min(region.x1, page.width), min(region.y1, page.height)
+    keys = [
+        ChipKey(text, label=True, size=size, face=face)
+        for text in (region.label, REMOVED, "…")
+        for size in (_COVER_LABEL, LEGIBLE)
+    ]
+    at = min((word.start for word in page.words if region.cuts(word)), default=page.end)
+    drawn = painter.chips.draw(keys)
+    for key in keys:
+        chip = drawn[key]
+        if chip.width <= (x1 - x0) * s and chip.height <= (y1 - y0) * s:
+            left, top = int((x0 + x1) * s - chip.width) // 2, int((y0 + y1) * s - chip.height) // 2
+            painter.canvas.write(chip, left, top, bracketed(key.text))
+            text = bracketed(key.text if key.text == region.label else REMOVED)
+            return chip.place(text, left, top, s)._replace(at=at)
+    return Placed(bracketed(REMOVED), x0, y0, x1, min(y1, y0 + LEGIBLE), at)
+
+
+def _mismatch(page: int) -> Invalid:
+    return Invalid("pages-do-not-match", "Rendered pages and read pages differ.", page=page)
