@@ -111,7 +111,7 @@ class PageProof:
             if not self._written.is_as_claimed(pixels, expected, box, text):
                 self.unmatched.append((number, shown.crop(box)))
                 # The words of a typed line are set again, and look like those under its cover.
-                if recognised and text.startswith("[") and is_hidden_ink(pixels, expected, box):
+                if recognised and is_hidden_ink(pixels, expected, box):
                     yield Finding(0, PIXELS, HIDDEN_INK, number)
         yield View(WRITTEN, _write_new_words(changes), number)
         if reading is None:
