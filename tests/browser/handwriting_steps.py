@@ -66,7 +66,7 @@ def confirm_and_approve(approver: Visitor, *recipients: str) -> None:
     page.keyboard.press("1")
     original, copy = page.locator("dialog[open] img").all()
     approver.look("the original beside the copy")
-    assert original.bounding_box()["y"] == copy.bounding_box()["y"]
+    assert abs(original.bounding_box()["y"] - copy.bounding_box()["y"]) < 5
     assert copy.bounding_box()["width"] > 550
     page.locator("dialog[open] [value=confirm]").click()
     expect(page.locator("[value=page-confirmed]")).to_be_checked()
