@@ -21,7 +21,7 @@ from services.redaction.chronology.when import (
 )
 from services.redaction.domain import sender_marks
 from services.redaction.domain.decisions import Covered
-from services.redaction.domain.guesses import join_masks, mask_guesses
+from services.redaction.domain.guesses import join_notes, replace_guesses
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import WITHHELD, is_everything, with_withheld
 from services.redaction.domain.policy import date_style
@@ -91,7 +91,7 @@ def copy_of(
         for one in _find_swapped_births(reading, wanted)
         if not hidden.touches(one.start, one.end)
     ]
-    made = mask_guesses(reading, with_withheld(reading.text, made, swapped))
+    made = replace_guesses(reading, with_withheld(reading.text, made, swapped))
     changed = Covered((one.start, one.end) for one in made)
     unshown = Covered((one.start, one.end) for one in made if one.text == _UNSHOWN)
     born = [(one.start, one.end) for one in wanted.spans if one.category is Category.DATE_OF_BIRTH]
@@ -130,7 +130,7 @@ def copy_of(
             read_when(said).start or find_date(said).start
         ):
             guarded[f"{at} {column}"] = BIRTH
-        cells[at][column] = left = join_masks(shown_cell(cut.cells[0])).strip()
+        cells[at][column] = left = join_notes(shown_cell(cut.cells[0])).strip()
         if not left and unshown.touches(cell.start, cell.end):
             cells[at][column] = _UNSHOWN  # one label stands for all hidden rows, in the first
         elif left and left[0] != "[" and withheld.touches(cell.start, cell.start + 1):

@@ -88,7 +88,9 @@ IN_FIGURES = re.compile(
     r"(?<![\d/.:])(?<!\d{4}-)(\d\d?)([-./])(\d\d?)(?=\2\d\d|(?:(?<=/\d)|(?<=/\d\d))(?![\d/]))"
 )
 """The day and month of a date in figures, in either order, and the sign between them."""
-_MARKED = re.compile(r"\[(?![a-z ]*cross)[a-z][a-z ,-]*(?:: ([^\[\]]*)|(?<= )\d{1,3})?\]")
+_MARKED = re.compile(
+    r"\[(?![a-z ]*cross|handwriting\])[a-z][a-z ,-]*(?:: ([^\[\]]*)|(?<= )\d{1,3})?\]"
+)
 _ASIDE = re.compile(r"(?i)\n|[(\[]|\b(?:aged?|recorded|entered|reported|written|logged)\b")
 _IN_TEXT = re.compile(
     r"(?i)(?<![\w/.])(?:\d{1,4}[-./]\d\d?[-./]\d{2,4}|(?:\d\d?(?:st|nd|rd|th)?(?: of)?[- ])?"
@@ -104,7 +106,7 @@ _SERIALS, _SERIAL_ZERO = range(25_569, 54_789), date(1899, 12, 30)  # 1970 to 20
 def strip_remarks(text: str) -> str:
     """A text without a reader's remarks on its look: "[highlighted: No] [red]" gives "No".
 
-    What is crossed out keeps its remark, and so does doubt that was typed in brackets.
+    What is crossed out keeps its remark, and so do handwriting and doubt in brackets.
     """
     for _ in range(2 if "[" in text else 0):  # one remark may hold another
         text = _MARKED.sub(lambda it: it[1] or it[0] * bool(_DOUBT.match(it[0], 1)), text).strip()

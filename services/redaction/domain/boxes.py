@@ -10,9 +10,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from services.redaction.domain.guesses import list_replacements
 from services.redaction.domain.labels import Labeller, normal
 from services.redaction.domain.person_labels import in_use
-from services.redaction.domain.policy import is_own, replacements
+from services.redaction.domain.policy import is_own
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import Range, overlaps
 from services.redaction.domain.records import Proposal, ProposalState, Region
@@ -22,12 +23,14 @@ from shared.domain.audience import Audience
 
 
 def is_handwritten(mark: Proposal, reading: Reading) -> bool:
-    """Whether all of a mark is handwriting on one page, so that a box can take its place."""
-    if not overlaps(reading.handwritten, mark.start, mark.end):
-        return False
-    return any(page.start <= mark.start and mark.end <= page.end for page in reading.pages) and all(
-        reading.text[at].isspace() or overlaps(reading.handwritten, at, at + 1)
-        for at in range(mark.start, mark.end)
+    """Whether a mark holds a guess and lies on one handwritten page: a box can take its place."""
+    guessed = (
+        overlaps(one, mark.start, mark.end) for one in (reading.handwritten, reading.doubtful)
+    )
+    return any(guessed) and any(
+        overlaps(reading.handwritten, page.start, page.end)
+        for page in reading.pages
+        if page.start <= mark.start and mark.end <= page.end
     )
 
 
@@ -45,7 +48,7 @@ def get_label(box: Region, labeller: Labeller) -> str:
 def place_boxes(
     boxes: Sequence[Region],
     marks: Sequence[Proposal],
-    text: str,
+    reading: Reading,
     spans: Sequence[Span],
     audience: Audience,
     register: Register,
@@ -53,7 +56,7 @@ def place_boxes(
 ) -> tuple[list[Region], list[Span]]:
     """The boxes that cover for an audience, with their labels, and the spans that have no box."""
     moved = find_moved_marks(boxes, marks)
-    made = replacements(text, spans, audience, register, labeller) if moved else []
+    made = list_replacements(reading, spans, audience, register, labeller) if moved else []
     placed = []
     for box in boxes:
         if box.id in moved:

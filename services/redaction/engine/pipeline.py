@@ -12,9 +12,10 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 
+from services.redaction.domain.guesses import list_replacements
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
-from services.redaction.domain.policy import may_stay, replacements
+from services.redaction.domain.policy import may_stay
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
@@ -198,7 +199,7 @@ def _without(text: str, ranges: Sequence[Replacement]) -> str:
 
 
 def _replaced(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replacement]:
-    return replacements(reading.text, wanted.spans, wanted.audience, wanted.register, labeller)
+    return list_replacements(reading, wanted.spans, wanted.audience, wanted.register, labeller)
 
 
 def _by_hand(wanted: Wanted) -> bool:

@@ -98,7 +98,7 @@ def wanted_for(
     if not regions:
         return wanted
     place = partial(
-        place_boxes, regions, proposals, reading.text, wanted.spans, audience, wanted.register
+        place_boxes, regions, proposals, reading, wanted.spans, audience, wanted.register
     )
     boxes, spans = reserving(item.case, place, units=units, vault=vault)
     drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]

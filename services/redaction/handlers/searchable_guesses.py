@@ -69,7 +69,7 @@ def list_visible_guesses(
         for page in reading.pages
         if overlaps(guesses, page.start, page.end)
     }
-    return {number: words for number, words in pages.items() if words}
+    return {number: words for number, words in pages.items() if any(map(str.isalnum, words))}
 
 
 def _list_visible(

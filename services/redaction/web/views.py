@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.guesses import join_masks, mask_guesses
+from services.redaction.domain.guesses import join_notes, replace_guesses
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Proposal
@@ -91,10 +91,10 @@ def _pieces(text: str, start: int, end: int, proposals: Sequence[Proposal]) -> I
 def previewed(reading: Reading, made: Sequence[Replacement]) -> str:
     """The text as the recipient will read it."""
     parts, at = [], 0
-    for item in mask_guesses(reading, made):
+    for item in replace_guesses(reading, made):
         parts += [reading.text[at : item.start], item.text]
         at = item.end
-    return join_masks("".join([*parts, reading.text[at:]]))
+    return join_notes("".join([*parts, reading.text[at:]]))
 
 
 def context_of(reading: Reading, proposal: Proposal, around: int = 40) -> tuple[str, str, str]:

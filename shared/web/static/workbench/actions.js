@@ -91,7 +91,7 @@ function mark(bench, thing) {
   }
   const known = thing.may_be ?? [];
   const neutral = thing.category === "other";
-  const kind = neutral ? "Selected words" : named(view.categories, "value", thing.category);
+  const kind = neutral ? `${thing.added_by ? "Selected" : "Some"} words` : named(view.categories, "value", thing.category);
   const describe = async () => {
     const answer = await askKind(view, bench.textOf(thing));
     const marks = same.filter((one) => one === thing || (one.category === "other" && one.state === "accepted")).map((one) => one.id);
