@@ -170,7 +170,7 @@ def _find_base(ink: Ink, stays: Mask) -> int | None:
     rows = stays.sum(axis=1)
     if rows.max() < ink.size / 2:
         return None
-    return ink.top + int(np.flatnonzero(rows >= _ON_BASE * rows.max())[-1]) + 1
+    return int(ink.top + np.flatnonzero(rows >= _ON_BASE * rows.max())[-1] + 1)
 
 
 def _draw_labels(values: Sequence[Value], chips: Chips) -> Iterator[tuple[Label, ...]]:

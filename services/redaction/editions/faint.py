@@ -9,23 +9,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from statistics import median
-from typing import cast
 
 from PIL import Image, ImageChops
 
 from services.redaction.domain.reading import Page, Spot
-from services.redaction.imaging.pixels import (
-    above,
-    dark_on_light,
-    find_dark_grounds,
-    grown,
-    opened,
-)
+from services.redaction.imaging.pixels import dark_on_light, find_dark_grounds
 
 _FAINT, _MOST = 0.45, 80  # of the contrast of the page's words, and in shades at most
 _GRAIN = 1.5  # points; five of them are wider than any stroke
 _HALO = 0.5  # points of soft edge round what stays
 _RULE = 20  # points to either side: a pale line so long is no writing
+_SMEAR = 6.0  # points round light letters in which they lighten the ground that is found
 _SEEN = 12  # shades
 
 
@@ -39,29 +33,36 @@ def without_faint(image: Image.Image, dpi: float, page: Page, spots: Iterable[Sp
 def _without_faint(
     image: Image.Image, dpi: float, page: Page, spots: Iterable[Spot]
 ) -> Image.Image:
+    import numpy as np  # noqa: PLC0415 - only for commands that see a scan
+
+    from services.redaction.editions.ink import grow_mask  # noqa: PLC0415
+
     scale = dpi / 72
     ground = _ground(image, max(round(_GRAIN * scale), 1))
-    depth = ImageChops.difference(ground.convert("L"), image.convert("L"))
+    depth = np.asarray(ImageChops.difference(ground.convert("L"), image.convert("L")))
 
     def pixels(x0: float, y0: float, x1: float, y1: float) -> tuple[int, int, int, int]:
         return int(x0 * scale), int(y0 * scale), int(x1 * scale) + 1, int(y1 * scale) + 1
 
+    def at(box: tuple[int, int, int, int], off: int = 0) -> tuple[slice, slice]:
+        left, top = max(box[0] - off, 0), max(box[1] - off, 0)
+        return slice(top, max(box[3] + off, 0)), slice(left, max(box[2] + off, 0))
+
     boxes = [pixels(word.x0, word.y0, word.x1, word.y1) for word in page.words]
-    deepest = [cast("int", depth.crop(box).getextrema()[1]) for box in boxes]
+    deepest = [int(depth[at(box)].max(initial=0)) for box in boxes]
     faint = min(_FAINT * median(deepest or [255]), _MOST)
-    stays = above(depth, faint)
+    halo, run = max(round(_HALO * scale), 1), round(_RULE * scale)
+    stays, unseen = depth > int(faint), depth <= _SEEN
+    level, upright = (grow_mask(~grow_mask(unseen, *way), *way) for way in ((run, 0), (0, run)))
     for box, most, dark in zip(boxes, deepest, find_dark_grounds(image, boxes, scale), strict=True):
         if dark:  # light letters are not told from it
-            stays.paste(255, box)
+            stays[at(box, round(_SMEAR * scale))] = True
         elif faint < most < faint / _FAINT:  # in a shadow, or printed in grey
-            stays.paste(above(depth.crop(box), _FAINT * most), box)
-    halo, run = max(round(_HALO * scale), 1), round(_RULE * scale)
-    stays, seen = grown(stays, (halo, halo)), above(depth, _SEEN)
-    for reach in ((run, 0), (0, run)):
-        stays = ImageChops.lighter(stays, opened(seen, reach))
+            stays[at(box)] |= depth[at(box)] > _FAINT * most
+    stays = grow_mask(stays, halo, halo) | level | upright
     for spot in spots:
-        stays.paste(255, pixels(spot.x0, spot.y0, spot.x1, spot.y1))
-    return Image.composite(image, ground, stays)
+        stays[at(pixels(spot.x0, spot.y0, spot.x1, spot.y1))] = True
+    return Image.composite(image, ground, Image.fromarray(stays))
 
 
 def _ground(image: Image.Image, grain: int) -> Image.Image:

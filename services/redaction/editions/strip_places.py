@@ -16,7 +16,6 @@ import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from itertools import combinations
 from operator import itemgetter
 from statistics import median
 
@@ -46,8 +45,6 @@ _GRAZED = 0.15  # of the lower height: from here on a mask would take something 
 _DESCENDING = frozenset("gjpqyçş,;()[]{}|@/_\u201a\u201e")
 _HIGH = frozenset("'\"`^*\u2018\u2019\u201c\u201d\u00b0")
 _MIDDLE = frozenset("-~=+<>\u2010\u2011\u2012\u2013\u2014\u2022\u00b7")
-_FAR, _PAIRS, _MOST_FEET = 80.0, 4, 40  # points between two words that tell a slope; how many
-_LEAST_SLOPE = 0.004  # two points over a line
 SPACE = 0.28  # of the font size, between any two things on a strip
 _LETTER = 0.55  # of the font size: how wide a letter of a label is
 _FURTHEST = 0.7  # of the page's width: where a strip begins at the latest
@@ -97,8 +94,8 @@ class Blank:
 class Setting:
     """Base line, middle and font size of a line, from its surviving words where there are any.
 
-    ``reach`` is how far its strip reaches around the middle. A line on a photograph may fall by
-    ``slope`` for each point to the right: its heights are then those at the page's left edge.
+    ``reach`` is how far its strip reaches around the middle. Typed lines are level, so ``slope``
+    is 0, here and in strips and blanks.
     """
 
     base: float
@@ -112,8 +109,6 @@ def setting(line: Sequence[Segment], em: float, source: PageSource, text: str) -
     """How the words of a line are set; ``em`` where none survives."""
     surviving = [w for s in line for w in _kept(s)]
     size = usual_size(line, em / _SIZE[source], source, text) if surviving else em
-    slope = _slope(surviving, text) if source is PageSource.OCR else 0.0
-    surviving = [_levelled(word, slope) for word in surviving] if slope else surviving
     words = surviving or [w for s in line for w in s.words]
     middle = float(round(median((w.y0 + w.y1) / 2 for w in words)))
     if source is PageSource.OCR:
@@ -122,22 +117,7 @@ def setting(line: Sequence[Segment], em: float, source: PageSource, text: str) -
     else:
         foot = _FOOT * size
         base = median(w.y1 for w in surviving) - foot if surviving else middle + 0.33 * size
-    return Setting(base, middle, size, _REACH * size, slope)
-
-
-def _slope(surviving: Sequence[Word], text: str) -> float:
-    """How a base line falls, by the median over far pairs of words; 0 where it hardly does."""
-    feet = [((w.x0 + w.x1) / 2, w.y1) for w in surviving if not _descends(text[w.start : w.end])]
-    pairs = combinations(sorted(feet)[:_MOST_FEET], 2)
-    slopes = [(y1 - y0) / (x1 - x0) for (x0, y0), (x1, y1) in pairs if x1 - x0 > _FAR]
-    slope = median(slopes) if len(slopes) >= _PAIRS else 0.0
-    return slope if abs(slope) >= _LEAST_SLOPE else 0.0
-
-
-def _levelled(word: Word, slope: float) -> Word:
-    """A word at the height that its line has at the page's left edge, with all its corners."""
-    falls = slope * word.x0, slope * word.x1
-    return word._replace(y0=word.y0 - max(falls), y1=word.y1 - min(falls)) if slope else word
+    return Setting(base, middle, size, _REACH * size)
 
 
 def usual_size(segments: Sequence[Segment], usual: float, source: PageSource, text: str) -> float:
@@ -202,8 +182,7 @@ class Surroundings:
         What follows a touched segment might tell by its place how long that was: it counts only
         where other lines begin too, or end.
         """
-        middle = line_at.middle + line_at.slope * (line[0].x0 + line[-1].x1) / 2
-        top, bottom = middle - line_at.reach, middle + line_at.reach
+        top, bottom = line_at.middle - line_at.reach, line_at.middle + line_at.reach
         own = [(segment.x0, segment.x1) for segment in line]
         first = min((s.x0 for s in line if s.items is not None), default=0.0)
         beside = [
@@ -297,8 +276,6 @@ class Surroundings:
         ``start`` is where the line begins.
         """
         middle, least = line_at.middle, self._least * line_at.size
-        if line_at.slope:  # the level boxes of sloping lines do not say how close they are
-            return replace(line_at, reach=least)
         gaps = [
             y0 - middle if y0 > middle else middle - y1
             for y0, y1, segment in self._between(middle - line_at.reach, middle + line_at.reach)
@@ -329,7 +306,7 @@ def strips_of(
         limit = _limit(row[at + 1 :], stops, width)
         if after is not None:
             limit = min(limit, after - 1.0)
-        place = (start, limit, line_at.base, line_at.size, line_at.slope)
+        place = (start, limit, line_at.base, line_at.size)
         strips.append(Strip(segment, segment.items, *place))
         reached = min(max(reached, start) + _wide(segment) * line_at.size, _FURTHEST * width)
     return strips
@@ -362,9 +339,7 @@ def blanks_of(
     for at, segment in enumerate(row):
         if segment.items is None or segment not in line:
             continue
-        words = [_levelled(word, line_at.slope) for word in segment.words]
-        x0, x1 = segment.x0, segment.x1
-        y0, y1 = min(w.y0 for w in words), max(w.y1 for w in words)
+        x0, x1, (y0, y1) = segment.x0, segment.x1, segment.height
         if _rotated(segment, usual):
             top, bottom = beside.down(segment, page.height)
             box = (x0 - usual * _BELOW, top, x1 + usual * _BELOW, bottom)
@@ -380,7 +355,7 @@ def blanks_of(
         bottom = max(y1 + _BELOW * usual, line_at.middle + line_at.reach)
         begins, open_end = min(left, x0), right >= page.width
         solid = (begins - _BEFORE, begins + _LONG * line_at.size) if open_end else (begins, right)
-        blanks.append(Blank((begins, top, max(right, x1), bottom), solid, line_at.slope))
+        blanks.append(Blank((begins, top, max(right, x1), bottom), solid))
     return blanks
 
 

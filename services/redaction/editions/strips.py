@@ -176,7 +176,7 @@ class PagePainter:
             blanks.update(zip(touched, masks, strict=True))
         styles = PageStyles(self.page, self.image, self._scale, text, whole, matcher)
         for strip in strips:
-            self._styles[strip.segment.words[0]] = styles.fit(strip.segment, strip.size)
+            self._styles[strip.segment.words[0]] = styles.fit(strip.segment)
         rules = {one: self._find_rules(one, blank) for one, blank in blanks.items()}
         rooms = self._find_rooms({s: b for s, b in blanks.items() if not s.fixed}, rules)
         self._rooms = {segment.words[0]: room for segment, room in rooms.items()}
@@ -218,6 +218,7 @@ class PagePainter:
         style, room, asked = self._styles[first], self._rooms[first].box, self._box(*blank.box)
         start = max(strip.start, room[0] / self._scale + 2) if room[0] > asked[0] else strip.start
         limit = min(strip.limit, room[2] / self._scale - 2) if room[2] <= asked[2] else strip.limit
+        limit = min(limit, (room[2] - 1) / self._scale)
         size, base = style.size or strip.size, style.base or strip.base
         return replace(strip, start=start, limit=limit, size=size, base=base)
 
@@ -316,12 +317,14 @@ class PagePainter:
             wide = sum(gaps) + sum(picture.width for picture in pictures)
             at = max(at, min(round(place * self._scale - share * wide), end - wide))
         highest, lowest = self._rooms[strip.segment.words[0]].rows
+        exact = float(at)  # rounding each width would push the line's end over its limit
         laid = zip(strip.items, pictures, keys, gaps, styles, strict=True)
         for item, picture, key, before, style in laid:
             scale = max(shrink, LEGIBLE / strip.label_size) if item.label else shrink
             chip = picture if scale == 1.0 else picture.scaled(scale)
             size, said = chip.cover.size, bracketed(key.text) if key.label else key.text
-            at += round(before * shrink)
+            exact += before * shrink
+            at = round(exact)
             if item.label and fit < _SMALLEST:
                 # No room for letters that could be read: a plain mask, its text in the layer.
                 size, said = (max(2, min(size[0], end - at - round(rest * shrink))), size[1]), ""
@@ -335,7 +338,7 @@ class PagePainter:
             self.canvas.write(chip, at, top, said, style.ink)
             height = strip.label_size * scale if item.label else strip.size
             self._place(item, strip, at, size[0], height)
-            at += size[0]
+            exact += size[0] if item.label and fit < _SMALLEST else picture.width * scale
 
     def _draw_marks(self, item: Item, ground: Colour, box: Box, gap: int) -> None:
         """A word's highlight and its ring move with it."""

@@ -1,4 +1,4 @@
-"""Learns from a page's pixels how its touched lines are printed: face, size and colours.
+"""Learns from a typed page's pixels how its touched lines are printed: face, size and colours.
 
 Only words that stay are measured. Of a segment that is hidden whole, only coarse classes are taken:
 bold or not, its colours, and its height in steps. No width of a hidden word is used as a size.
@@ -26,7 +26,6 @@ from services.redaction.editions.faces import (
     measure_shape,
 )
 from services.redaction.editions.segments import Segment, written
-from services.redaction.imaging.pixels import ground_of
 
 Colour = tuple[int, ...]
 """A level for each band of the page's picture."""
@@ -99,16 +98,18 @@ class PageStyles:
     ) -> None:
         self._image, self._scale, self._text = image, scale, text
         self._segments, self._matcher = segments, matcher
-        self._typed = page.source is PageSource.TEXT
         self._comparable = page.source is not PageSource.NONE and bool(list_families())
 
-    def fit(self, segment: Segment, rough_size: float) -> LineStyle:
-        """The style of a touched segment. A label takes that of the word before it."""
+    def fit(self, segment: Segment, rough_size: float = 0.0) -> LineStyle:  # noqa: ARG002
+        """The style of a touched segment. A label takes that of the word before it.
+
+        ``rough_size`` has no effect: the boxes of typed words are exact.
+        """
         items = segment.items or ()
         kept = [self._read(item.word) for item in items if item.word]
         prints = kept or [self._read(word) for word in segment.words[:_SAMPLE]]
         grounds = {one.ground for one in prints}
-        if not self._typed or any(is_alike(*two) for two in combinations(grounds, 2)):
+        if any(is_alike(*two) for two in combinations(grounds, 2)):
             prints = list(map(_flatten_ground, prints))
         ground = mode(one.ground for one in prints)
         faces = self._fit_faces(prints, hidden=not kept)
@@ -122,11 +123,11 @@ class PageStyles:
             each.append(last)
         if self._body is None:
             return LineStyle(each, ground)
-        size = self._measure_size(kept, faces) or self._step_size(prints, self._body, rough_size)
+        size = self._measure_size(kept, faces) or self._step_size(prints, self._body)
         if abs(size / self._body.size - 1) < _SAME_SIZE:
             size = self._body.size
         base = median(p.word.y1 - self._body.foot * (p.word.y1 - p.word.y0) for p in prints)
-        return LineStyle(each, ground, size, base if self._typed and kept else None)
+        return LineStyle(each, ground, size, base if kept else None)
 
     @cached_property
     def _body(self) -> _Body | None:
@@ -135,7 +136,7 @@ class PageStyles:
         kept = [item.word for s in self._segments for item in s.items or () if item.word]
         for words in (untouched, kept):
             telling = [word for word in words if word.end - word.start >= _TELLING]
-            if self._typed and telling:  # of one font, where the page has several
+            if telling:  # of one font, where the page has several
                 usual = mode(round(word.y1 - word.y0, 1) for word in telling)
                 telling = [w for w in telling if abs(w.y1 - w.y0 - usual) < _SAME_HEIGHT]
             sample = telling[:: math.ceil(len(telling) / _SAMPLE) or 1]
@@ -145,7 +146,7 @@ class PageStyles:
             return None
         shapes = cast("list[Shape]", [one.shape for one in prints])
         height = round(max(median(one.word.y1 - one.word.y0 for one in prints), 1.0), 2)
-        known = self._matcher.families if self._typed else {}
+        known = self._matcher.families
         families = [known[height]] if height in known else list_families()
         _, faces = min(self._fit_family(shapes, family) for family in families)
         known[height] = faces[0].family
@@ -187,7 +188,7 @@ class PageStyles:
         Boxes decide this, because pixels vary a little with where a hidden word has pushed them.
         """
         body = self._body
-        if body is None or not self._typed:
+        if body is None:
             return False
         height = median(one.word.y1 - one.word.y0 for one in prints)
         size = self._measure_size(prints, [body.face] * len(prints))
@@ -223,17 +224,14 @@ class PageStyles:
                 model = self._matcher.draw(one.shape.text, face)
                 ems = self._matcher.measure(one.shape.text, face)
                 # A box may hug the ink or include the side bearings.
-                ems = (ems + model.width) / 2 if self._typed else model.width
+                ems = (ems + model.width) / 2
                 wide = round(one.word.x1 - one.word.x0, 2) / ems
                 sizes.append(min(wide, _STEP * one.shape.height / model.height))
         return max(round(2 * median(sizes)) / 2, 1.0) if sizes else 0.0
 
-    def _step_size(self, prints: Sequence[_Print], body: _Body, rough_size: float) -> float:
+    def _step_size(self, prints: Sequence[_Print], body: _Body) -> float:
         """The page's size, or some steps from it where the boxes are clearly of another height."""
         height = max(min(one.word.y1 - one.word.y0 for one in prints), 1.0)
-        if not self._typed:  # a box hugs its letters, so only a title is told from the rest
-            is_title = height > _STEP * max(body.size, body.height)
-            return _STEP**2 * body.size if is_title else min(body.size, _STEP * rough_size)
         steps = math.log(height / body.height, _STEP)
         return body.size * _STEP ** (round(steps) if abs(steps) > _CLEARLY else 0)
 
@@ -247,13 +245,10 @@ class PageStyles:
         grey = cut if cut.mode == "L" else cut.convert("L")
         levels, bands = grey.tobytes(), len(cut.mode)
         pixels = levels if cut is grey else cut.tobytes()
-        if self._typed and 2 * levels.count(levels[0]) > len(levels):
+        if 2 * levels.count(levels[0]) > len(levels):
             ground = levels[0]
-        elif self._typed:
+        else:
             ground = cast("int", max(grey.getcolors() or ())[1])
-        else:  # paper has many shades, and solid ink one
-            around = ground_of(self._image, (left, top, right, bottom), scale)
-            ground = min(set(levels), key=lambda level: abs(level - around))
         low, most = cast("tuple[int, int]", grey.getextrema())
         far = low if ground - low >= most - ground else most
         if abs(far - ground) < _CONTRAST:

@@ -228,6 +228,18 @@ def test_single_spaced_lines_of_text_are_still_set_again():
     assert len(made) == 1
 
 
+def test_a_line_that_is_set_smaller_ends_before_the_wall_of_its_cell():
+    """Else its label takes the wall, and the whole page has to be covered in place."""
+    for wall in range(248, 278, 3):
+
+        def draw_cell(page, wall=wall):
+            page.drawString(50, 100, "It is a a a a a a a a a a a a a a a a a Jo")
+            page.line(wall, 60, wall, 140)
+
+        pdf = draw_page(draw_cell)
+        assert "It" in Made(read_pdf(pdf), draw(pdf), {"Jo": "Social Worker 2"}).written
+
+
 @pytest.mark.parametrize("x", [165, 450], ids=["beside", "far"])
 def test_a_strip_on_a_typed_page_takes_no_tick(x):
     """One beside the line keeps its words in place; one far off only ends the strip."""
