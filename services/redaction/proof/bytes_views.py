@@ -30,6 +30,7 @@ _UTF16LE = re.compile(rb"(?:[\x20-\xff][\x00-\x02]){5,}")
 _UTF16BE = re.compile(rb"(?:[\x00-\x02][\x20-\xff]){5,}")
 _HEX = re.compile(rb"(?:[0-9A-Fa-f]{2}\s{0,2}){6,}")
 _BASE64 = re.compile(rb"(?:[A-Za-z0-9+/_-]{4,}[\r\n]{0,2}){3,}")
+_SAMPLE, _MANY = 8192, 128  # bytes, and so many stretches in them that each one's cost counts
 
 
 class _Stretches:
@@ -41,10 +42,15 @@ class _Stretches:
     def __init__(self, characters: bytes, least: int) -> None:
         self._kinds = bytes(code in characters for code in range(256))
         self._run = re.compile(b"\1" * least + b"\1*")  # a literal beginning is found quickest
+        self._only = bytes(code * (code in characters) for code in range(256))
+        self._whole = re.compile(rb"[^\0]{%d,}+" % least)
 
     def of(self, data: bytes) -> bytes:
         """All of them, with a character between that none of them has."""
-        found = self._run.finditer(data.translate(self._kinds))
+        kinds = data.translate(self._kinds)
+        if len(self._run.findall(kinds, 0, _SAMPLE)) > _MANY:  # as in a coded picture
+            return b"\0".join(self._whole.findall(data.translate(self._only)))
+        found = self._run.finditer(kinds)
         return b"\0".join([data[hit.start() : hit.end()] for hit in found])
 
 

@@ -51,12 +51,12 @@ class PageProof:
             document = pypdfium2.PdfDocument(data)
         except pypdfium2.PdfiumError:
             return  # whoever reads the pages reports it
-        signatures = sharing.count_signatures(data)
+        pictures = sharing.PagePictures(data)
         try:
             for number, changes in evidence.changes.items():
                 if not 1 <= number <= len(document):
                     yield Finding(0, PIXELS, LOST, number)
-                elif (shown := _extract_picture(document, number, signatures)) is not None:
+                elif (shown := _extract_picture(document, number, pictures)) is not None:
                     yield from self._check_known(number, shown, changes, evidence)
         finally:
             document.close()
@@ -146,9 +146,9 @@ def _write_new_words(changes: Changes) -> str:
 
 
 def _extract_picture(
-    document: pypdfium2.PdfDocument, number: int, signatures: int
+    document: pypdfium2.PdfDocument, number: int, pictures: sharing.PagePictures
 ) -> Image.Image | None:
     try:
-        return sharing.extract_picture(document[number - 1], signatures)
+        return pictures.extract(document[number - 1])
     except pypdfium2.PdfiumError:
         return None

@@ -66,6 +66,10 @@ class PdfBytes:
                 self._decoded[item.start] = known
         return known
 
+    def note_searched(self, item: RawObject) -> None:
+        """Say that a stream's own bytes were searched as they are, so ``outside`` leaves them."""
+        self._whole.add(item.start)
+
     def known_ordinary(self, item: RawObject) -> bool:
         """Whether the stream was decoded before, and is no coded picture and no font's map."""
         return item.start in self._ordinary

@@ -100,6 +100,8 @@ def _streams(file: PdfBytes, part: Part, opener: Opener) -> Iterator[Found]:
         if not content.image and marked(content.data):
             coded.append((place, content.data))
         yield from _stream_views(part, item, content, place, opener)
+        if content.image == "DCTDecode" and content.data == item.stream:
+            file.note_searched(item)
     for place, data in coded:
         yield from _mapped(place, data, list(maps.values()))
 

@@ -24,6 +24,7 @@ from services.redaction.proof import ocr
 from services.redaction.proof.evidence import Evidence, Seen
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.pdf_bytes import pdf_bytes
+from services.redaction.proof.pdf_raw import names
 from services.redaction.proof.sameness import (
     compare,
     cut_of,
@@ -44,6 +45,10 @@ _SMALL = 4  # how much smaller a page is drawn to see that its picture is what i
 _APART = 40  # levels by which two ways to shrink a picture may differ in a block
 _OFF = 0.02  # points
 _INVISIBLE = 3
+_ALTERING = frozenset(
+    b"SMask SMaskInData Mask ImageMask ExtGState Group OC OCProperties Alternates CropBox".split()
+)
+"""Without these and a clipping path, a page shows a picture as it is."""
 
 
 @dataclass(slots=True)
@@ -108,7 +113,7 @@ class _Sharing:
         done: Collection[int],
     ) -> None:
         self._document = pypdfium2.PdfDocument(data)
-        self._signatures = count_signatures(data)
+        self._shown = PagePictures(data)
         self._numbers = [at for at in range(1, len(self._document) + 1) if at not in done]
         self._engine, self._evidence, self._key = engine, evidence, key
         self._account = account
@@ -153,7 +158,7 @@ class _Sharing:
         for number in self._numbers:
             known = self._evidence.pages.get(number)
             source = self._evidence.picture(number) if known is not None else None
-            shown = source and extract_picture(self._document[number - 1], self._signatures)
+            shown = source and self._shown.extract(self._document[number - 1])
             if known is None or source is None or shown is None or _is_short(known.words):
                 self._account.whole.add(number)
                 continue
@@ -215,25 +220,29 @@ def _lone(shown: Image.Image, paper: int, line: Sequence[Seen]) -> Image.Image:
     return sheet
 
 
-def count_signatures(data: bytes) -> int:
-    """1 if a file's only annotation is its signature, in the one form that draws nothing."""
-    return int(signature_of(data, pdf_bytes(data).objects) is not None)
+class PagePictures:
+    """Takes from the pages of one file the one picture that each is."""
 
+    def __init__(self, data: bytes) -> None:
+        file = pdf_bytes(data)
+        # In its one form a signature is the file's only annotation, and draws nothing.
+        self._signatures = int(signature_of(data, file.objects) is not None)
+        self._plain = not any(names(one.body) & _ALTERING for one in file.bodies)
 
-def extract_picture(page: Any, signatures: int) -> Image.Image | None:
-    """The one picture that all of a page is; None when the page shows anything else or differs."""
-    try:
-        item = _only_picture(page, signatures)
-        if item is None:
-            return None
-        bitmap = item.get_bitmap()
-        picture: Image.Image = bitmap.to_pil().convert("L")
-        size = (page.get_width() * _SMALL, page.get_height() * _SMALL)
-        scale = picture.width / size[0]
-        small = page.render(scale=scale, grayscale=True).to_pil()
-        return picture if _agree(picture, small) else None
-    finally:
-        page.close()
+    def extract(self, page: Any) -> Image.Image | None:
+        """In grey; None when the page shows anything else or differs. The page is closed."""
+        try:
+            item = _only_picture(page, self._signatures)
+            if item is None:
+                return None
+            picture: Image.Image = item.get_bitmap().to_pil().convert("L")
+            clip = pdfium.FPDFPageObj_GetClipPath(item.raw)
+            if self._plain and pdfium.FPDFClipPath_CountPaths(clip) <= 0:
+                return picture
+            small = page.render(scale=picture.width / page.get_width() / _SMALL, grayscale=True)
+            return picture if _agree(picture, small.to_pil()) else None
+        finally:
+            page.close()
 
 
 def _only_picture(page: Any, signatures: int) -> Any:

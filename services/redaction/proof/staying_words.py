@@ -36,7 +36,13 @@ class StayingWords:
         self, words: Sequence[Word], mask: Image.Image, *, doubtful: bool, least: float = _HIDDEN
     ) -> None:
         self._doubtful = doubtful
-        self._hidden = [(word, _find_hidden(word, mask, least)) for word in words]
+        rows = bytes(mask.getprojection()[1]) if words else b""
+        self._hidden = [
+            (word, _find_hidden(word, mask, least))
+            if any(rows[max(word.box[1], 0) : word.box[3] + 1])
+            else (word, [False] * len(word.text))
+            for word in words
+        ]
         self.words = [
             word if sum(hidden) < min(_LEAST_SHOWN, len(hidden)) else word._replace(text=GAP)
             for word, hidden in self._hidden
@@ -123,7 +129,11 @@ def find_letter_edges(text: str) -> list[float]:
 def _find_hidden(word: Word, mask: Image.Image, least: float) -> list[bool]:
     left, top, right, bottom = word.box
     under = mask.crop((left, top, max(right, left + 1), max(bottom, top + 1)))
-    if under.getbbox() is None:
+    marks = under.tobytes()
+    shown = marks.count(0)
+    if shown in {0, len(marks)}:
+        return [not shown] * len(word.text)
+    if (len(marks) - shown) * len(word.text) < len(marks) / 4:  # too little for any letter
         return [False] * len(word.text)
     hidden = []
     for start, end in pairwise(find_letter_edges(word.text)):

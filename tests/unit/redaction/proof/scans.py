@@ -94,8 +94,8 @@ class Builder:
         chip.lay_on(self.page, left, top)
         self.claim(written=((left, top, left + chip.width, top + chip.height), said or f"[{text}]"))
 
-    def prove(self, **page) -> Report:
-        """The verifier's answer; ``page`` changes what it is told of the source."""
+    def prove(self, alter=lambda data: data, **page) -> Report:
+        """The verifier's answer; ``page`` changes what it is told, ``alter`` the file."""
         out, packed = io.BytesIO(), zlib.compress(self.source.tobytes(), 1)
         file = PagePdf(out, title="Document 1")
         file.page(*(side * 72 / DPI for side in SIZE), self.page, [[Placed("The", 9, 9, 30, 20)]])
@@ -103,4 +103,4 @@ class Builder:
         read = PageReading("tesseract", hashlib.sha256(packed).hexdigest(), SIZE, tuple(self.words))
         known = SourcePage(*SIZE, (), 0, len(packed), self.source.mode != "L", read.dump())
         evidence = Evidence({1: replace(known, **page)}, packed, {1: self.changes})
-        return verify_files(REGISTER, [("1.pdf", out.getvalue())], evidence={0: evidence})
+        return verify_files(REGISTER, [("1.pdf", alter(out.getvalue()))], evidence={0: evidence})

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import io
 from dataclasses import replace
+from functools import partial
 
+import pikepdf
 import pytest
 from PIL import Image
 
@@ -146,6 +149,17 @@ def swapped(made: Builder) -> None:
     made.page = scan(LINES[::-1])[0]
 
 
+def draw_after(operators: bytes, data: bytes) -> bytes:
+    """The file with its picture drawn in another state."""
+    with pikepdf.open(io.BytesIO(data)) as file:
+        page = file.pages[0]
+        page.Contents.write(operators + page.Contents.read_bytes())
+        if b"gs" in operators:
+            page.Resources.ExtGState = pikepdf.Dictionary(Faint=pikepdf.Dictionary(ca=0.1))
+        file.save(out := io.BytesIO())
+    return out.getvalue()
+
+
 FAULTS = {
     "translucent": (translucent(0.7), "cover-not-opaque"),
     "all but opaque": (translucent(0.97), "cover-not-opaque"),
@@ -232,9 +246,19 @@ def test_a_label_that_says_other_than_claimed_is_read():
         lambda made: made.prove(reading='{"words": 1}'),
         lambda made: made.prove(reading=page_proof.PageReading("tesseract", "0", SIZE).dump()),
         lambda made: made.prove(width=SIZE[0] - 1),
+        lambda made: made.prove(partial(draw_after, b"0 0 200 99 re W n ")),
+        lambda made: made.prove(partial(draw_after, b"/Faint gs ")),
         lambda made: made.claim(covers=(0, 0, 5000, 9), shades=0) or made.prove(),
     ],
-    ids=["no-reading", "damaged", "of-other-pixels", "other-size", "off-the-page"],
+    ids=[
+        "no-reading",
+        "damaged",
+        "of-other-pixels",
+        "other-size",
+        "clipped",
+        "faded",
+        "off-the-page",
+    ],
 )
 def test_a_page_whose_evidence_does_not_fit_is_read_whole(engine_reads_nothing, spoil):
     """Nothing is taken on trust."""
