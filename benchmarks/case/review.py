@@ -168,6 +168,12 @@ class Review:
             changes += [{"op": "seen", "item": item["id"], "pages": unseen}] if unseen else []
         if spots := [one["id"] for one in shown["spots"] if one["state"] == "open"]:
             changes.append({"op": "spots", "spots": spots, "state": "covered"})
+        changes += [
+            {"op": "checked", "item": item["id"], "page": page["number"]}
+            for item in shown["items"]
+            for page in item["pages"]
+            if page.get("handwritten")
+        ]
         self._change(document, changes)
         _call(officer, "POST", f"{place}/decisions/rest")
         _call(officer, "POST", f"{place}/submission")
@@ -191,7 +197,10 @@ class Review:
         if asked["clashes"]:
             return False
         answers = [
-            {"risk": one["id"], "reason": "needed-for-learning"}
+            {
+                "risk": one["id"],
+                "reason": "page-confirmed" if one.get("page") else "needed-for-learning",
+            }
             for one in asked["risks"]
             if one["open_for"]
         ]

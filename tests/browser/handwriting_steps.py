@@ -36,6 +36,10 @@ def put_right(officer: Visitor) -> None:
     _drag(page, (right, middle), (right + 6, middle))
     assert _find_box(page, "Child A").bounding_box()["width"] > was["width"] + 3
     page.keyboard.press("Escape")
+    page.locator("#workbench-list").get_by_text("Child A").click()
+    page.keyboard.press("m")  # the mark has its box by now
+    expect(page.locator("[data-box][data-current]")).to_have_attribute("data-label", "Child A")
+    page.keyboard.press("Escape")
     _drag(page, (was["x"], middle + 200), (was["x"] + 120, middle + 235))
     page.keyboard.press("3")
     before = _find_box(page, "Mother").bounding_box()

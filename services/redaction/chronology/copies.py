@@ -91,7 +91,7 @@ def copy_of(
         for one in _find_swapped_births(reading, wanted)
         if not hidden.touches(one.start, one.end)
     ]
-    made = replace_guesses(reading, with_withheld(reading.text, made, swapped))
+    made = list(replace_guesses(reading, with_withheld(reading.text, made, swapped)))
     changed = Covered((one.start, one.end) for one in made)
     unshown = Covered((one.start, one.end) for one in made if one.text == _UNSHOWN)
     born = [(one.start, one.end) for one in wanted.spans if one.category is Category.DATE_OF_BIRTH]

@@ -101,7 +101,7 @@ export function viewOf(saved, overlay, early = "") {
     if (thing.kind === UNREAD && thing.state === "open" && view.things.get(`${thing.item}/${thing.page}`)?.state === "open") alter(view, [thing.id], { waitsForPage: true });
   }
   for (const box of boxed.filter(({ mark }) => view.things.get(mark)?.state === "accepted")) {
-    alter(view, [box.mark], { box: box.id });
+    alter(view, [box.mark], { coveredBy: box.id });
     alter(view, [box.id], { label: view.things.get(box.mark).label });
   }
   view.ordered = [...view.things.values()];

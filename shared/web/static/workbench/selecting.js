@@ -171,7 +171,7 @@ export class Selecting {
   boxMark(mark) {
     const sheet = this.viewer.sheets[mark.sheet];
     this.viewer.element.focus({ preventScroll: true });
-    if (mark.box) this.bench.choose(this.bench.view.things.get(mark.box));
+    if (mark.coveredBy) this.bench.choose(this.bench.view.things.get(mark.coveredBy));
     else if (sheet.shown) this.bench.create("Drag the box, or use the arrow keys.", { op: "box", ...this.#asBox(sheet, mark) });
   }
 

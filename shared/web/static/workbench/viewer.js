@@ -96,7 +96,7 @@ export class Viewer extends EventTarget {
       thing.x0 === undefined ? thing.item === page.item && thing.start < page.end && thing.end > page.start : thing.sheet === page.sheet;
     const unsaved = this.#current && !this.#current.id ? [this.#current] : [];
     const differences = (page.repeats?.differences ?? []).map(([start, end]) => ({ type: "difference", item: page.item, start, end }));
-    const things = [...near, ...differences, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && !thing.box && lies(thing));
+    const things = [...near, ...differences, ...this.#hits, ...unsaved].filter((thing) => !thing.whole && !thing.lost && !thing.coveredBy && lies(thing));
     shown.paint(nestThings(things), this.#current);
     if (shown.picture) shown.showCopy(page.copy);
     showRepeats(sheet);
@@ -214,7 +214,7 @@ export class Viewer extends EventTarget {
   }
 
   elementOf(thing) {
-    if (thing.box) thing = { ...thing, id: thing.box }; // a mark in whose place a box was put
+    if (thing.coveredBy) thing = { ...thing, id: thing.coveredBy }; // a mark in whose place a box was put
     const drawn = this.sheets[thing.sheet].element.querySelectorAll(thing.id ? `[data-thing="${CSS.escape(thing.id)}"]` : `[data-${thing.type}]`);
     let element = drawn[thing.head > thing.anchor ? drawn.length - 1 : 0];
     while (element && !element.getClientRects().length) element = element.parentElement; // a label stands in its place
