@@ -117,6 +117,15 @@ def test_a_line_that_cannot_be_read_is_offered_whole(read, printed, held):
     assert list_mostly_unread(reading) == held
 
 
+def test_mirror_writing_is_not_taken_for_words(read):
+    """A camera that faces its user mirrors the page, and "ylliT" is on no register."""
+    reading = read(
+        save_png(type_page().transpose(Image.Transpose.FLIP_LEFT_RIGHT)), ocr=True
+    ).reading
+    assert set(reading.text.split()) == {ocr.UNKNOWN}
+    assert list_mostly_unread(reading) == [1]
+
+
 def test_ticks_and_their_boxes_are_not_offered(read):
     """What is offered is covered when nobody looks."""
     page, chance = type_page(["Was the child seen?"] * 6), random.Random(1)

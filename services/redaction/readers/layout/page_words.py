@@ -26,7 +26,7 @@ _TITLE_SIZE = 1.6
 _HEADING_WORDS = 14
 _PITCH = 1.45
 _NEIGHBOURS = 4
-_SPACE = 0.5
+_SPACE, _FIELD_GAP = 0.5, 2.0  # of the size of type
 
 
 def place(assembly: Assembly, lines: Sequence[Line], walls: Sequence[Box] = ()) -> list[Placed]:
@@ -178,6 +178,8 @@ def _starts_anew(
 ) -> bool:
     if pitch <= 0 or pitch > _PITCH * max(usual, before.box[3] - before.box[1]):
         return True
+    if _is_of_form(before) or _is_of_form(line):
+        return True
     first = before.words[0].text
     if len(before.words) == 1 and BULLET.match(first) and line.box[0] >= before.box[0]:
         return bool(BULLET.match(line.words[0].text))  # a bullet drawn apart from its text
@@ -188,6 +190,14 @@ def _starts_anew(
     if pitch > _PITCH * (before.box[3] - before.box[1]) and _had_room(before, line, span[1]):
         return True
     return _ends_early((before.box[0], before.box[2]), span)
+
+
+def _is_of_form(line: Line) -> bool:
+    """Whether a recognised line holds fields, wide apart: no value runs on into it or out of it."""
+    return line.words[0].recognised and any(
+        word.x0 - before.x1 > _FIELD_GAP * min(word.size, before.size)
+        for before, word in pairwise(line.words)
+    )
 
 
 def _had_room(before: Line, line: Line, edge: float) -> bool:

@@ -35,7 +35,10 @@ def find_scanned_marks(
         page.paste(tuple(ImageStat.Stat(page).median), pad_box(box, 1))
     read = [word for word in words if _is_read(word, grey)]
     fills = Fills(_erase_words(page, read), grey, read).find_marks() if has_fills(page) else ()
-    marks = [*rings, *(one for one in fills if _is_in_line(one, read) and _is_as_named(one, grey))]
+    marks = [
+        *rings,
+        *(one for one in fills if _is_in_line(one, read) and _is_as_named(one, page, grey)),
+    ]
     explained = [
         RawWord("", *pad_box(one.box, 2 * (one.name in {mark.HIGHLIGHT, mark.REDACTION})), 0.0)
         for one in marks
@@ -61,11 +64,16 @@ def _is_masked(one: Mark, words: Sequence[RawWord]) -> bool:
     return one.name == mark.COVER and one.box[3] - one.box[1] <= _LINE
 
 
-def _is_as_named(one: Mark, grey: Image.Image) -> bool:
-    """Whether what passes for blacked out is a solid bar, and not heavy letters or a smudge."""
+def _is_as_named(one: Mark, page: Image.Image, grey: Image.Image) -> bool:
+    """Whether a black-out is a solid bar, not heavy letters, and a highlight is no shadow."""
+    x0, y0, x1, y1 = pad_box(one.box, 0)
+    if one.name == mark.HIGHLIGHT:
+        own = _pick_colour(page.crop((x0, y0, x1 + 1, y1 + 1)), 0.75)
+        ends = ((x - _SLICE, y0, x + _SLICE, y1 + 1) for x in (x0 - _SLICE, x1 + _SLICE))
+        beside = (_pick_colour(page.crop(end), 0.75) for end in ends)
+        return any(max(map(abs, map(sub, own, colour))) > 2 * _TINGE for colour in beside)
     if one.name not in {mark.COVER, mark.REDACTION}:
         return True
-    x0, y0, x1, y1 = one.box
     shades = grey.crop(pad_box(one.box, -min(x1 - x0, y1 - y0) / 4)).histogram()
     ground = ImageStat.Stat(shades).median[0] if any(shades) else 0
     return any(shades) and sum(shades[ground + _BLUR :]) <= _HOLES * sum(shades)

@@ -109,6 +109,12 @@ def test_the_words_beside_a_name_stay_on_a_pale_copy(tmp_path: Path):
     assert scan_pixels(released(tmp_path / "copy.png"), wanted) == wanted - NAMES
 
 
+def test_uneven_light_is_no_highlight():
+    """The copy would say that somebody had marked those words."""
+    photographed().save(file := io.BytesIO(), "PNG", dpi=(150, 150))
+    assert "[" not in read_document(SANDBOX, BytesSource(file.getvalue()), ocr=True).reading.text
+
+
 def test_the_back_of_a_sheet_does_not_go_out_with_its_front(tmp_path: Path):
     """It shows through, mirrored and too pale for any machine; the person who checks is told."""
     back = ImageOps.mirror(sheet().crop((0, 100, 1100, 270))).point(lambda v: 205 + v * 50 // 255)

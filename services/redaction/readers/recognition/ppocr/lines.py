@@ -19,6 +19,7 @@ from services.redaction.readers.recognition.ppocr.models import EXACT, FRAME, QU
 _QUICK_SHARE = 0.8  # of a line's box: the quick model has no rows for its margins
 _WIDEST = 6400  # pixels of a line
 _SURE_SIGN, _SURE_LINE = 0.75, 0.9
+_CLEAN, _PALE = 0.95, 64  # a line's average letter; its contrast in shades
 _UPSIDE_DOWN = 0.9
 _SAMPLE, _LONG = 3, 12.0  # lines, and their length in heights
 _PITCH, _NARROWEST = 14.0, 0.65  # pixels that a sign of clean print needs; of a line's width
@@ -62,17 +63,17 @@ def read_lines(page: Grey, boxes: Sequence[LineBox], pool: Executor) -> list[Rea
     longest = sorted(boxes, key=lambda box: box.long / box.high, reverse=True)[:_SAMPLE]
     sample = dict(zip(longest, pool.map(partial(_read_line, page, 1.0), longest), strict=True))
     votes = [0.0] * 4
-    for line in sample.values():
+    for line in filter(None, sample.values()):
         votes[line.box.quarters] += line.sense
-    narrow = max(map(_find_narrowing, sample.values()), default=1.0)
+    narrow = max(map(_find_narrowing, filter(None, sample.values())), default=1.0)
 
-    def read(box: LineBox) -> ReadLine:
+    def read(box: LineBox) -> ReadLine | None:
         if box in sample:
             return sample[box]
         likelier = max(box, box.flip(), key=lambda way: votes[way.quarters])
         return _read_line(page, narrow if box.long > _LONG * box.high else 1.0, likelier)
 
-    return list(pool.map(read, boxes))
+    return list(filter(None, pool.map(read, boxes)))
 
 
 def cut_quick(page: Grey, box: LineBox, narrow: float = 1.0) -> Grey:
@@ -92,7 +93,8 @@ def _find_narrowing(line: ReadLine) -> float:
     return min(max(_PITCH * len(line.signs) / _measure_width(line.box), _NARROWEST), 1.0)
 
 
-def _read_line(page: Grey, narrow: float, box: LineBox) -> ReadLine:
+def _read_line(page: Grey, narrow: float, box: LineBox) -> ReadLine | None:
+    """The line; None for the back of the sheet showing through, which no copy keeps."""
     line = _read_quickly(page, box, narrow)
     # The model can read a few words upside down, and would then place them in reverse.
     start = box.cut(page, _measure_width(box), EXACT)
@@ -102,11 +104,25 @@ def _read_line(page: Grey, narrow: float, box: LineBox) -> ReadLine:
         lead = 1 / _CLEARLY if flipped and line.sense > _FEW else _CLEARLY
         if other.sense > max(lead * line.sense, _FEW) and other.mean >= line.mean / _CLEARLY:
             line = other
+    pale = np.ptp(np.percentile(start, (2, 98))) < _PALE
+    if (pale or line.mean < _CLEAN) and _is_mirrored(page, line):
+        return None if pale else replace(line, signs=())
     if min(line.sureness, default=0.0) >= _SURE_SIGN:
         return line
     likely, _ = models.recognise(line.box.cut(page, _measure_width(box), EXACT))
     exact = replace(line, signs=_decode(likely))
     return exact if exact.sense >= line.sense / _CLEARLY else line
+
+
+def _is_mirrored(page: Grey, line: ReadLine) -> bool:
+    """Whether a line makes clearly more sense in a mirror: there "ylliT" is a name."""
+    if len(line.signs) <= _FEW:
+        return False
+    cut = cut_quick(page, line.box)
+    ways = (cut[:, ::-1], cut[::-1]) if line.mean < _SURE_LINE else (cut[:, ::-1],)
+    read = (replace(line, signs=_decode(models.recognise(way)[0])) for way in ways)
+    least = max(_CLEARLY * line.sense, 2 * _FEW)
+    return any(one.mean >= _CLEAN and one.sense > least for one in read)
 
 
 def _read_quickly(page: Grey, box: LineBox, narrow: float) -> ReadLine:
