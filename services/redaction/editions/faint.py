@@ -2,7 +2,8 @@
 
 The back of a sheet shows through, mirrored and pale, with every name on it. Text recognition passes
 over it and so does the search for regions, but an eye reads it. What nobody has looked at must not
-go out: it is replaced by the ground it stands on.
+go out: it is replaced by the ground it stands on. A word or spot that the reader found stays,
+however pale.
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ _HALO = 0.5  # points of soft edge round what stays
 _RULE = 20  # points to either side: a pale line so long is no writing
 _SMEAR = 6.0  # points round light letters in which they lighten the ground that is found
 _SEEN = 12  # shades
+_INKED, _BEYOND = 0.5, 2.0  # of the columns of a word in dark ink; points round a pale word
 
 
 def without_faint(image: Image.Image, dpi: float, page: Page, spots: Iterable[Spot]) -> Image.Image:
@@ -54,10 +56,13 @@ def _without_faint(
     halo, run = max(round(_HALO * scale), 1), round(_RULE * scale)
     stays, unseen = depth > int(faint), depth <= _SEEN
     level, upright = (grow_mask(~grow_mask(unseen, *way), *way) for way in ((run, 0), (0, run)))
+    strokes = stays & ~level
     for box, most, dark in zip(boxes, deepest, find_dark_grounds(image, boxes, scale), strict=True):
         if dark:  # light letters are not told from it
             stays[at(box, round(_SMEAR * scale))] = True
-        elif faint < most < faint / _FAINT:  # in a shadow, or printed in grey
+        elif np.count_nonzero(strokes[at(box)].any(axis=0)) < _INKED * (box[2] - box[0]):  # pencil
+            stays[at(box, round(_BEYOND * scale))] = True
+        elif most < faint / _FAINT:  # in a shadow, or printed in grey
             stays[at(box)] |= depth[at(box)] > _FAINT * most
     stays = grow_mask(stays, halo, halo) | level | upright
     for spot in spots:

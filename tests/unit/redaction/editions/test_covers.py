@@ -12,6 +12,7 @@ from services.redaction.domain.reading import Block, BlockKind, PageSource, Read
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions import pdf_writer
 from services.redaction.editions.apply import apply_replacements
+from services.redaction.editions.faint import without_faint
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
@@ -309,3 +310,21 @@ def test_typeset_text_holds_no_guess():
     assert "".join(piece.text for piece in block.cells[0]) == (
         "Notes: [handwriting] [Child A] [handwriting] Dose [unclear] mg"
     )
+
+
+@pytest.mark.parametrize("ruled", [False, True])
+def test_pale_pencil_that_was_read_stays_and_show_through_goes(ruled):
+    """Also where a dark writing line runs through the word's box."""
+    reading, _ = scan((50, 100, "bruise"), OTHER, (50, 180, OTHER[2]))
+    pencil, back = (
+        np.asarray(draw(line_pdf([line]))) for line in ((50, 100, "bruise"), (50, 300, "secret"))
+    )
+    pale = 215 + np.minimum(pencil, back).astype(int) * 40 // 255
+    printed = np.asarray(draw(line_pdf([OTHER, (50, 180, OTHER[2])])))
+    picture = Image.fromarray(np.minimum(printed, pale).astype(np.uint8))
+    if ruled:
+        add_mark(picture, [(40, 99.5), (400, 99.5)], 1)
+    page = reading.pages[0]
+    clean = np.asarray(without_faint(picture, DPI, page, []))
+    assert np.array_equal(clean[pencil < 128], np.asarray(picture)[pencil < 128])
+    assert clean[back < 128].min() > 245
