@@ -383,8 +383,8 @@ def _read(
         found[index] = None if answer is None or more is None else [answer[at], *more[at]]
     for at, reads in enumerate(found):
         if whole and reads is not None:  # also where nothing is dark enough to count as ink
-            more = read_astray(pictures[at], engine, dpi)
-            found[at] = None if more is None else [*reads, *more]
+            astray = read_astray(pictures[at], engine, dpi)
+            found[at] = None if astray is None else [*reads, *astray]
     return found
 
 
