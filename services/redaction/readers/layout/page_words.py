@@ -167,7 +167,8 @@ def _paragraphs(lines: Sequence[Line]) -> list[list[Line] | Table]:
             around = boxes[max(at - _NEIGHBOURS, 0) : at + _NEIGHBOURS + 2]
             near = [box for box in around if box[0] < right and box[2] > left]  # the same column
             span = min((left, *(b[0] for b in near))), max((right, *(b[2] for b in near)))
-        if _starts_anew(before, line, pitches[at], usual, span):
+        apart = _is_of_form(before) or _is_of_form(line)
+        if apart or _starts_anew(before, line, pitches[at], usual, span):
             groups.append([])
         groups[-1].append(line)
     return list(groups)
@@ -177,8 +178,6 @@ def _starts_anew(
     before: Line, line: Line, pitch: float, usual: float, span: tuple[float, float]
 ) -> bool:
     if pitch <= 0 or pitch > _PITCH * max(usual, before.box[3] - before.box[1]):
-        return True
-    if _is_of_form(before) or _is_of_form(line):
         return True
     first = before.words[0].text
     if len(before.words) == 1 and BULLET.match(first) and line.box[0] >= before.box[0]:
