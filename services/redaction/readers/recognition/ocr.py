@@ -25,7 +25,7 @@ DPI = 200
 ENGINE = "pp-ocr"
 UNKNOWN = "\ufffd"
 _LEGIBLE = 0.8  # how sure the average letter of a line, or of its handwriting, must be
-_DOUBT = 0.6  # a word with a letter that is less sure is in doubt
+_DOUBT = 0.8  # on a fax, about half of the words with a letter less sure than this are misread
 
 _askers: list[Callable[[bytes], bytes]] = []
 

@@ -13,7 +13,7 @@ import numpy as np
 from services.redaction.readers.recognition.ppocr import models
 from services.redaction.readers.recognition.ppocr.models import Floats, Grey
 
-_DPI = 110.0
+DPI, FINE_DPI = 110.0, 160.0
 _STEP, _TILE, _OVERLAP = 32, 1408, 128  # pixels; a tile bounds the memory
 _LIKELY, _LIKELY_LINE, _UNCLIP = 0.3, 0.5, 1.6  # as the models' makers set them
 _SHOWS = 16  # shades between the darkest and the lightest point of a place that is not blank
@@ -55,10 +55,13 @@ class LineBox(NamedTuple):
         return np.asarray(cv2.resize(level, (width, height), interpolation=cv2.INTER_AREA))
 
 
-def find_lines(page: Grey, dpi: float) -> list[LineBox]:
-    """The lines of a page; each runs to the right or downwards, whichever way it is meant."""
-    size = [max(round(side * _DPI / dpi), 1) for side in page.shape[::-1]]
-    how = cv2.INTER_AREA if dpi > _DPI else cv2.INTER_CUBIC
+def find_lines(page: Grey, dpi: float, look: float = DPI) -> list[LineBox]:
+    """The lines of a page; each runs to the right or downwards, whichever way it is meant.
+
+    ``look`` is the resolution at which the model sees the page.
+    """
+    size = [max(round(side * look / dpi), 1) for side in page.shape[::-1]]
+    how = cv2.INTER_AREA if dpi > look else cv2.INTER_CUBIC
     likely = _map_writing(np.asarray(cv2.resize(page, size, interpolation=how)))
     count, labels, stats, _ = cv2.connectedComponentsWithStats((likely > _LIKELY).astype(np.uint8))
     means = np.bincount(labels.ravel(), likely.ravel()) / np.maximum(stats[:, 4], 1)
@@ -68,7 +71,7 @@ def find_lines(page: Grey, dpi: float) -> list[LineBox]:
         down, across = np.nonzero(labels[top : top + high, left : left + wide] == label)
         points = np.column_stack([across + left + 0.5, down + top + 0.5])
         scale = np.divide(page.shape[::-1], size)
-        found.append(_enclose((points * scale).astype(np.float32), dpi / _DPI))
+        found.append(_enclose((points * scale).astype(np.float32), dpi / look))
     return found
 
 

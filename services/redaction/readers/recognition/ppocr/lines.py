@@ -18,7 +18,7 @@ from services.redaction.readers.recognition.ppocr.models import EXACT, FRAME, QU
 
 _QUICK_SHARE = 0.8  # of a line's box: the quick model has no rows for its margins
 _WIDEST = 6400  # pixels of a line
-_SURE_SIGN, _SURE_LINE = 0.75, 0.9
+_SURE_SIGN, _SURE_LINE = 0.8, 0.9
 _CLEAN, _PALE = 0.95, 64  # a line's average letter; its contrast in shades
 _UPSIDE_DOWN = 0.9
 _SAMPLE, _LONG = 3, 12.0  # lines, and their length in heights
@@ -34,7 +34,7 @@ class Sign(NamedTuple):
     sure: float
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class ReadLine:
     """A line in the direction it was read in; ``hand`` is above 0 along its handwriting."""
 
