@@ -4,8 +4,9 @@
 #   docker build -f deploy/container/Dockerfile --target proxy -t lockgate-proxy .
 #   docker build -f deploy/container/Dockerfile --target mail -t lockgate-mail .
 #
-# BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans;
-# libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
+# BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans a
+# second time; libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
+# numpy and OpenCV are not stripped: their OpenBLAS does not load afterwards.
 ARG BASE_IMAGE=debian:trixie-slim
 
 FROM ${BASE_IMAGE} AS python
@@ -30,8 +31,10 @@ RUN --mount=type=cache,target=/root/.cache/pip \
  && find /opt/venv -depth -type d \
       \( -name tests -o -name test -o -name testing -o -name SelfTest \) -exec rm -rf {} + \
  && sh deploy/container/slim.sh /opt/venv/lib/python3.*/site-packages \
- && find /opt/venv -name '*.so*' -type f -exec strip --strip-unneeded {} + \
+ && find /opt/venv -name '*.so*' -type f ! -path '*numpy*' ! -path '*opencv*' ! -path '*/cv2/*' \
+      -exec strip --strip-unneeded {} + \
  && find /opt/venv \( -name '*.pyi' -o -name '*.pyx' -o -name '*.pxd' -o -name '*.pxi' -o -name '*.c' -o -name '*.h' \) -delete \
+ && /opt/venv/bin/python -B -c 'import cv2, onnx, onnxruntime' \
  && python3 -m compileall -q -j 2 -x olefile2 --invalidation-mode unchecked-hash /opt/venv/lib
 
 FROM tools AS assets

@@ -21,7 +21,8 @@ MAY_READ_ENVIRONMENT = {
     "services/redaction/readers/program.py",
     "services/redaction/readers/office/libreoffice.py",
     "services/redaction/proof/ocr.py",
-    "services/redaction/readers/recognition/ocr.py",
+    "services/redaction/readers/recognition/ppocr/models.py",
+    "services/redaction/readers/recognition/ppocr/program.py",
     "services/commands/demo/command.py",
 }
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
