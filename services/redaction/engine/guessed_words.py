@@ -3,42 +3,97 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
+from rapidfuzz.distance import Levenshtein
+
+from services.redaction.detectors.scoring.vocabulary import wordy
 from services.redaction.domain.overlap import PEOPLE, READ_BY_SOME, moved
 from services.redaction.domain.reading import PageSource, Reading
-from services.redaction.domain.recognised import overlaps
-from services.redaction.domain.spans import Category, Span
+from services.redaction.domain.recognised import list_guesses, overlaps
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.readers.marks.mark import OPTIONS
 
-UNCLEAR = "unclear word"
-_WORD = re.compile(r"[^\W\d_]{3,}")
-_FIGURES = re.compile(r"[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){1,4}(?![\w/:])(?![.,]\d)")
+UNCLEAR, UNCLEAR_NUMBER = "unclear word", "unclear number"
+_NAMED = PEOPLE | {Category.ORGANISATION}
+_FIELD_GAP = 2.0  # of a word's height
+_WORD = re.compile(r"[^\W\d_]{3,}(?:['\u2019]\w+)?")
+_FIGURES = re.compile(r"[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){0,4}(?![\w/:])(?![.,]\d)")
 _WHOLE = 10  # figures of a whole telephone or NHS number
+_LONG, _SLIPS = 9, 2  # figures of a number that is no date, and those that may be misread
 _DIGITS = (7, 13)  # of a telephone number, or of one that is like it
 
 
-def allow_for_misreading(reading: Reading, spans: Sequence[Span]) -> list[Span]:
+def allow_for_misreading(reading: Reading, spans: Sequence[Span], register: Register) -> list[Span]:
     """The spans, with no person made of a doubtful word and no number taken only in part."""
-    judged = [one for span in spans for one in _judge_person(reading, span)]
+    judged: list[Span] = []
+    guesses = list_guesses(reading)
+    starts, done = [span.start for span in spans], 0
     for page in (page for page in reading.pages if page.source is PageSource.OCR):
+        first, end = bisect_left(starts, page.start), bisect_left(starts, page.end)
+        fields = [
+            (before.end, word.start)
+            for before, word in pairwise(page.words)
+            if word.line == before.line and word.x0 - before.x1 > _FIELD_GAP * (word.y1 - word.y0)
+        ]
+        own = [one for span in spans[first:end] for one in _judge_name(reading, span, fields)]
         for number in _FIGURES.finditer(reading.text, page.start, page.end):
-            if _DIGITS[0] <= sum(map(str.isdigit, number[0])) <= _DIGITS[1]:
-                _take_whole(reading.text, judged, *number.span())
-    return judged
+            if not _DIGITS[0] <= len(_keep_digits(number[0])) <= _DIGITS[1]:
+                continue
+            if any(span.start < number.end() and number.start() < span.end for span in own):
+                _take_whole(reading.text, own, *number.span())
+            elif found := _judge_number(
+                number[0],
+                number.start(),
+                guessed=overlaps(guesses, *number.span()),
+                register=register,
+            ):
+                insort(own, found)
+        judged += [*spans[done:first], *own]
+        done = end
+    return [*judged, *spans[done:]]
 
 
-def _judge_person(reading: Reading, span: Span) -> Iterator[Span]:
-    """A stranger needs one word that was surely read. Other words still go, as what they are."""
-    stranger = not span.entry and span.category in PEOPLE
-    if not stranger or not overlaps(reading.doubtful, span.start, span.end):
+def _judge_name(reading: Reading, span: Span, fields: Sequence[tuple[int, int]]) -> Iterator[Span]:
+    """A stranger's name ends with its field, and needs one word that was surely read.
+
+    Other words still go, as what they are, unless they are a ticked answer or the next heading.
+    """
+    if span.entry or span.category not in _NAMED:
         yield span
         return
-    words = list(_WORD.finditer(reading.text, span.start, span.end))
-    if any(not overlaps(reading.doubtful, *word.span()) for word in words):
-        yield span
-    elif reading.text[span.start : span.end].casefold() not in OPTIONS:  # else a ticked answer
-        yield span._replace(category=Category.OTHER, label=UNCLEAR)
+    inside = fields[bisect_right(fields, (span.start,)) : bisect_left(fields, (span.end,))]
+    edges = [span.start, *(edge for gap in inside for edge in gap), span.end]
+    for start, end in zip(edges[::2], edges[1::2], strict=True):
+        words = list(_WORD.finditer(reading.text, start, end))
+        heading = bool(inside) and reading.text[end : end + 1] == ":"
+        if start >= end or (heading and words and all(wordy(word[0].lower()) for word in words)):
+            continue
+        sure = any(not overlaps(reading.doubtful, *word.span()) for word in words)
+        if sure or not overlaps(reading.doubtful, start, end):
+            yield moved(span, start, end)
+        elif reading.text[start:end].casefold() not in OPTIONS:
+            yield moved(span, start, end)._replace(category=Category.OTHER, label=UNCLEAR)
+
+
+def _judge_number(text: str, start: int, *, guessed: bool, register: Register) -> Span | None:
+    """A number that nothing found, if it is nearly a registered one, or long and only guessed."""
+    digits, end = _keep_digits(text), start + len(text)
+    for entry in register.entries:
+        for value in (*entry.phones, *(one.value for one in entry.identifiers)):
+            own = _keep_digits(value)
+            if len(own) >= _LONG and Levenshtein.distance(digits, own) <= _SLIPS:
+                guessed = True
+    if not guessed or len(digits) < _LONG or text.count(" ") > _SLIPS:
+        return None
+    return Span(start, end, Category.OTHER, UNCLEAR_NUMBER, Reason.DIRECT_ID, "recognition", 0.5)
+
+
+def _keep_digits(text: str) -> str:
+    return "".join(filter(str.isdigit, text))
 
 
 def _take_whole(text: str, spans: list[Span], start: int, end: int) -> None:
@@ -47,7 +102,7 @@ def _take_whole(text: str, spans: list[Span], start: int, end: int) -> None:
     if any(spans[at].category in {*READ_BY_SOME, Category.DATE_OF_BIRTH} for at in touching):
         return  # a date beside a figure
     taken = "".join(text[max(spans[at].start, start) : spans[at].end] for at in touching)
-    if sum(map(str.isdigit, taken)) >= _WHOLE:
+    if len(_keep_digits(taken)) >= _WHOLE:
         return  # what is left is another figure, perhaps a dose
     for at in touching:
         span = spans[at]

@@ -22,7 +22,7 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
     notes = [] if reading.pages else list(find_notes(reading.text))
     if not notes:
         spans = detect(with_cells(reading), register)
-        return allow_for_misreading(reading, spans) if reading.pages else spans
+        return allow_for_misreading(reading, spans, register) if reading.pages else spans
     ends = [end for _, end in notes]
     removed = [0, *accumulate(end - start for start, end in notes)]
     gaps = [end - count for end, count in zip(ends, removed[1:], strict=True)]

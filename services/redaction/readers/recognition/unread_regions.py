@@ -11,7 +11,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, groupby
-from operator import attrgetter
+from operator import attrgetter, sub
 from typing import cast
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
@@ -87,7 +87,8 @@ def find_spots(
     ink = _loose_ink(plain or without_panels(page, read, _skin), words, pictures)
     patches, frames = _unframed(ink, read) if plain else (_patches(ink), [])
     found += [(box, SpotKind.PICTURE) for box in frames]
-    found += [(box, kind) for box, kind in find_writing(words) if not _within(box, pictures)]
+    writing = [one for one in find_writing(words) if not _within(one[0], pictures)]
+    found += [(_add_strokes(box, patches), kind) for box, kind in writing]
     for box in (patch.box for patch in patches if _is_more_than_marks(ink, patch)):
         if _is_shaded(page, box):
             found.append((box, SpotKind.PICTURE))
@@ -213,6 +214,18 @@ def _written(box: Box, words: Sequence[RawWord], size: tuple[float, float]) -> S
     wide = box[2] - box[0] > 1.5 * (box[3] - box[1])
     low = box[1] > _LOW_ON_PAGE * size[1] and not any(word.y0 > box[3] for word in words)
     return SpotKind.SIGNATURE if wide and low else SpotKind.HANDWRITING
+
+
+def _add_strokes(box: Box, patches: Sequence[_Patch]) -> Box:
+    """A box round writing with the loose strokes that go on from it, such as a signature's."""
+    most = 1.5 * min(box[2] - box[0], box[3] - box[1])
+    own = [
+        patch.box
+        for patch in patches
+        if _gap(patch.box, box) < _WORD_MARGIN and len(patch.cells) >= _LEAST_CELLS
+        if max(map(abs, map(sub, around([patch.box, box]), box))) < most
+    ]
+    return around([box, *own])
 
 
 def _is_tick(word: RawWord) -> bool:

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 from PIL import ImageFilter
 
 from services.commands.demo.cast import REGISTER
 from services.redaction.commands import redact
-from services.redaction.domain.reading import Page, PageSource, Reading
-from services.redaction.domain.register import load_register
+from services.redaction.domain.reading import Page, PageSource, Reading, Word
+from services.redaction.domain.register import Entry, EntryKind, Register, load_register
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.guessed_words import allow_for_misreading
 from shared.domain.audience import Audience
@@ -18,14 +19,19 @@ from tests.build_once import SANDBOX
 from tests.builders.handwriting import save_png, write_by_hand
 from tests.platform_kit import START
 
+MOTHER = Register((Entry("Mother", EntryKind.PERSON, phones=("0161 496 0123",)),))
+
 
 def judge(text, found, category=Category.PERSON, doubtful="", entry=""):
     """What is left of one finding on a scanned page."""
     doubts = ((text.index(doubtful), text.index(doubtful) + len(doubtful)),) if doubtful else ()
-    page = Page(1, 595, 842, 0, len(text), PageSource.OCR)
+    words = [
+        Word(*w.span(), 6 * w.start(), 0, 6 * w.end(), 9, 0) for w in re.finditer(r"\S+", text)
+    ]
+    page = Page(1, 595, 842, 0, len(text), PageSource.OCR, words)
     start = text.index(found)
     span = Span(start, start + len(found), category, "Person", Reason.DIRECT_ID, "x", 0.9, entry)
-    spans = allow_for_misreading(Reading("png", text, (), (page,), doubtful=doubts), [span])
+    spans = allow_for_misreading(Reading("png", text, (), (page,), doubtful=doubts), [span], MOTHER)
     return [(text[one.start : one.end], one.category) for one in spans]
 
 
@@ -56,6 +62,30 @@ def test_a_doubtful_word_is_taken_out_but_made_no_person(found, doubtful, entry,
 def test_a_number_goes_whole_and_a_dose_beside_it_stays(text, found, category, taken):
     """One misread figure must not leave the rest of a telephone number."""
     assert judge(text, found, category) == [(taken, category)]
+
+
+@pytest.mark.parametrize(
+    ("number", "guessed", "taken"),
+    [
+        ("0161-496-023", False, True),
+        ("0208 111 222", True, True),
+        ("0208 111 222", False, False),
+        ("120 140 135 150", True, False),
+    ],
+)
+def test_a_number_with_a_figure_lost_still_goes(number, guessed, taken):
+    """It fits no pattern and no register; a row of readings is not such a number."""
+    text = f"Fax {number}"
+    page = Page(1, 595, 842, 0, len(text), PageSource.OCR)
+    reading = Reading("png", text, (), (page,), handwritten=((4, len(text)),) * guessed)
+    spans = allow_for_misreading(reading, [], MOTHER)
+    assert [text[one.start : one.end] for one in spans] == [number] * taken
+
+
+def test_a_name_ends_with_its_field():
+    """The next field's heading stays; a second name beyond the gap goes too."""
+    assert judge("Ann Lee      From: x", "Ann Lee      From") == [("Ann Lee", Category.PERSON)]
+    assert len(judge("Ann Lee      Hope x", "Ann Lee      Hope")) == 2
 
 
 @pytest.mark.slow

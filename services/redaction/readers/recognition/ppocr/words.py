@@ -93,7 +93,7 @@ def _find_ink(cut: Grey) -> Mask:
     ink = (depth > least).astype(np.uint8)
     for rule in ((1, _RULE + 1), (len(cut) - 1, 1)):
         whole = cv2.morphologyEx(ink, cv2.MORPH_OPEN, np.ones(rule, np.uint8), borderValue=0)
-        whole -= cv2.morphologyEx(whole, cv2.MORPH_OPEN, np.ones((_ROOM, _ROOM), np.uint8))
+        whole[cv2.morphologyEx(whole, cv2.MORPH_OPEN, np.ones((_ROOM, _ROOM), np.uint8)) > 0] = 0
         ink[cv2.dilate(whole, np.ones((3, 3), np.uint8)) > 0] = 0
     under = ink[len(cut) // 2 + _CORE :]  # what is left of a line that was written on
     under[cv2.morphologyEx(under, cv2.MORPH_OPEN, np.ones((1, _BEYOND - 1), np.uint8)) > 0] = 0
