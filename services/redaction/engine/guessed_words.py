@@ -21,7 +21,9 @@ UNCLEAR, UNCLEAR_NUMBER = "unclear word", "unclear number"
 _NAMED = PEOPLE | {Category.ORGANISATION}
 _FIELD_GAP = 2.0  # of a word's height
 _WORD = re.compile(r"[^\W\d_]{3,}(?:['\u2019]\w+)?")
-_FIGURES = re.compile(r"[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){0,4}(?![\w/:])(?![.,]\d)")
+_FIGURES = re.compile(
+    r"(?<![\d:./])[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){0,4}(?![\w/:])(?![.,]\d)"
+)
 _WHOLE = 10  # figures of a whole telephone or NHS number
 _LONG, _SLIPS = 9, 2  # figures of a number that is no date, and those that may be misread
 _DIGITS = (7, 13)  # of a telephone number, or of one that is like it

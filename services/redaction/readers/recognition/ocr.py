@@ -24,6 +24,8 @@ from services.redaction.readers.recognition.reading_order import order_lines
 DPI = 200
 ENGINE = "pp-ocr"
 UNKNOWN = "\ufffd"
+TICK = 30
+"""Points: no tick, and no single letter by hand, is wider."""
 _LEGIBLE = 0.8  # how sure the average letter of a line, or of its handwriting, must be
 _DOUBT = 0.8  # on a fax, about half of the words with a letter less sure than this are misread
 
@@ -114,7 +116,8 @@ def _list_words(
         ):
             x0, y0, x1, y1 = Turn(quarters).box(tuple(edge * scale for edge in box), size)
             said, lone = "".join(clean(text).split()) or UNKNOWN, _count_letters(text) <= 1
-            word = RawWord(said, x0, y0, x1, y1, y1 - y0, sure=100 * least, unread=not legible)
+            word = RawWord(said, x0, y0, x1, y1, y1 - y0, sure=100 * least)
+            word.unread = not legible or (by_hand and lone and x1 - x0 > TICK)
             word.recognised = True
             word.handwritten = by_hand and not lone  # a tick is no handwriting
             word.doubtful = not legible or min(least, mean) < _DOUBT or (by_hand and lone)

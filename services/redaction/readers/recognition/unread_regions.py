@@ -28,6 +28,7 @@ from services.redaction.readers.recognition.background import (
     paper_of,
     without_panels,
 )
+from services.redaction.readers.recognition.ocr import TICK
 
 Box = tuple[float, float, float, float]
 
@@ -42,7 +43,7 @@ _WHOLE = 250
 _WORD_MARGIN = 2.0
 _DOUBT, _SURE, _LEAST_LETTERS = 40.0, 80.0, 3
 _MOST_INK = 0.15  # of the area of a text: loose ink on its paper
-_LEAST_WIDE, _LEAST_HIGH, _LEAST_CELLS, _TICK = 20, 8, 8, 30
+_LEAST_WIDE, _LEAST_HIGH, _LEAST_CELLS = 20, 8, 8
 _LETTER_GAP = 3  # to either side: letters stand closer, boxes to tick do not
 _THREAD = 2 * _CELL
 _TOP_BAND, _BOTTOM_BAND, _LOGO_SHARE = 0.16, 0.9, 0.08
@@ -230,7 +231,7 @@ def _add_strokes(box: Box, patches: Sequence[_Patch]) -> Box:
 
 def _is_tick(word: RawWord) -> bool:
     """Whether a word is a lone small sign, or the answer that is printed beside a box."""
-    small = word.x1 - word.x0 <= _TICK or word.y1 - word.y0 < _CELL
+    small = word.x1 - word.x0 <= TICK or word.y1 - word.y0 < _CELL
     return is_option(word) or (small and sum(map(str.isalnum, word.text)) <= 1)
 
 
@@ -241,7 +242,8 @@ def _is_asked_for(box: Box, words: Sequence[RawWord]) -> bool:
 def _is_more_than_marks(ink: Image.Image, patch: _Patch) -> bool:
     """Whether a patch is more than ticks, boxes, specks, and the rest of a rule."""
     x0, y0, x1, y1 = patch.box
-    if max(x1 - x0, y1 - y0) <= _TICK:
+    thin, long = sorted((x1 - x0, y1 - y0))
+    if long <= TICK or (thin <= _THREAD and long > 6 * _THREAD):
         return False
     m = 2 * _LETTER_GAP + 1
     roomy = (x0 - m, y0 - m, x1 + m, y1 + m)
@@ -249,7 +251,7 @@ def _is_more_than_marks(ink: Image.Image, patch: _Patch) -> bool:
         sorted((one.box[2] - one.box[0], one.box[3] - one.box[1]))
         for one in find_components(closed(ink.crop(roomy), (_LETTER_GAP,) * 2))
     )
-    return any(long > _TICK and short > 1.5 * _CELL for short, long in sides)
+    return any(long > TICK and short > 1.5 * _CELL for short, long in sides)
 
 
 def _find_middle(word: RawWord) -> Box:

@@ -19,7 +19,7 @@ from tests.build_once import SANDBOX
 from tests.builders.handwriting import save_png, write_by_hand
 from tests.platform_kit import START
 
-MOTHER = Register((Entry("Mother", EntryKind.PERSON, phones=("0161 496 0123",)),))
+MOTHER = Register("", (Entry("Mother", EntryKind.PERSON, phones=("0161 496 0123",)),))
 
 
 def judge(text, found, category=Category.PERSON, doubtful="", entry=""):
