@@ -13,8 +13,9 @@ NAME = "0.2.0"
 _PROJECT = Path(__file__).resolve().parents[2]
 
 
-def lacks(commit: str = COMMIT) -> str:
+def lacks(commit: str = "") -> str:
     """Why the release cannot be measured here; empty when it can."""
+    commit = commit or COMMIT
     if shutil.which("git") is None:
         return "git is not installed"
     asked = ["git", "cat-file", "-e", f"{commit}^{{commit}}"]
@@ -23,8 +24,9 @@ def lacks(commit: str = COMMIT) -> str:
     return ""
 
 
-def unpacked(folder: Path, commit: str = COMMIT) -> str:
+def unpacked(folder: Path, commit: str = "") -> str:
     """Where its packages are, unpacked, built and compiled when first asked for."""
+    commit = commit or COMMIT
     tree = folder / commit
     if not tree.exists():
         tree.mkdir()

@@ -30,6 +30,8 @@ from shared.adapters.bus_sql import SqlBus
 Reach = Callable[[str], None]
 
 READS: dict[str, frozenset[str]] = {
+    "Answering": frozenset({"answer"}),
+    "Asking": frozenset({"ask"}),
     "Blobs": frozenset("size read stream keys".split()),
     "Bus": frozenset("check consume dead_count dead_letters depth forgot".split()),
     "Clock": frozenset({"now"}),

@@ -194,12 +194,17 @@ def first(tmp_path_factory) -> Release:
     return release(0, tmp_path_factory.mktemp("first"))
 
 
-@pytest.mark.parametrize(
-    "seed", [0, 1, 3, *(pytest.param(seed, marks=pytest.mark.long) for seed in (2, *range(4, 30)))]
-)
+@pytest.mark.parametrize("seed", [0, 1, 3])
 def test_no_value_leaves_a_damaged_page_and_no_other_ink_is_lost(seed, tmp_path, request):
     """Blur, speckle, skew and ruled lines, at 90 to 300 dpi."""
     check(release(seed, tmp_path) if seed else request.getfixturevalue("first"))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", [2, *range(4, 30)])
+def test_the_same_holds_for_many_more_pages(seed, tmp_path):
+    """The other seeds."""
+    check(release(seed, tmp_path))
 
 
 def test_the_judge_sees_one_letter_of_a_value(first):

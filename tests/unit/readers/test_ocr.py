@@ -9,6 +9,7 @@ import signal
 from concurrent.futures import ThreadPoolExecutor
 
 import numpy as np
+import pypdfium2
 import pytest
 import segno
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
@@ -24,6 +25,7 @@ from services.redaction.domain.recognised import (
 from services.redaction.readers.host import recognition_pool
 from services.redaction.readers.host.client import PROGRAM
 from services.redaction.readers.recognition import ocr, turned_words
+from services.redaction.readers.recognition.codes import find_codes
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.ppocr import files, lines, models
 from services.redaction.readers.recognition.ppocr.detection import find_lines
@@ -173,6 +175,19 @@ def test_bar_codes_and_square_codes_are_regions_of_their_own(read, scanned):
         assert all(
             0 <= room < 8 for room in (x0 - spot.x0, y0 - spot.y0, spot.x1 - x1, spot.y1 - y1)
         )
+
+
+@pytest.mark.parametrize("font", ["Helvetica", "Helvetica-Bold", "Times-Roman", "Times-Bold"])
+def test_headings_are_no_bar_codes(font):
+    """Large letters are upright strokes side by side too, and a code's place is not read."""
+    page = canvas.Canvas(out := io.BytesIO())
+    for at, size in enumerate((12, 14, 16, 18, 22, 28)):
+        page.setFont(font, size)
+        page.drawString(20, 780 - 110 * at, "Attendance was good throughout the illness")
+        page.drawString(20, 730 - 110 * at, "MILLHILL INITIAL CHILD IN NEED 111111")
+    page.save()
+    drawn = pypdfium2.PdfDocument(out.getvalue())[0].render(scale=200 / 72, grayscale=True)
+    assert find_codes(drawn.to_pil(), 200) == []
 
 
 def test_a_program_that_brings_its_own_words_gets_the_turned_ones():

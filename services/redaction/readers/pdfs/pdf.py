@@ -282,7 +282,8 @@ class _PageReader:
         drawn, shapes = self._drawn, self._drawn.shapes
         if _may_show_code(drawn):
             image, dpi = self._drawn_to_read()
-            self._codes = find_codes(image.picture(), dpi)
+            codes = find_codes(image.picture(), dpi, ocr=self._shared.ocr)
+            self._codes = [box for box in codes if not mark.find_words_under(box, text.words)]
         if self._codes:
             self._assembly.edition = EditionKind.PAGE
             drawn.outlines = [box for box in drawn.outlines if not mark.is_within(box, self._codes)]

@@ -10,26 +10,36 @@ from services.redaction.imaging.components import find_components
 from services.redaction.imaging.pixels import below, closed, opened
 from services.redaction.readers.base.lines import Box
 from services.redaction.readers.marks.mark import pad_box
+from services.redaction.readers.recognition.ocr import GreyImage, recognise
 
 _INK = 70  # shades below the paper
 _BAND, _GAP, _LEAST, _QUIET = 4, 4, 14, 2  # points; the gap reaches to either side
 _BARS, _CELLS = 12, 3.5  # dark runs in a row of a bar code, and in the usual row of a square one
-_ALIKE = 0.15  # of a bar code's pixels differ from their column at most
+_ALIKE, _INKED = 0.01, 0.42  # of a bar code's pixels: those that differ at most, ink at least
 _SOLID, _SQUARE, _DARK = 0.85, 1.2, (0.3, 0.75)
 
 Pixels = tuple[int, int, int, int]
 
 
-def find_codes(page: Image.Image, dpi: float) -> list[Box]:
+def find_codes(page: Image.Image, dpi: float, *, ocr: bool = True) -> list[Box]:
     """The boxes of the codes on a grey page, in points, with their quiet zones."""
     scale = dpi / 72
     ink = below(page, ImageStat.Stat(page).median[0] - _INK)
     sideways = _find_bars(ink.transpose(Image.Transpose.TRANSPOSE), scale)
     found = [*_find_bars(ink, scale), *((y0, x0, y1, x1) for x0, y0, x1, y1 in sideways)]
+    if ocr:
+        found = [box for box in found if not _is_print(page.crop(pad_box(box, scale)), dpi)]
     return [
         (x0 / scale - _QUIET, y0 / scale - _QUIET, x1 / scale + _QUIET, y1 / scale + _QUIET)
         for x0, y0, x1, y1 in (*found, *_find_squares(ink, scale))
     ]
+
+
+def _is_print(cut: Image.Image, dpi: float) -> bool:
+    """Whether upright strokes read as words after all, as capitals with serifs can."""
+    words = recognise(GreyImage.of(cut), dpi) or []
+    read = "".join(word.text for word in words if not word.doubtful)
+    return len(set(filter(str.isalpha, read)) - set("Il")) > 1
 
 
 def _find_bars(ink: Image.Image, scale: float) -> Iterator[Pixels]:
@@ -42,9 +52,25 @@ def _find_bars(ink: Image.Image, scale: float) -> Iterator[Pixels]:
         left, top, right, bottom = block.box
         cut = ink.crop((left, top * band, right, (bottom + 1) * band))
         row = cut.resize((cut.width, 1), Image.Resampling.BOX).point(lambda v: 255 * (v > 127))  # noqa: PLR2004
-        apart = ImageChops.difference(cut, row.resize(cut.size))
-        if _count_runs(row) >= _BARS and ImageStat.Stat(apart).mean[0] <= 255 * _ALIKE:
-            yield _follow_bars(ink, row, (left, top * band, right, (bottom + 1) * band), band)
+        if _count_runs(row) < _BARS:
+            continue
+        box = _follow_bars(ink, row, (left, top * band, right, (bottom + 1) * band), band)
+        if _are_straight(ink.crop(box)):
+            yield box
+
+
+def _are_straight(strokes: Image.Image) -> bool:
+    """Whether strokes are bars: half is ink, and each row is like one further down.
+
+    Letters have rows in which their strokes bend, join or end.
+    """
+    wide, high = strokes.size
+    rim, step = high // 10 + 1, max(high // 5, 1)
+    upper = strokes.crop((0, rim, wide, high - rim - step))
+    apart = ImageChops.difference(upper, strokes.crop((0, rim + step, wide, high - rim)))
+    joins = opened(apart, (1, 0))  # the side of a bar may be ragged
+    heavy = ImageStat.Stat(strokes).mean[0] >= 255 * _INKED
+    return heavy and ImageStat.Stat(joins).mean[0] <= 255 * _ALIKE
 
 
 def _follow_bars(ink: Image.Image, row: Image.Image, box: Pixels, reach: int) -> Pixels:

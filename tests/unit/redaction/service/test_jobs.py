@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import io
 import json
-import shutil
 import sys
 import threading
 from dataclasses import replace
@@ -78,7 +77,6 @@ def scan_of(kind: str) -> bytes:
     return out.getvalue()
 
 
-@pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 @pytest.mark.parametrize("kind", ["pdf", "tiff"])
 def test_pages_of_a_scan_read_the_same_side_by_side(kind):
     """Each word on its own page and in its place, and progress in order."""
@@ -92,7 +90,6 @@ def test_pages_of_a_scan_read_the_same_side_by_side(kind):
     assert done == [(1, 3), (2, 3), (3, 3)]
 
 
-@pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 def test_a_fax_that_lies_on_its_side_reads_the_same_side_by_side():
     """Loading a frame uses up its orientation, which says which way its dots are oblong."""
     pages = [picture([f"{name} called at the house and was told to wait."]) for name in NAMES[:2]]
@@ -106,13 +103,12 @@ def test_a_fax_that_lies_on_its_side_reads_the_same_side_by_side():
     assert several.reading == alone.reading
 
 
-@pytest.mark.skipif(shutil.which("tesseract") is None, reason="no OCR engine")
 @pytest.mark.parametrize(
     ("dpi", "size", "read_at", "again"),
-    [(150, 11, 300, False), (200, 11, 200, False), (200, 5, 200, True), (400, 11, 300, False)],
+    [(150, 11, 200, False), (200, 4, 200, False), (400, 4, 200, True), (400, 11, 200, False)],
 )
 def test_a_scan_is_enlarged_only_where_that_helps(dpi, size, read_at, again):
-    """A coarse one always, one of 200 dpi for very small print."""
+    """A coarse one always; a fine one is read finely only for very small print."""
     typed = pypdfium2.PdfDocument(
         pdf_text([[f"{name} called today." for name in NAMES]], size=size)
     )
