@@ -361,7 +361,7 @@ class Story:
     def _confirm_handwriting(officer: Player, place: str) -> None:
         """Confirm every page on which the reader found handwriting."""
         for item in officer.api("GET", place)["items"]:
-            for number in item["handwritten_pages"] or ():
+            for number in item.get("handwritten_pages") or ():
                 change = {
                     "key": secrets.token_hex(8),
                     "op": "checked",
