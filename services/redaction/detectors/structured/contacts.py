@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from operator import itemgetter
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.structured.links import find_encoded, follow_link
 from services.redaction.detectors.text.spoken_numbers import spoken_codes, spoken_numbers
 from services.redaction.detectors.text.windows import automaton, near, places
 from services.redaction.domain.spans import Category, Reason, Span
@@ -75,6 +76,7 @@ def contacts(text: str, low: str) -> Iterator[Span]:
     yield from _mails(text)
     yield from _addresses(text, low)
     yield from _domains(text)
+    yield from _find_encoded_addresses(text)
     for last, (size, _) in _LABELS.iter(low):
         start = last + 1 - size
         yield from _valued(_HANDLE_LABELLED, text, start, Category.HANDLE, "user name", 0.85)
@@ -132,8 +134,17 @@ def _domains(text: str) -> Iterator[Span]:
         back = _DOMAIN_BACK.match(text[max(0, dot.start() - 160) : dot.start()][::-1])
         match = _DOMAIN.match(text, dot.start() - back.end()) if back else None
         if match:
-            done = match.end()
-            yield _span(match.span(), Category.URL, "web address", 0.75)
+            done = follow_link(text, *match.span()) if "/" in match[0] else match.end()
+            yield _span((match.start(), done), Category.URL, "web address", 0.75)
+
+
+def _find_encoded_addresses(text: str) -> Iterator[Span]:
+    """What percent escapes join is an email address, or else a piece of a link."""
+    for start, end, decoded in find_encoded(text):
+        if any(mail[:2] == (0, len(decoded)) for mail in _mails(decoded)):
+            yield _span((start, end), Category.EMAIL, "email address", 0.9)
+        else:
+            yield _span((start, end), Category.URL, "web address", 0.7)
 
 
 def _network(text: str, start: int, stop: int) -> Iterator[Span]:
@@ -151,8 +162,8 @@ def _addresses(text: str, low: str) -> Iterator[Span]:
     ):
         match = pattern.search(text, start, start + 2100) if start >= done else None
         if match and match.start() <= start + 5:
-            done = match.end()
-            yield _span(match.span(), Category.URL, "web address", 0.93)
+            done = follow_link(text, *match.span())
+            yield _span((match.start(), done), Category.URL, "web address", 0.93)
 
 
 def _valued(
