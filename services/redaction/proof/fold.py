@@ -18,6 +18,9 @@ _LOOKALIKES = str.maketrans(
     "ABESIJKMHOPCTYXabesijkmhopctyxdhqwABEZHIKMNOPTYXaeiknoptuxOoDdLlHhTtijNnEeDd''''''''''------\"\"\"\"\"*",
 )
 _WIDER = {"ß": "ss", "Æ": "Ae", "æ": "ae", "Œ": "Oe", "œ": "oe", "Þ": "Th", "þ": "th"}
+# Calibri's ligatures, as the numbers of their glyphs; the first is also a capital of real names.
+_FT = re.compile("\u014c(?:(?<=[a-z].)|(?<=[A-Z].)(?=[a-z]))")
+_WIDER |= {"\u019e": "tf", "\u019f": "ti", "\u01a9": "tt", "\u01ab": "tti"}
 # written so that a search has a first character to go to
 _WIDE = re.compile(r"[^\x00-\x7f][^\x00-\x7f]*")
 _SELDOM = 1.1  # bytes a character: up to here, others than those of English are few
@@ -87,6 +90,7 @@ def plain(text: str) -> str:
     if not text.isascii():
         if "\u00ad" in text:
             text = _SPLIT_WORD.sub("", text)
+        text = _FT.sub("ft", text)
         # Each character by itself: what decomposing would reorder are marks, and these go.
         text = _WIDE.sub(_narrowed, text) if _mostly_ascii(text) else text.translate(_NARROWED)
     return _SPLIT_WORD.sub("", text) if "-" in text else text

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from collections.abc import Set as AbstractSet
 
 from services.redaction.proof.fold import word_bag
+from services.redaction.proof.ligatures import LigatureNames
 from services.redaction.proof.needles import Needle, Needles
 from services.redaction.proof.wordlike import WORDLIKE
 
@@ -34,6 +35,7 @@ class Neighbours:
     def __init__(self, needles: Needles) -> None:
         self._names = needles.names
         self._spared = needles.spared
+        self._ligatures = LigatureNames(needles.names)
         self._shapes: dict[str, Needle] = {}
         self._cuts: dict[str, set[str]] = {}
         for name, needle in needles.names.items():
@@ -65,6 +67,7 @@ class Neighbours:
         """Every registered name that some word of this text nearly is."""
         if not self._shapes:
             return
+        yield from self._ligatures.find(folded)
         words = word_bag(spaced) - self._clear
         if _SIGN_BEFORE_LETTER.search(folded) is not None:
             words |= {hit.lower() for hit in _LETTERS_AS_SIGNS.findall(folded)} - self._clear

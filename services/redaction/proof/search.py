@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import chain
+from urllib.parse import unquote
 
 from services.redaction.proof.fold import (
     Token,
@@ -33,6 +34,7 @@ _NOTED_DAY = re.compile(r"(?<!\d)\d\d[/.-]\d\d[/.-]\d{4}$")
 _NOTED_WORD = re.compile(r"(?<![^\W_])[A-Za-z]{4}$")  # longer names are found inside words
 _LONG = 1 << 20  # characters of a view whose forms are not worth their memory afterwards
 _NOTED_REACH = 11  # characters of a day, and one before it
+_ESCAPED = re.compile(r"%[2-7][0-9A-Fa-f]")
 _BROKEN = re.compile(r"(?<![^\W\d_])([^\W\d_]{1,60})[ ]?[\n\t]+[ ]?([^\W\d_]{1,60})")
 
 
@@ -112,6 +114,13 @@ def _all(ready: Matcher, view: View, folded: str) -> Iterator[Needle]:
 
 
 def _exactly(ready: Matcher, view: View, folded: str, standing: str) -> Iterator[Needle]:
+    yield from _find_as_written(ready, view, folded, standing)
+    if not (view.raw or view.syntax) and _ESCAPED.search(folded):
+        decoded = plain(unquote(unquote(folded)))  # a link inside a link is encoded twice
+        yield from _find_as_written(ready, view, decoded, spaced(decoded))
+
+
+def _find_as_written(ready: Matcher, view: View, folded: str, standing: str) -> Iterator[Needle]:
     needles = ready.needles
     starts, inside = ready.standing(as_written(folded), standing, raw=view.raw)
     if starts:
