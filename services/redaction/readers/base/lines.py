@@ -35,7 +35,9 @@ class RawWord:
     where drawn lines tell, and ``down`` how many further rows that is merged with. A ``turned``
     word was read upside down or on its side. A ``spaced`` one ends a line with a space drawn after
     it. A ``boxed`` one is written one character to a box. Of ``recognised`` words, a ``doubtful``
-    one may be misread, and an ``unread`` one is part of a line that could not be read.
+    one may be misread, and an ``unread`` one is part of a line that could not be read. One that
+    ``opens_cell`` is never joined to the letter before it. ``way`` is the direction of typed text
+    that is not level, in degrees against the clock.
     """
 
     text: str
@@ -57,6 +59,8 @@ class RawWord:
     handwritten: bool = False
     doubtful: bool = False
     unread: bool = False
+    opens_cell: bool = False
+    way: int = 0
 
 
 class Line:
@@ -165,7 +169,26 @@ def _is_bullet(text: str) -> bool:
 
 
 def lines_of(words: Iterable[RawWord]) -> list[Line]:
-    """Group words, given in reading order, into lines; groups already known are kept."""
+    """Make lines of words given in reading order, with letter-spaced words put together."""
+    lines = group_words(words)
+    texts = [word.text for line in lines for word in line]
+    if runs_leftward("".join(texts)):
+        found = list(_both_ways(_unspaced(lines), "".join(map(kind_of, texts))))
+    else:
+        found = [Line(_joined_letters(line)) for line in _unspaced(lines)]
+    for first, second in pairwise(found):
+        _take_as_justified(first, second)
+    return found
+
+
+def has_loose_letters(words: Sequence[RawWord]) -> bool:
+    """Whether enough words are only a letter or two that some might be put together."""
+    sizes = [len(word.text) for word in words]
+    return sizes.count(1) >= _SPACED_RUN or _is_torn(words)
+
+
+def group_words(words: Iterable[RawWord]) -> list[list[RawWord]]:
+    """Group words, given in reading order, by their lines; groups already known are kept."""
     lines: list[list[RawWord]] = []
     before: RawWord | None = None
     for word in words:
@@ -182,14 +205,7 @@ def lines_of(words: Iterable[RawWord]) -> list[Line]:
         else:
             lines.append([word])
         before = word
-    texts = [word.text for line in lines for word in line]
-    if runs_leftward("".join(texts)):
-        found = list(_both_ways(_unspaced(lines), "".join(map(kind_of, texts))))
-    else:
-        found = [Line(_joined_letters(line)) for line in _unspaced(lines)]
-    for first, second in pairwise(found):
-        _take_as_justified(first, second)
-    return found
+    return lines
 
 
 def _take_as_justified(first: Line, second: Line) -> None:
@@ -263,7 +279,7 @@ def _unspaced(lines: list[list[RawWord]]) -> list[list[RawWord]]:
     return result
 
 
-def _is_torn(words: list[RawWord]) -> bool:
+def _is_torn(words: Sequence[RawWord]) -> bool:
     """Whether nearly everything on the line stands by itself, letter by letter."""
     if len(words) < _SPACED_RUN:
         return False
@@ -286,7 +302,7 @@ def _pulled_together(words: list[RawWord], widest: float) -> list[RawWord]:
     joined = [words[0]]
     for word in words[1:]:
         last = joined[-1]
-        if 0 <= word.x0 - last.x1 <= widest:
+        if 0 <= word.x0 - last.x1 <= widest and not word.opens_cell:
             joined[-1] = _as_one(last, word)
         else:
             joined.append(word)
@@ -311,6 +327,9 @@ def _joined_letters(words: list[RawWord]) -> list[RawWord]:
     result: list[RawWord] = []
     run: list[RawWord] = []
     for word in words:
+        if word.opens_cell:
+            result += _merged(run)
+            run = []
         if len(word.text) == 1 and word.text.isalpha():
             run.append(word)
         else:

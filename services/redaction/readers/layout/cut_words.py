@@ -50,10 +50,11 @@ _MONTHS = frozenset(name.lower() for name in MONTHS)
 
 
 class Column(NamedTuple):
-    """How wide the widest line of a column is, and where the next column begins."""
+    """How wide a column's widest line is, where the next column begins and its own lines end."""
 
     widest: float
     next_left: float = math.inf
+    right: float = -math.inf
 
 
 class _Signs(NamedTuple):
@@ -70,7 +71,8 @@ class _Signs(NamedTuple):
 
 def column_of(lines: Sequence[Sequence[RawWord]], next_left: float = math.inf) -> Column:
     """The column that some lines make."""
-    return Column(max([line[-1].x1 - line[0].x0 for line in lines], default=0.0), next_left)
+    widest = max([line[-1].x1 - line[0].x0 for line in lines], default=0.0)
+    return Column(widest, next_left, max([line[-1].x1 for line in lines], default=-math.inf))
 
 
 class CutWords:
@@ -93,7 +95,7 @@ class CutWords:
             word, after = lines[at][-1], lines[at + 1][0]
             goes_on = gaps.get(at - 1) in {"", SOFT} and len(lines[at]) == 1
             head = (head if goes_on else "") + word.text
-            if word.spaced or len(head) > _LONGEST:
+            if word.spaced or word.way or len(head) > _LONGEST:
                 at += 1
             elif joined := self._value(head, lines[at : at + _MOST_PIECES], column):
                 gaps |= dict.fromkeys(range(at, at + joined), "")
@@ -104,6 +106,11 @@ class CutWords:
                     gaps[at] = gap
                 at += 1
         return gaps
+
+    def measure_free_room(self, word: RawWord, column: Column) -> float:
+        """How much of its line is surely free behind a word: up to a wall, or the longest line."""
+        walled = self._sides(word)[1] < column.next_left
+        return self._room(word, column) if walled else column.right - word.x1
 
     def _value(self, head: str, lines: Sequence[Sequence[RawWord]], column: Column) -> int:
         """Over how many breaks a date, a number or an address goes on from the first line."""

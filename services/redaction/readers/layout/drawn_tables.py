@@ -17,6 +17,7 @@ _NEAR = 3.5  # points: a double line is one, and so is a line that is drawn in p
 _MOST_RULES = 400  # each way; more are a drawing
 _ROOM = 0.6  # of the size of type
 _FEW_CELLS = 12
+_ON_ITS_SIDE = {90: 1, 270: -1}  # by a line's direction: whether the next is to its right or left
 _LEAST_WIDTH = 250.0  # points of a table of one row; a narrower one is boxes for an answer
 
 
@@ -77,6 +78,13 @@ class _Grid:
         x, y = _point(word)
         return self.left < x < self.right and self.top < y < self.bottom
 
+    def holds_on_its_side(self, words: Sequence[RawWord]) -> bool:
+        """Whether turned words run straight up or down within one cell, as no watermark does."""
+        _, top, _, bottom = Line(list(words)).box
+        ends = [replace(words[0], y0=y, y1=y) for y in (top + _NEAR, bottom - _NEAR)]
+        within = all(map(self.holds, (*ends, *words))) and self.cell(ends[0]) == self.cell(ends[1])
+        return within and words[0].way in _ON_ITS_SIDE
+
     def complete(self, segments: Iterable[Sequence[RawWord]]) -> None:
         """Give every row the walls that none of its words cross: some styles draw them in turn."""
         free = {row: self._widest for row, its in enumerate(self._lefts) if its != self._widest}
@@ -110,34 +118,53 @@ class _Grid:
 
 def with_cells(lines: Sequence[Line], borders: Sequence[Box]) -> list[Line]:
     """The lines in the order they were drawn; those in a table are cut and know their cells."""
+    cut: dict[int, list[Line]] = {}
+    for number, grid, own in _find_tables([line.words for line in lines], borders):
+        cut |= zip(own, _in_cells([lines[at] for at in own], grid, number), strict=False)
+    return [one for at, line in enumerate(lines) for one in cut.get(at, [line])]
+
+
+def find_cell_starts(lines: Sequence[list[RawWord]], borders: Sequence[Box]) -> list[RawWord]:
+    """The words that a wall of a table parts from the word before them."""
+    return [
+        word
+        for _, grid, own in _find_tables(lines, borders)
+        for at in own
+        for (before, _), (cell, word) in pairwise((grid.cell(one), one) for one in lines[at])
+        if cell != before
+    ]
+
+
+def _find_tables(
+    lines: Sequence[list[RawWord]], borders: Sequence[Box]
+) -> Iterator[tuple[int, _Grid, list[int]]]:
+    """Each table's number, its grid and its lines; not boxes that only stand within a line."""
     grids = sorted(_grids(borders), key=lambda one: one.right - one.left)  # the innermost first
     inside: dict[int, list[int]] = {}
-    for at, line in enumerate(lines if grids else ()):
-        ends = line.words[0], line.words[-1]
+    for at, words in enumerate(lines if grids else ()):
+        ends = words[0], words[-1]
         number = next((n for n, one in enumerate(grids) if any(map(one.holds, ends))), -1)
-        if number >= 0 and line.words[0].group < 0:
+        if number >= 0 and (words[0].group < 0 or grids[number].holds_on_its_side(words)):
             inside.setdefault(number, []).append(at)
-    cut: dict[int, list[Line]] = {}
     for number, own in inside.items():
-        cut |= zip(own, _in_cells([lines[at] for at in own], grids[number], number), strict=False)
-    return [one for at, line in enumerate(lines) for one in cut.get(at, [line])]
+        if all(grids[number].holds(lines[at][end]) for at in own for end in (0, -1)):
+            yield number, grids[number], own
 
 
 def cell_by_cell(lines: Sequence[Line]) -> list[Line]:
     """The lines with those of each table together, in the order of its cells."""
     firsts: dict[int, int] = {}
-    cells = [line.words[0].cell for line in lines]
-    places = [(firsts.setdefault(it[0], at), *it) if it else (at,) for at, it in enumerate(cells)]
+    places = [
+        (firsts.setdefault(word.cell[0], at), *word.cell, _ON_ITS_SIDE.get(word.way, 0) * word.x0)
+        if word.cell
+        else (at,)
+        for at, word in enumerate(line.words[0] for line in lines)
+    ]
     return [lines[at] for at in sorted(range(len(lines)), key=places.__getitem__)]
 
 
 def _in_cells(lines: Sequence[Line], grid: _Grid, number: int) -> list[list[Line]]:
-    """Each line in its pieces; nothing where the drawn lines do not tell the whole of it.
-
-    They do not where boxes only stand within a line of text, or no line is drawn between rows.
-    """
-    if not all(grid.holds(line.words[0]) and grid.holds(line.words[-1]) for line in lines):
-        return []
+    """Each line in its pieces; nothing where no line is drawn between rows."""
     for line in lines:
         line.part_at(grid.walls)
     grid.complete(words for line in lines for words in line.segments())

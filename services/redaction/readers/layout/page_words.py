@@ -7,13 +7,14 @@ is composed from the words themselves.
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from itertools import pairwise
 from statistics import median
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.lines import BULLET, Box, Line, RawWord
+from services.redaction.readers.layout.cell_paragraphs import CellParagraphs
 from services.redaction.readers.layout.cut_words import Column, CutWords, column_of
 from services.redaction.readers.layout.hyphens import Hyphens
 from services.redaction.readers.layout.page_tables import Row, Table, Tables
@@ -57,13 +58,20 @@ class _Writer:
         """Append one paragraph, heading, list item or table."""
         if isinstance(group, Table):
             number, columns = self._assembly.new_table(), _columns(group)
+            cells = [cell for row in group.rows for cell in row.cells]
+            paragraphs = CellParagraphs(cells, self._cut)
             for row in group.rows:
-                self._row(row, number, columns)
+                self._row(row, number, columns, paragraphs)
         else:
             self._block(group)
 
-    def _row(self, row: Row, table: int, columns: Sequence[Column]) -> None:
-        texts = list(map(self._flowing, row.cells, columns))
+    def _row(
+        self, row: Row, table: int, columns: Sequence[Column], paragraphs: CellParagraphs
+    ) -> None:
+        texts = [
+            self._flowing(cell, column, breaks=paragraphs.find_ends(cell, column))
+            for cell, column in zip(row.cells, columns, strict=True)
+        ]
         cells = ["".join(text) for text in texts]
         span = self._assembly.row(cells, table, header=row.bold, merged=row.merged)
         at = self._assembly.length if span is None else span[0]
@@ -96,10 +104,12 @@ class _Writer:
         lines: Sequence[Sequence[RawWord]],
         column: Column,
         ends: Sequence[Sequence[RawWord]] = (),
+        breaks: Collection[int] = (),
     ) -> list[str]:
         """Lines as one text, in pieces: each line with what parts it from the next.
 
         ``ends`` are what stands behind the last wide gap of each, where there may be such gaps.
+        ``breaks`` are the numbers of the lines that end a paragraph.
         """
         texts = [" ".join([word.text for word in words]) for words in lines]
         cut = self._cut.gaps(ends or lines, column)
@@ -109,6 +119,8 @@ class _Writer:
             whole = not ends or ends[at + 1][0] is following[0]
             if whole and (gap == " " or cut.get(at) == ""):
                 ending, gap = last, cut.get(at, gap)
+            if gap == " " and at in breaks:
+                gap = "\n"
             texts[at] = texts[at][: -len(last)] + ending + gap
         return texts
 

@@ -18,6 +18,7 @@ from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
 from services.redaction.readers.base.assemble import Assembly, Found
 from services.redaction.readers.base.lines import Line, RawWord, lines_of
 from services.redaction.readers.base.turning import Turn
+from services.redaction.readers.layout.cell_edges import mark_cell_starts
 from services.redaction.readers.layout.comb_fields import Comb, with_combs
 from services.redaction.readers.layout.dated_tables import DatedTables
 from services.redaction.readers.layout.drawn_tables import cell_by_cell, floors_of, with_cells
@@ -369,12 +370,13 @@ class _PageReader:
         written = self._read_marks(text)
         combs = [Comb(a.box, (a.box[2] - a.box[0]) / a.boxes) for a in self._answers if a.boxes]
         words = with_combs(text.words, combs, self._drawn.walls)
-        lines = margins_in_place(answered(lines_of(words), self._fields))
+        borders = self._drawn.shapes.borders
+        lines = lines_of(mark_cell_starts(words, borders))
+        lines = margins_in_place(answered(lines, self._fields))
         walls = self._drawn.walls + text.walls
         for line in lines if walls else ():
             line.part_at(walls)
         ordered = in_order(lines)
-        borders = self._drawn.shapes.borders
         lines = self._shared.dated.with_cells(with_cells(lines, borders), floors_of(borders))
         if not ordered and not in_order(cell_by_cell(lines)):
             self._warnings.add("reading-order-unsure")

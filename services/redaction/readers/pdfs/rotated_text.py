@@ -58,7 +58,8 @@ def quarters_askew(level: Sequence[RawWord], crumbs: Sequence[Crumb]) -> int:
     for way, most in letters.most_common(1):
         rest = letters.total() - most + sum(len(word.text) for word in level)
         if way % _QUARTER == 0 and most > max(rest, _LEAST_LETTERS):
-            return way // _QUARTER
+            # The dates over a register's columns have more letters than its marks, but fewer words.
+            return way // _QUARTER if len(with_slanted([], crumbs)) > len(level) else 0
     return 0
 
 
@@ -169,4 +170,5 @@ def _words(line: Sequence[Crumb], group: int) -> Iterator[RawWord]:
         x0, y0, x1, y1 = around((part.x0, part.y0, part.x1, part.y1) for part in parts)
         text = "".join(part.text for part in parts)
         items = frozenset[int]().union(*(part.items for part in parts))
-        yield replace(parts[0], text=text, x0=x0, y0=y0, x1=x1, y1=y1, items=items, group=group)
+        word = replace(parts[0], text=text, x0=x0, y0=y0, x1=x1, y1=y1, items=items)
+        yield replace(word, group=group, way=line[0].way)
