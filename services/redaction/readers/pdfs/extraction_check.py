@@ -17,6 +17,7 @@ from typing import IO, TYPE_CHECKING, Any, BinaryIO, cast
 import pikepdf
 
 from services.redaction.readers.base.assemble import clean
+from services.redaction.readers.base.symbol_fonts import JOINED
 from services.redaction.readers.pdfs.pdf_strings import PageStrings
 from shared.ports.program import ProgramSource
 
@@ -39,6 +40,7 @@ class SecondOpinion:
         self._source = source
         self._strings: PageStrings | None = None
         self.pages = 0
+        self._last: tuple[int, str | None] = (-1, None)
         try:
             document = pikepdf.open(cast("BinaryIO", source.file()))
         except pikepdf.PdfError:
@@ -46,11 +48,23 @@ class SecondOpinion:
         self._strings = PageStrings(document)
         self.pages = len(document.pages)
 
+    def find_shared_signs(self, index: int) -> set[str]:
+        """The characters that fonts of the pages up to this one give to more than one glyph."""
+        if self._strings is None or index >= self.pages:
+            return set()
+        self._read_quickly(self._strings, index)
+        return self._strings.shared
+
+    def _read_quickly(self, strings: PageStrings, index: int) -> str | None:
+        if self._last[0] != index:
+            self._last = index, strings.text(index)
+        return self._last[1]
+
     def dissent(self, index: int, seen: str) -> str | None:
         """None when both agree on the page; else what this extractor reads (perhaps nothing)."""
         if self._strings is None or index >= self.pages:
             return ""
-        quick = self._strings.text(index)
+        quick = self._read_quickly(self._strings, index)
         if quick is not None and "".join(quick.split()) == seen:
             return None
         letters = _letters(seen)
@@ -82,7 +96,7 @@ class SecondOpinion:
 
 
 def _letters(text: str) -> Counter[str]:
-    plain = unicodedata.normalize("NFKC", text).casefold()
+    plain = unicodedata.normalize("NFKC", text).translate(JOINED).casefold()
     counts = Counter(plain)
     for char in [char for char in counts if not char.isalnum()]:
         del counts[char]

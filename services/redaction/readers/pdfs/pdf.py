@@ -8,6 +8,7 @@ the pixels.
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
@@ -34,6 +35,7 @@ from services.redaction.readers.marks.wording import insert_marks, place_marked
 from services.redaction.readers.pdfs import font_sample, pdf_marks, word_visibility
 from services.redaction.readers.pdfs.drawn_regions import recognise_around
 from services.redaction.readers.pdfs.extraction_check import SecondOpinion
+from services.redaction.readers.pdfs.ligatures import Ligatures
 from services.redaction.readers.pdfs.pdf_annotations import ICON, TYPED
 from services.redaction.readers.pdfs.pdf_answers import Answer
 from services.redaction.readers.pdfs.pdf_extras import Extras
@@ -76,6 +78,7 @@ _MOST_OPEN = 24
 _LEAST_WORDS = 20
 _LONG_WORD = 4
 _LEAST_READ = 0.35
+_FEW_WORDS = 4  # with one letter: fewer may all be misread
 _TALLEST_LETTER = 48.0  # points
 _LEAST_LETTERS = 6
 _BARS, _BARS_WIDE, _NEAR = 10, 60.0, 12.0  # so many edges within so many points may be a code
@@ -107,6 +110,7 @@ class _Shared:
     samples: int = 0
     distrusted: bool = False
     dated: DatedTables = field(default_factory=DatedTables)
+    ligatures: Ligatures = field(default_factory=Ligatures)
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
@@ -169,14 +173,16 @@ class _PageReader:
 
     def read(self, notes: list[Mark]) -> set[str]:
         """Place the page's words and send the page; answers its warnings."""
-        text = self._upright()
+        signs = self._shared.opinion.find_shared_signs(self._index) | self._shared.ligatures.signs
+        text = self._upright(signs)
         self._fields = [self._view.box(*field) for field in self._fields]
         self._answers = [one._replace(box=self._view.box(*one.box)) for one in self._answers]
         self._notes = [one._replace(box=self._view.box(*one.box)) for one in notes]
         if not self._is_plain(text):
             self._set_unseen_apart(text)
-        self._warnings |= text.warnings
         self._compare(text)
+        self._restore_ligatures(text, signs)
+        self._warnings |= text.warnings
         lacking = any(not _is_shown(one, text) for one in self._answers)
         lines = self._lines(text)
         self._keep_fonts(text)
@@ -210,9 +216,9 @@ class _PageReader:
         self._assembly.spots(self._index + 1, size, found + self._find_unread_redactions(words))
         return self._warnings
 
-    def _upright(self) -> PageText:
+    def _upright(self, signs: set[str]) -> PageText:
         """The page's words; one whose text lies on its side or its head is turned first."""
-        text = read_words(self._page, self._view)
+        text = read_words(self._page, self._view, signs)
         self._drawn = drawn_on(self._page, self._view)
         share = share_of_page(self._drawn.images, self._view.width, self._view.height)
         if not text.askew or share > SCAN_SHARE:  # a stamp says nothing of how a scan lies
@@ -221,7 +227,7 @@ class _PageReader:
         self._page.set_rotation((self._page.get_rotation() + 90 * text.askew) % 360)
         self._view = ViewMatrix(self._page)
         self._drawn = drawn_on(self._page, self._view)
-        return read_words(self._page, self._view)
+        return read_words(self._page, self._view, signs)
 
     def _spots(self, words: list[RawWord]) -> list[Found]:
         """Regions for a person's eye; a page of nothing else counts as read by nobody."""
@@ -355,6 +361,20 @@ class _PageReader:
             self._warnings.add("extractors-disagree")
             self._shared.other.append(other)
 
+    def _restore_ligatures(self, text: PageText, signs: set[str]) -> None:
+        """Have the words say what the pixels show; ``signs`` stand for more than one glyph."""
+
+        def recognise_each(words: Sequence[RawWord]) -> list[str]:
+            if not self._shared.ocr or recognition.engine() is None:
+                return []
+            return font_sample.recognise_each(words, *self._drawn_to_read(font_sample.DPI))
+
+        if text.suspects and not self._shared.distrusted:
+            restore = self._shared.ligatures.restore_words
+            if restore(text.words, text.suspects, recognise_each) & signs:
+                text.warnings.add("letters-without-meaning")
+            restore(text.hidden, text.suspects, lambda _: ())
+
     def _lines(self, text: PageText) -> list[Line]:
         """The page's lines from its text, from its pixels, or from both."""
         share = share_of_page(self._drawn.images, self._view.width, self._view.height)
@@ -406,7 +426,7 @@ class _PageReader:
         ):
             if (found := recognition.recognise(*self._drawn_to_read())) is None:
                 return False
-            shared.distrusted = len(said & set(_letters(found))) < _LEAST_READ * len(said)
+            shared.distrusted = _is_belied(said, set(_letters(found)))
         shared.fonts |= fresh
         shared.samples += 1
         return shared.distrusted
@@ -527,6 +547,15 @@ def _on_any(word: RawWord, words: list[RawWord]) -> bool:
 
 def _is_long(letters: str) -> bool:
     return len(letters) >= _LONG_WORD and letters.isalpha()
+
+
+def _is_belied(said: set[str], seen: set[str]) -> bool:
+    """Whether the pixels show few of the stored words, or none of those with some letter."""
+    plain = set(filter(str.isascii, said))
+    unseen = Counter(letter for word in plain - seen for letter in set(word))
+    vouched = set("".join(plain & seen))
+    lying = any(count >= _FEW_WORDS and letter not in vouched for letter, count in unseen.items())
+    return lying or len(said & seen) < _LEAST_READ * len(said)
 
 
 def _differ(layer: list[RawWord], found: list[RawWord]) -> bool:

@@ -7,6 +7,7 @@ letters need more than a table of their own or a common encoding are answered wi
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
@@ -30,12 +31,16 @@ class NotPlainError(Exception):
 
 
 class PageStrings:
-    """Reads one document's pages; font tables are read once."""
+    """Reads one document's pages; font tables are read once.
+
+    ``shared`` are the characters that the tables read so far leave to more than one glyph.
+    """
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         self._pdf = pdf
         self._fonts: dict[tuple[int, int], Decode] = {}
         self._size = 0
+        self.shared: set[str] = set()
 
     def text(self, index: int) -> str | None:
         """The letters of a page in the order they are drawn, or None when more is needed."""
@@ -83,7 +88,7 @@ class PageStrings:
     def _decoder(self, font: Any) -> Decode:
         key = font.objgen
         if key not in self._fonts or key == (0, 0):
-            self._fonts[key] = _decoder_of(font)
+            self._fonts[key] = _decoder_of(font, self.shared)
         return self._fonts[key]
 
 
@@ -108,10 +113,12 @@ def _strings(operands: Any) -> bytes:
     return bytes(last)
 
 
-def _decoder_of(font: Any) -> Decode:
+def _decoder_of(font: Any, shared: set[str]) -> Decode:
     table = font.get("/ToUnicode")
     if isinstance(table, pikepdf.Stream):
-        return _by_table(table.read_bytes()[:_MOST_TABLE])
+        widths, letters = _read_table(table.read_bytes()[:_MOST_TABLE])
+        shared.update(_list_shared(font, letters))
+        return _by_table(widths, letters)
     encoding = font.get("/Encoding")
     if font.get("/Subtype") in _SIMPLE and isinstance(encoding, pikepdf.Name):
         name = _PLAIN.get(str(encoding))
@@ -147,8 +154,18 @@ def _by_names(encoding: Any) -> Decode:
     return decode
 
 
-def _by_table(cmap: bytes) -> Decode:
-    """Codes to letters by the font's own table, all codes of one width."""
+def _list_shared(font: Any, letters: dict[int, str]) -> list[str]:
+    """Characters that two codes mean, or that an extractor gives for a code that means nothing."""
+    twice = [sign for sign, count in Counter(letters.values()).items() if count > 1]
+    codes = enumerate(font.get("/Widths", ()), int(font.get("/FirstChar", 0)))
+    unnamed = [chr(code) for code, width in codes if width and code not in letters]
+    return [
+        sign for sign in twice + unnamed if len(sign) == 1 and sign.isprintable() and sign != " "
+    ]
+
+
+def _read_table(cmap: bytes) -> tuple[set[int], dict[int, str]]:
+    """How many bytes the codes of a font's own table have, and the letters of each."""
     widths: set[int] = set()
     letters: dict[int, str] = {}
     for kind, body in _SECTION.findall(cmap):
@@ -160,6 +177,11 @@ def _by_table(cmap: bytes) -> Decode:
                 letters[int(code, 16)] = _letters(letter)
         else:
             _take_ranges(tokens, letters)
+    return widths, letters
+
+
+def _by_table(widths: set[int], letters: dict[int, str]) -> Decode:
+    """Codes to letters by the font's own table, all codes of one width."""
     if widths == {1}:
         table = [letters.get(code, "") for code in range(256)]
         return lambda data: "".join([table[code] for code in data])

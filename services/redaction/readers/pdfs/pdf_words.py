@@ -8,7 +8,7 @@ import re
 import struct
 import sys
 from bisect import bisect_left
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cache
 from itertools import repeat
@@ -20,7 +20,8 @@ import pypdfium2.raw as pdfium
 from services.redaction.readers.base.assemble import clean
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.right_to_left import runs_leftward, spelled
-from services.redaction.readers.base.symbol_fonts import settled
+from services.redaction.readers.base.symbol_fonts import JOINED, settled
+from services.redaction.readers.pdfs.ligatures import Drawn, find_suspects
 from services.redaction.readers.pdfs.pdf_calls import bare
 from services.redaction.readers.pdfs.pdf_clips import SLACK, Clips, part_cells
 from services.redaction.readers.pdfs.pdf_file import text_boxes
@@ -45,7 +46,10 @@ _BOLD = 600
 _BOLD_NAME = re.compile("bold|[-,](?:black|heavy)", re.IGNORECASE)  # where no weight is told
 _SCALE = 100
 _HYPHEN = "\x02"
-_MACRON_O = "\u014c"  # in Calibri the joined letters "ft", unless it is itself
+_ALSO_LETTERS = (
+    "\u014c\u01a9"  # in Calibri the joined letters "ft" and "tt", unless they are themselves
+)
+_KNOWN_LIGATURE = re.compile(f"[{''.join(map(chr, JOINED))}]")
 _WORD = re.compile("[^\\s\0\x02]+\x02?|\x02")
 _TEN_APART = re.compile(r"10\s*[-\u2212\u2013]?\d")
 _LINE = re.compile("[^\r\n]+")
@@ -70,7 +74,7 @@ class PageText:
     ``plain``: all text is solid, dark and whole, so that only something above it can hide it.
     ``askew``: the quarter turns that would set most of it upright. ``translucent``: the paper shows
     through some of it. ``walls`` stand between cells that cut their text off. ``font_of`` gives
-    the font of each text object.
+    the font of each text object. ``suspects`` are glyphs among which some may be ligatures.
     """
 
     words: list[RawWord] = field(default_factory=list)
@@ -82,6 +86,7 @@ class PageText:
     translucent: bool = False
     walls: list[Box] = field(default_factory=list)
     font_of: dict[int, int] = field(default_factory=dict)
+    suspects: list[Drawn] = field(default_factory=list)
 
 
 class _Style(NamedTuple):
@@ -194,11 +199,11 @@ def _room() -> tuple[Any, list[list[Any]]]:
     return room, [[ctypes.byref(room, place) for place in side] for side in sides]
 
 
-def read_words(page: Any, view: ViewMatrix) -> PageText:
-    """All words of a page in the order they are drawn."""
+def read_words(page: Any, view: ViewMatrix, shared: Collection[str] = ()) -> PageText:
+    """All words of a page in the order they are drawn; ``shared`` as for ``find_suspects``."""
     text_page = page.get_textpage()
     try:
-        return _Reader(text_page.raw, view).read(page)
+        return _Reader(text_page.raw, view).read(page, shared)
     finally:
         text_page.close()
 
@@ -248,7 +253,7 @@ class _Reader:
         self._shades = (ctypes.c_uint * 4)()
         self._shade_places = [ctypes.byref(self._shades, 4 * at) for at in range(4)]
 
-    def read(self, page: Any) -> PageText:
+    def read(self, page: Any, shared: Collection[str]) -> PageText:
         """All words of the page."""
         letters = self._letters(min(pdfium.FPDFText_CountChars(self._page), MAX_CHARS))
         solid = "".join(letters.split()).replace(_HYPHEN, "")
@@ -267,6 +272,7 @@ class _Reader:
                 self._found.words[-1].spaced = not pdfium.FPDFText_IsGenerated(self._page, end)
             first = last
         found = self._found
+        found.suspects = find_suspects(_KNOWN_LIGATURE.sub("t", letters), shared, self._measure)
         if self._crumbs:
             self._crumbs = with_doubles(self._crumbs, text_boxes(page, self._view.box))
         found.askew = quarters_askew(found.words, self._crumbs)
@@ -279,6 +285,19 @@ class _Reader:
             edges = {item: scale * style.edge + shift for item, style in self._styles.items()}
             found.walls = part_cells(found.words, edges)
         return found
+
+    def _measure(self, index: int) -> Drawn:
+        """What is drawn for the letter at an index."""
+        style, matrix = self._style(index), self._matrix
+        _char_box(self._handle, index, *self._edge_places)
+        left, right, bottom, top = _four_edges(self._edges)
+        _char_matrix(self._handle, index, self._matrix_place)
+        ink = (right - left, top - bottom)[:: -1 if abs(matrix.b) > abs(matrix.a) else 1]
+        em = abs(style.size) * math.hypot(matrix.c, matrix.d) or math.inf
+        wide, high = (round(1000 * side / em) if math.isfinite(side / em) else 0 for side in ink)
+        sign = chr(min(_unicode(self._handle, index), sys.maxunicode))
+        box = self._view.box(*style.moved or (left, bottom, right, top))
+        return Drawn((sign, wide, high), box, min(style.items, default=0))
 
     def _stretches(self, pattern: re.Pattern[str], letters: str) -> _Stretches:
         """Every stretch that matches, with its box; no line of Python runs for each.
@@ -429,8 +448,8 @@ class _Reader:
         shown, unknown, within = [], 0, False
         for at, letter in enumerate(letters):
             style = self._style(first + at)
-            sign = style.signs.get(ord(letter))
-            if letter == _MACRON_O and not _may_go_on_with_ft(letters[max(at - 2, 0) : at]):
+            sign = style.signs.get(ord(letter), JOINED.get(ord(letter)))
+            if letter in _ALSO_LETTERS and not _may_go_on_joined(letters[max(at - 2, 0) : at]):
                 sign = letter
             if sign is None and not self._has_meaning(letter, style, first + at):
                 unknown += 1
@@ -458,7 +477,8 @@ class _Reader:
                 if letter not in known:
                     known.add(letter)
                     lacks = pdfium.FPDFText_HasUnicodeMapError(self._page, first + at) == 1
-                    if lacks or letter in _PRIVATE_USE or ord(letter) in style.signs:
+                    other = ord(letter) in style.signs or ord(letter) in JOINED
+                    if lacks or other or letter in _PRIVATE_USE:
                         self._unknown.add((font, letter))
         return not self._unknown or not any((font, letter) in self._unknown for letter in letters)
 
@@ -608,8 +628,8 @@ def _is_apart(ink: _Extent, left: float, bottom: float) -> bool:
     return left - ink.right > _WIDEST_LETTER * height and abs(bottom - ink.bottom) < height
 
 
-def _may_go_on_with_ft(before: str) -> bool:
-    """Whether a word may: "After", "left". None begins so, nor is one in capitals."""
+def _may_go_on_joined(before: str) -> bool:
+    """Whether a word may go on with "ft" or "tt". None begins so, nor is one in capitals."""
     word = before.strip()
     in_capitals = len(word) > 1 and word.isalpha() and word.isupper()
     return word[-1:].isalpha() and not in_capitals
