@@ -39,6 +39,7 @@ _CLOSED = "\n~_"
 _LINES = 2000  # that are read together
 _LONGEST = 200  # characters of a cell that is one value
 _LONGEST_NAME = 4  # words
+_LEAST_MARKS = 3
 _TOLD = frozenset((_C.DATE, _C.AGE, _C.TRAIT, _C.RELATIONSHIP, _C.EVENT))
 _NAMED = PEOPLE | {_C.PLACE, _C.SCHOOL, _C.ORGANISATION, _C.HEALTH_PROVIDER, _C.PLACEMENT}
 _ANY = frozenset(_C) - (_TOLD - {_C.DATE})
@@ -160,6 +161,7 @@ class _Table:
         self._asked: dict[tuple[Heading, str], list[int]] = {}
         self._boxes: list[Boxed] = []
         self._more: list[Span] = []
+        self._top: tuple[int, Sequence[str]] = (-1, ())  # the last table, and its top row
         self.excused: dict[Range, frozenset[Category]] = {}
 
     def look(self, row: Row) -> None:
@@ -175,7 +177,10 @@ class _Table:
                 at for at, cell in zip(places, cells, strict=True) if cell in PIVOT_CAPTIONS
             )
             self.excused |= dict.fromkeys(captions, frozenset(_C))
-        self._boxes += boxed(row, cells, columns.heading)
+        marks = dict.fromkeys(self._find_marks(row, cells), _NAMED)
+        self.excused |= marks
+        boxes = boxed(row, cells, columns.heading)
+        self._boxes += (one for one in boxes if not (one[:2] in marks and one.value.isalpha()))
         for at, said in (*row.speaking.items(), *self._beside(row, cells)):
             if at < len(cells) and cells[at]:
                 self._under(said, places[at][0], cells[at])
@@ -185,6 +190,24 @@ class _Table:
                 self.excused[places[at]] = PEOPLE
             elif not named and at < len(cells) and self._is_namesake(cells[at], title):
                 self._under(Heading(Holds.NAME, "Name"), places[at][0], cells[at])
+
+    def _find_marks(self, row: Row, cells: Sequence[str]) -> Iterator[Range]:
+        """Each run of single characters under headings of their own that ask for nobody."""
+        # "Police" and its marks may be taken for a row of headings, which has none over it.
+        top = row.over or (self._top[1] if self._top[0] == row.block.table else ())
+        self._top = row.block.table, top
+
+        def is_mark(at: int) -> bool:
+            over = top[at] if len(cells[at]) == 1 and at < len(top) else ""
+            return len(over) > 1 and at not in row.speaking and not self._columns.of_people(over)
+
+        if list(map(len, cells)).count(1) < _LEAST_MARKS:
+            return
+        labels = filter(None, (self._columns.heading(cell) for cell in cells if cell[1:]))
+        if all(label.holds is Holds.NUMBER for label in labels):  # else a name may be in boxes
+            for marks, same in groupby(range(len(cells)), is_mark):
+                if marks and len(run := list(same)) >= _LEAST_MARKS:
+                    yield row.block.cells[run[0]][0], row.block.cells[run[-1]][1]
 
     def _is_namesake(self, cell: str, title: str) -> bool:
         """Whether a whole name stands under "Mother" or "Seen by", be it one everybody knows."""
