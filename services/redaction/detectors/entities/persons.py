@@ -266,7 +266,7 @@ class PersonRules(BodyRules):
         named = (
             after < len(self.tokens)
             and not self._gap(after)
-            and not self._plain(self.tokens[after])
+            and (not self._plain(self.tokens[after]) or self.tokens[after].low in WORD_NAMES)
         )
         free = self._local_prior(at) not in _IN_TIME and not head(self.tokens[-1].low)
         return named and free and self.tokens[after].low not in _UNNAMED

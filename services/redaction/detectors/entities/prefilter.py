@@ -22,7 +22,7 @@ from services.redaction.detectors.tables.nations import (
     PEOPLES,
 )
 from services.redaction.detectors.tables.places import CITIES, PLACE_PHRASES, TOWNS
-from services.redaction.detectors.tables.word_names import FORENAMES
+from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 
 SOLE_BODIES = words("railways fund authority association company institute academy museum")
@@ -44,6 +44,7 @@ _KINDS = (
     | {"centre", "center"}
 )
 _LONGEST_ACRONYM = 5
+_NAMED_MONTHS = MONTH_NAMES & GIVEN_NAMES
 
 
 @lru_cache(maxsize=50_000)
@@ -54,10 +55,18 @@ def uneventful(run: str) -> bool:
     """
     if run.isalpha():
         return idle(run)
+    if _has_month_as_name(run):
+        return False
     heaviest = max(map(_weight, run.split(" ")))
     if heaviest == _STARTS_PHRASE:
         return _PHRASE_PAIRS.isdisjoint(pairwise(_PIECES.split(run.lower())))
     return heaviest == _NOTHING
+
+
+def _has_month_as_name(run: str) -> bool:
+    """Whether a month that is a given name stands before a word that is a surname: "June Baker"."""
+    pairs = pairwise(run.lower().split(" "))
+    return any(one in _NAMED_MONTHS and after in WORD_NAMES for one, after in pairs)
 
 
 @lru_cache(maxsize=50_000)

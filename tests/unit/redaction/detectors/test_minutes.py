@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.unit.redaction.detectors.case_register import covered, found
 
 GRID = (
@@ -25,3 +27,14 @@ def test_a_name_in_boxes_under_other_headings_is_still_found():
     """Its own label says what it is."""
     form = "Title\tMr\tMrs\tMiss\tMs\tOther\nSurname\tP\tA\tT\tE\tL"
     assert covered(form, "P\tA\tT\tE\tL")
+
+
+@pytest.mark.parametrize("name", ["June Pickles", "April Smith", "May Baker"])
+def test_a_month_before_a_surname_that_is_a_word_is_a_name(name):
+    """As before any other surname."""
+    assert (name, "Person") in found(f"Omar Latif agreed. {name} left early.")
+
+
+def test_a_month_that_is_a_time_stays_before_such_a_word():
+    """After a day or a preposition."""
+    assert not covered("In June Baker left early.", "June Baker")
