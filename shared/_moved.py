@@ -127,6 +127,8 @@ MODULES = {
         "assemble completeness warnings lines right_to_left package xml_tree crossed_out flowing "
         "raised>superscripts signs>symbol_fonts tables pictures_inside numbering turning"
     ),
+    ("services.redaction.readers.base", "shared.office"): "colours formatting xml_tree",
+    ("services.redaction.readers.office", "shared.office"): "word_colours",
     ("services.notification", "services.notification.web"): (
         "api pages pack_pages desk case_pack notice_files"
     ),
@@ -153,6 +155,7 @@ NAMES = {
             "ground_of dark_on_light shades_around ink above below opened closed grown DARK_GROUND"
         ).split()
     },
+    "services.redaction.readers.office.word_body": {"DRAWING": "shared.office.word_text:DRAWING"},
     "services.redaction.readers.office.word_document": {
         "chart_texts": "services.redaction.readers.office.charts:chart_texts"
     },

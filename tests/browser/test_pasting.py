@@ -11,6 +11,7 @@ from services.commands.demo.people import sign_ins
 from services.commands.demo.story import DECISION, Story
 from tests.browser.test_writing import site, visitor  # noqa: F401 - a fixture
 from tests.browser.visitor import arrive
+from tests.builders.word_texts import STYLE_SHEET, TEXTS
 from tests.journeys.test_own_documents import approve, proposed, submit, text_of
 from tests.unit.intake.writers import OpenPage
 
@@ -73,6 +74,18 @@ def test_formatting_is_pasted_or_made_by_keyboard_and_saves_itself(site, browser
         f"**a**\t{SCRIPT}\nb\tc\n\n- One\n- Two",
         "- a\n- **b**\n\n**Action**\t**Owner**\t**By when**\nc\td",
     ]
+    assert not manager.faults
+
+
+def test_pasted_paragraphs_say_what_imported_ones_say(site, browser) -> None:  # noqa: F811
+    """Symbols, ticks, drop-downs, choices, hidden text, tracked changes and comments."""
+    manager = visitor(site, browser)
+    manager.page.goto(f"{site.review}/sections")
+    copied = "".join(one.copied for one in TEXTS.values())
+    paste(manager.page, "2. The child", f"<html><head>{STYLE_SHEET}</head><body>{copied}</body>")
+    manager.press("Save and see the whole review")
+    saved = OpenPage(site.manager, f"{site.review}/sections/child").text
+    assert saved.split("\n\n") == [one.says for one in TEXTS.values()]
     assert not manager.faults
 
 

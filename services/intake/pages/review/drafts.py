@@ -16,6 +16,7 @@ from services.intake.review.handlers import drafts
 from services.intake.review.handlers.drafts import Part, Typed
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
+from shared.office.paste_rules import dump_paste_rules
 from shared.web.forms import Form
 from shared.web.guard import subject
 
@@ -51,6 +52,7 @@ def render_parts(
         names=front.staff.person_names({one.written_by for one in written}, at.uow),
         aside_name=drafts.aside_name,
         dump_document=dump_document,
+        paste_rules=dump_paste_rules(),
         form=form,
         errors=form.errors,
         **more,

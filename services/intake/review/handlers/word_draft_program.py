@@ -1,26 +1,41 @@
 """The program that reads a draft's Word file into the document model; in the sandbox only.
 
-Tracked changes count as accepted, and hidden text is left out.
+``TextReader`` says what a paragraph shows, as it does for agencies' files. What is hidden or
+blacked out is left out, since no officer could tell it from the rest.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
+from difflib import SequenceMatcher
+from itertools import groupby
 from typing import IO, Any, cast
+from xml.etree.ElementTree import Element
 
 import docx
-from docx.oxml import parse_xml
-from docx.oxml.ns import qn
 
 from services.intake.domain.rich_text import Node, append_item, dump_document, make_line, make_table
+from shared.office.colours import Colour
+from shared.office.crossed_out import WHOLLY, replace_struck
+from shared.office.formatting import Format, replace_blacked, strip_signs, tag_run
+from shared.office.word_styles import Styles
+from shared.office.word_text import (
+    DELETED,
+    TextReader,
+    count_places,
+    find_below,
+    is_deleted_row,
+    is_merged,
+    list_children,
+)
+from shared.office.xml_tree import WORD, parse_xml
 from shared.ports.program import Emit, ProgramSource
 
-_SKIPPED = {"del", "moveFrom", "Fallback", "pPr", "rPr"}
-_DRAWN = ("drawing", "pict", "object", "altChunk")
-_CHARACTERS = {"tab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-", "sym": "[symbol left out]"}
-_CHARACTERS |= dict.fromkeys(_DRAWN, "[picture or object left out]")
+_DRAWN = frozenset(WORD + name for name in ("drawing", "pict", "object"))
+_LEFT_OUT = "[picture or object left out]"
 _NOTES = ("comments", "footnotes", "endnotes", "header", "footer")
+_PIECE = re.compile(r"\w+|\W")
 
 
 def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
@@ -29,18 +44,18 @@ def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None
     parts = [
         (name, parse_xml(one.target_part.blob))
         for one in document.part.rels.values()
-        if (name := one.reltype.rpartition("/")[2]) in {*_NOTES, "numbering"}
+        if (name := one.reltype.rpartition("/")[2]) in {*_NOTES, "numbering", "styles"}
     ]
-    reader = _Reader(document.styles.element, dict(parts).get("numbering", ()))
+    named = dict(parts)
+    reader = _Reader(Styles(named.get("styles")), named.get("numbering", Element("")))
     passages: list[tuple[str, list[Node]]] = [("", [])]
-    for block in reader.read_blocks(document.element.body):
+    for block in reader.read_part(parse_xml(document.part.blob)):
         if block.type == "section":
             passages.append((block.words, []))
         else:
             passages[-1][1].append(block)
-    boxes = [("text box", one) for one in _find(document.element.body, "txbxContent")]
-    for name, root in (*parts, *boxes):
-        blocks = reader.read_blocks(root, in_cell=True)
+    notes = [(name, reader.read_part(root, in_cell=True)) for name, root in parts if name in _NOTES]
+    for name, blocks in (*notes, *(("text box", one) for one in reader.read_boxes())):
         if any(one.words.strip() for one in blocks):
             passages.append(("", [make_line(name.capitalize(), "heading"), *blocks]))
     properties = {
@@ -55,79 +70,86 @@ def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None
     })  # fmt: skip
 
 
-def _get_name(element: Any) -> str:
-    return str(element.tag).rpartition("}")[2]
-
-
-def _find(element: Any, *names: str) -> Iterator[Any]:
-    """The outermost descendants with these names, through links, controls and insertions."""
-    for child in element:
-        if _get_name(child) in names:
+def _find(element: Element, *names: str) -> Iterator[Element]:
+    """The outermost descendants with these names, through controls and insertions."""
+    for child in list_children(element):
+        if child.tag.removeprefix(WORD) in names:
             yield child
-        elif _get_name(child) not in _SKIPPED:
+        elif child.tag not in DELETED:
             yield from _find(child, *names)
 
 
-def _get_value(path: str, *elements: Any) -> str:
-    """The value of the first element that sets this property; "on" if it has no value."""
+def _get_value(path: str, *elements: Element) -> str:
+    """The value of the first element that sets this property."""
     for element in elements:
-        found = element.find("/".join(qn(f"w:{name}") for name in path.split("/")))
+        found = element.find("/".join(WORD + name for name in path.split("/")))
         if found is not None:
-            return str(found.get(qn("w:val"), "on"))
+            return found.get(f"{WORD}val", "")
     return ""
 
 
-def _is_on(path: str, *elements: Any) -> bool:
-    return _get_value(path, *elements) in {"on", "1", "true"}
+def _select(root: Element, name: str, attribute: str, value: str) -> list[Element]:
+    return [one for one in _find(root, name) if one.get(WORD + attribute) == value]
 
 
-def _select(root: Any, name: str, attribute: str, value: str) -> list[Any]:
-    return [one for one in _find(root, name) if one.get(qn(f"w:{attribute}")) == value]
+class _StoredColours:
+    """No theme: Word stores each colour of one beside its name."""
+
+    def find_colour(self, name: str) -> Colour | None:  # noqa: ARG002
+        return None
 
 
-class _Reader:
+class _Reader(TextReader):
     """Reads blocks with the styles and numbering of one file."""
 
-    def __init__(self, styles: Any, numbering: Any) -> None:
-        self._styles = {one.get(qn("w:styleId")): one for one in _find(styles, "style")}
+    def __init__(self, styles: Styles, numbering: Element) -> None:
+        super().__init__(styles, _StoredColours())
         self._numbering = numbering
         self._counts: dict[str, dict[int, int]] = {}
+        self._runs: list[tuple[str, bool]] = []  # of the paragraph: text, and whether bold
 
-    def read_blocks(self, parent: Any, *, in_cell: bool = False) -> list[Node]:
-        """The blocks under an element. A top-level heading has the type ``section``."""
+    def read_part(self, root: Element, *, in_cell: bool = False) -> list[Node]:
+        """The blocks of a part. A top-level heading has the type ``section``."""
+        self._begin_page(root)
+        return self._read_blocks(root, in_cell=in_cell)
+
+    def read_boxes(self) -> Iterator[list[Node]]:
+        """The blocks of each text box that was met, on a fill that is not known."""
+        while self._boxes:
+            self._around = Format(ground=None)
+            yield self._read_blocks(self._boxes.pop(0), in_cell=True)
+
+    def _read_blocks(self, parent: Element, *, in_cell: bool) -> list[Node]:
         blocks: list[Node] = []
         for one in _find(parent, "p", "tbl", "altChunk"):
-            if _get_name(one) == "p":
+            if one.tag == f"{WORD}p":
                 self._add_paragraph(blocks, one, in_cell=in_cell)
-            elif _get_name(one) == "altChunk":
-                blocks.append(make_line(_CHARACTERS["altChunk"]))
+            elif one.tag == f"{WORD}altChunk":
+                blocks.append(make_line(_LEFT_OUT))
             elif in_cell:
-                blocks += self.read_blocks(one, in_cell=True)
+                blocks += [block for row in self._read_rows(one) for cell in row for block in cell]
             else:
-                blocks.append(self._read_table(one))
+                blocks.append(make_table(self._read_rows(one)))
         return blocks
 
-    def _read_table(self, table: Any) -> Node:
+    def _read_rows(self, table: Element) -> list[list[list[Node]]]:
         rows: list[list[list[Node]]] = []
-        for row in _find(table, "tr"):
-            cells: list[list[Node]] = [[]] * int(_get_value("trPr/gridBefore", row) or 0)
-            for cell in _find(row, "tc"):
-                merged = rows and _get_value("tcPr/vMerge", cell) in {"on", "continue"}
-                above = rows[-1][len(cells) : len(cells) + 1] if merged else []
-                cells += above or [self.read_blocks(cell, in_cell=True)]
-                cells += [[]] * (int(_get_value("tcPr/gridSpan", cell) or 1) - 1)
+        outer = self._around
+        kept = [one for one in find_below(table, f"{WORD}tr") if not is_deleted_row(one)]
+        for at, row in enumerate(kept):
+            cells: list[list[Node]] = [[]] * count_places(row.find(f"{WORD}trPr"), "gridBefore", 0)
+            looks, _ = self._format_cells(table, row, (at, len(kept)))
+            for cell, look in zip(find_below(row, f"{WORD}tc"), looks, strict=True):
+                self._around = look
+                above = rows[-1][len(cells) : len(cells) + 1] if rows and is_merged(cell) else []
+                cells += above or [self._read_blocks(cell, in_cell=True)]
+                cells += [[]] * (count_places(cell.find(f"{WORD}tcPr"), "gridSpan", 1) - 1)
+            self._around = outer
             rows.append(cells)
-        return make_table(rows)
+        return rows
 
-    def _list_styles(self, element: Any, path: str) -> list[Any]:
-        chain, name = [element], _get_value(path, element)
-        while name in self._styles and self._styles[name] not in chain:
-            chain.append(self._styles[name])
-            name = _get_value("basedOn", chain[-1])
-        return chain
-
-    def _add_paragraph(self, blocks: list[Node], paragraph: Any, *, in_cell: bool) -> None:
-        styles = self._list_styles(paragraph, "pPr/pStyle")
+    def _add_paragraph(self, blocks: list[Node], paragraph: Element, *, in_cell: bool) -> None:
+        styles = [paragraph, *self._styles.list_bases(_get_value("pPr/pStyle", paragraph))]
         lines = [one for one in self._read_lines(paragraph) if one.words.strip()]
         if not lines:
             return
@@ -142,22 +164,29 @@ class _Reader:
             blocks.append(lines[0])
         blocks += lines[1:]
 
-    def _read_lines(self, paragraph: Any) -> list[Node]:
+    def _read_lines(self, paragraph: Element) -> list[Node]:
+        self._runs = []
+        text = strip_signs(replace_blacked(self._read_text(paragraph)))
+        text = replace_struck(text, lambda words: f"{WHOLLY}{words}]").replace("\u00ad", "")
         lines: list[list[Node]] = [[]]
-        for run in _find(paragraph, "r"):
-            styles = self._list_styles(run, "rPr/rStyle")
-            if _is_on("rPr/vanish", *styles):
-                continue
-            pieces = _find(run, "t", *_CHARACTERS)
-            text = "".join(_CHARACTERS.get(_get_name(one)) or one.text or "" for one in pieces)
-            struck = _is_on("rPr/strike", *styles) or _is_on("rPr/dstrike", *styles)
-            kind, bold = "struck" if struck else "text", _is_on("rPr/b", *styles)
-            first, *rest = (Node(kind, (), one, bold) for one in text.split("\n"))
-            if struck and lines[-1] and lines[-1][-1].type == kind:  # Word splits names into runs
-                first = replace(first, text=lines[-1].pop().text + first.text)
+        for words, bold in _restore_bold(text, self._runs):
+            first, *rest = (Node("text", (), one, bold) for one in words.split("\n"))
             lines[-1].append(first)
             lines += [[one] for one in rest]
-        return [Node("paragraph", tuple(map(_note_struck, line))) for line in lines]
+        return [Node("paragraph", tuple(line)) for line in lines]
+
+    def _tag_run(self, text: str, look: Format) -> str:
+        return tag_run(text, look._replace(bold=False))  # a draft shows bold, and needs no note
+
+    def _meet_element(self, element: Element) -> str:
+        return _LEFT_OUT if element.tag in _DRAWN else ""
+
+    def _end_run(self, run: Element, text: str, look: Format | None) -> str:
+        if look:
+            self._runs.append((text, look.bold))
+        elif unseen := set(run.iter(f"{WORD}txbxContent")):
+            self._boxes = [one for one in self._boxes if one not in unseen]
+        return ""
 
     def _count_item(self, key: str, level: int) -> int | None:
         """The number of a list's next item, or None for a bullet."""
@@ -174,6 +203,17 @@ class _Reader:
         return None if _get_value("numFmt", *levels) in {"", "bullet", "none"} else counts[level]
 
 
-def _note_struck(run: Node) -> Node:
-    noted = run.type == "struck" and run.text.strip()
-    return Node("text", (), f"[crossed out: {run.text}]" if noted else run.text, run.bold)
+def _restore_bold(text: str, runs: list[tuple[str, bool]]) -> Iterator[tuple[str, bool]]:
+    """A paragraph in stretches of one weight; it may have gained notes and signs since its runs."""
+    weights = [bold for letters, bold in runs for _ in letters]
+    written = "".join(letters for letters, _ in runs)
+    if written != text:
+        own, weights = weights, [any(weights) and all(weights)] * len(text)
+        if any(own) and not all(own):
+            old, new = list(_PIECE.finditer(written)), list(_PIECE.finditer(text))
+            matcher = SequenceMatcher(None, [one[0] for one in old], [one[0] for one in new])
+            for there, here, count in matcher.get_matching_blocks():
+                for step in range(count):
+                    weights[slice(*new[here + step].span())] = own[slice(*old[there + step].span())]
+    for bold, alike in groupby(zip(text, weights, strict=True), lambda one: one[1]):
+        yield "".join(letter for letter, _ in alike), bold

@@ -22,6 +22,7 @@ from services.intake.domain.rich_text import (
 )
 
 _WORD = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
+_LANGUAGE = "en-GB"
 _NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
@@ -53,6 +54,7 @@ def word_file(passages: Sequence[Passage], properties: Mapping[str, str] | None 
 
     document = docx.Document()
     document.core_properties.author = document.core_properties.comments = ""
+    _set_british_page(document)
     for passage in passages:
         if passage.heading:
             document.add_heading(_legal(passage.heading), level=1)
@@ -66,6 +68,19 @@ def word_file(passages: Sequence[Passage], properties: Mapping[str, str] | None 
     made = io.BytesIO()
     document.save(made)
     return made.getvalue()
+
+
+def _set_british_page(document: Any) -> None:
+    """Make the library's template, which is American, A4 with British spelling."""
+    from docx.shared import Mm  # noqa: PLC0415
+
+    [section] = document.sections
+    section.page_width, section.page_height = Mm(210), Mm(297)
+    section.left_margin = section.right_margin = Mm(25.4)
+    document.core_properties.language = _LANGUAGE
+    for part, tag in ((document.styles, "lang"), (document.settings, "themeFontLang")):
+        for element in part.element.iter(_WORD + tag):
+            element.set(f"{_WORD}val", _LANGUAGE)
 
 
 def _add_properties(package: Any, properties: Mapping[str, str]) -> None:

@@ -7,7 +7,6 @@ has already been sent, so a long document costs no more than its longest page.
 
 from __future__ import annotations
 
-import re
 from array import array
 from base64 import b64encode
 from collections.abc import Iterable, Iterator, Sequence
@@ -18,7 +17,11 @@ from typing import Any
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
 from services.redaction.readers.base.completeness import LEFT_OUT, Completeness
-from services.redaction.readers.base.formatting import (
+from services.redaction.readers.base.lines import around
+from services.redaction.readers.base.warnings import WARNINGS
+from shared.domain.filetypes import PICTURES
+from shared.office.control_characters import clean as clean  # noqa: PLC0414 - readers take it here
+from shared.office.formatting import (
     BLACKED,
     BOLD,
     NOTED,
@@ -26,9 +29,6 @@ from services.redaction.readers.base.formatting import (
     note_bold_answers,
     strip_signs,
 )
-from services.redaction.readers.base.lines import around
-from services.redaction.readers.base.warnings import WARNINGS
-from shared.domain.filetypes import PICTURES
 from shared.ports.program import Emit, ProgramRefusal
 
 MAX_TEXT = 20_000_000
@@ -56,19 +56,6 @@ _PARTS = frozenset(
         "Speaker notes",
     )
 )  # fmt: skip
-
-_UNWANTED = re.compile(
-    r"\x1b\[[0-9;:?]*[@-~]|"  # a terminal's colour code, whole: its rest would stick to a name
-    "[\x00-\x08\x0b-\x1f\x7f\x80-\x84\x86-\x9f\ud800-\udfff\ufffe\uffff]"
-)
-_BREAKS = re.compile("\r\n|[\r\x0b\x0c\x85\u2028\u2029]")
-
-
-def clean(untrusted_text: str) -> str:
-    r"""Text without control characters and lone surrogates; every line break as ``\n``."""
-    if untrusted_text.isprintable():  # nothing that has to go, said in a moment
-        return untrusted_text
-    return _UNWANTED.sub("", _BREAKS.sub("\n", untrusted_text))
 
 
 class Assembly:

@@ -10,10 +10,10 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from services.redaction.readers.base import colours
-from services.redaction.readers.base.colours import Colour
-from services.redaction.readers.base.formatting import BLACKED, NOTED, is_answer, strip_signs
 from shared.domain.delimited import MOST_TITLES, heading_row
+from shared.office import colours
+from shared.office.colours import Colour
+from shared.office.formatting import BLACKED, NOTED, is_answer, strip_signs
 
 FilledRow = tuple[Sequence[str], Mapping[int, Colour]]
 """The texts of a row's cells, and their fills by column from 0."""

@@ -13,9 +13,9 @@ from typing import NamedTuple
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
-from services.redaction.readers.base.colours import Colour
 from services.redaction.readers.base.fills import name_fills
-from services.redaction.readers.base.formatting import BOLD, add_sign
+from shared.office.colours import Colour
+from shared.office.formatting import BOLD, add_sign
 
 BULLETS = ("\u2022", "\u2013")
 """What stands before an entry of a list in a cell, and before one of a list inside a list."""

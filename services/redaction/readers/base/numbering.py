@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base.xml_tree import WORD, value_of
+from shared.office.xml_tree import WORD, value_of
 
 _PLACE = re.compile(r"%([1-9])")
 _ROMAN = (

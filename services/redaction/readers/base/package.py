@@ -14,8 +14,8 @@ from dataclasses import dataclass
 from typing import IO, Any, cast
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base.xml_tree import parse_xml
 from shared.domain.ziptable import BadZip, ZipEntry, bomb_reason, read_table
+from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 MAX_XML = 96 << 20

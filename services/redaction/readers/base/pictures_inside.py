@@ -15,8 +15,8 @@ from PIL import ExifTags, Image, ImageDraw
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, pieces_of
-from services.redaction.readers.base.colours import Colour
 from services.redaction.readers.base.package import Package
+from shared.office.colours import Colour
 from shared.ports.program import ProgramRefusal
 
 _ORNAMENT = 48 << 10  # bytes

@@ -8,8 +8,8 @@ from itertools import chain, islice
 from services.redaction.domain.reader_notes import strip_notes
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
-from services.redaction.readers.base.formatting import strip_signs
 from shared.domain.delimited import MOST_TITLES, heading_row
+from shared.office.formatting import strip_signs
 from shared.ports.program import ProgramRefusal
 
 MAX_ROWS = 200_000

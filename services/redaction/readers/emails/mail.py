@@ -25,8 +25,6 @@ from PIL import Image
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean, pieces_of
-from services.redaction.readers.base.crossed_out import is_marked
-from services.redaction.readers.base.formatting import BLACKED, add_sign
 from services.redaction.readers.base.pictures_inside import is_ornament, is_placed
 from services.redaction.readers.base.uk_time import convert_date_header
 from services.redaction.readers.emails.smime import is_encrypted, signed_content
@@ -37,6 +35,8 @@ from services.redaction.readers.text.plain import (
     decode_western,
 )
 from services.redaction.readers.text.web_page import add_html, decode_html, html_text
+from shared.office.crossed_out import is_marked
+from shared.office.formatting import BLACKED, add_sign
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 SHOWN = ("From", "Sender", "Reply-To", "To", "Cc", "Bcc", "Subject", "Date")

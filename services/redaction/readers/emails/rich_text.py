@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from html import escape
 from itertools import chain, repeat
 
-from services.redaction.readers.base.symbol_fonts import as_shown
+from shared.office.symbol_fonts import as_shown
 
 _HEADER = struct.Struct("<II4s4x")
 _MAX_BYTES = 64 << 20

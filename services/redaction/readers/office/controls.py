@@ -11,8 +11,8 @@ from xml.etree.ElementTree import Element
 
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.package import Package
-from services.redaction.readers.base.symbol_fonts import TICKED, UNTICKED
-from services.redaction.readers.base.xml_tree import WORD
+from shared.office.symbol_fonts import TICKED, UNTICKED
+from shared.office.xml_tree import WORD
 from shared.ports.program import ProgramRefusal
 
 _R_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"

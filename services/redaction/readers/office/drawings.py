@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from functools import cached_property
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base import colours
 from services.redaction.readers.base.assemble import Assembly
-from services.redaction.readers.base.colours import BLACK, WHITE, Colour, parse_colour
-from services.redaction.readers.base.formatting import Format
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import Placement, place_picture
+from shared.office import colours
+from shared.office.colours import BLACK, WHITE, Colour, parse_colour
+from shared.office.formatting import Format
 from shared.ports.program import ProgramRefusal
 
 A = "{http://schemas.openxmlformats.org/drawingml/2006/main}"

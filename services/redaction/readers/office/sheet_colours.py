@@ -6,10 +6,10 @@ from xml.etree.ElementTree import Element
 
 from openpyxl.styles.colors import COLOR_INDEX
 
-from services.redaction.readers.base import colours
-from services.redaction.readers.base.colours import BLACK, WHITE, Colour, parse_colour
-from services.redaction.readers.base.formatting import Format
 from services.redaction.readers.office.drawings import Theme, find_child, parse_measure
+from shared.office import colours
+from shared.office.colours import BLACK, WHITE, Colour, parse_colour
+from shared.office.formatting import Format
 
 _THEMED = "lt1 dk1 lt2 dk2 accent1 accent2 accent3 accent4 accent5 accent6 hlink folHlink".split()
 _PATTERNS = {"none": 0.0, "solid": 1.0, "darkGray": 0.75, "gray125": 0.125, "gray0625": 0.0625}

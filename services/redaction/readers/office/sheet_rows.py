@@ -10,19 +10,19 @@ from itertools import islice
 from typing import Any
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base.colours import WHITE, Colour
-from services.redaction.readers.base.crossed_out import has_struck, said, struck
 from services.redaction.readers.base.fills import name_fills
-from services.redaction.readers.base.formatting import (
+from services.redaction.readers.office.cell_values import CellFormats, strikes
+from services.redaction.readers.office.drawings import Box
+from shared.office.colours import WHITE, Colour
+from shared.office.crossed_out import has_struck, said, struck
+from shared.office.formatting import (
     BLACKED,
     Format,
     add_sign,
     describe_runs,
     tag_run,
 )
-from services.redaction.readers.base.symbol_fonts import in_font, settled, signs_of
-from services.redaction.readers.office.cell_values import CellFormats, strikes
-from services.redaction.readers.office.drawings import Box
+from shared.office.symbol_fonts import in_font, settled, signs_of
 from shared.ports.program import ProgramRefusal
 
 SHEET = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"

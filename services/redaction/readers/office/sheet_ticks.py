@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 from html import unescape
 
-from services.redaction.readers.base.symbol_fonts import TICKED, UNTICKED
+from shared.office.symbol_fonts import TICKED, UNTICKED
 
 _SHAPE = re.compile(r"<\w+:shape\s")
 _TO_TICK = re.compile(r"ObjectType=[\"'](?:Checkbox|Radio)[\"']")

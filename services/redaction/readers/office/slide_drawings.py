@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base.colours import WHITE, Colour, is_black
-from services.redaction.readers.base.formatting import Format
 from services.redaction.readers.base.pictures_inside import find_flat_colour
 from services.redaction.readers.office.drawings import (
     EMU,
@@ -20,6 +18,8 @@ from services.redaction.readers.office.drawings import (
     find_shapes,
     parse_measure,
 )
+from shared.office.colours import WHITE, Colour, is_black
+from shared.office.formatting import Format
 
 _TREE = "{*}cSld/{*}spTree"
 _ANYWHERE: Box = (0, 0, 10_000, 10_000)

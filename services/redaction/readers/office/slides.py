@@ -15,16 +15,16 @@ from xml.etree.ElementTree import Element
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
-from services.redaction.readers.base.crossed_out import has_struck, said, struck
 from services.redaction.readers.base.flowing import Line, Row, Table, add_table
-from services.redaction.readers.base.formatting import Format, describe_runs, tag_run
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
-from services.redaction.readers.base.superscripts import levelled, raised
-from services.redaction.readers.base.symbol_fonts import in_font, settled
 from services.redaction.readers.office.charts import add_chart
 from services.redaction.readers.office.drawings import Drawings, Theme, find_child
 from services.redaction.readers.office.slide_drawings import find_layers
+from shared.office.crossed_out import has_struck, said, struck
+from shared.office.formatting import Format, describe_runs, tag_run
+from shared.office.superscripts import levelled, raised
+from shared.office.symbol_fonts import in_font, settled
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _P = "{http://schemas.openxmlformats.org/presentationml/2006/main}"

@@ -15,10 +15,11 @@ from services.redaction.readers.base.completeness import shown_in_package
 from services.redaction.readers.base.numbering import Numbers
 from services.redaction.readers.base.package import Package, Relation
 from services.redaction.readers.base.pictures_inside import hand_out_parts
-from services.redaction.readers.base.xml_tree import WORD
 from services.redaction.readers.office.controls import with_controls
 from services.redaction.readers.office.drawings import Drawings, Theme
-from services.redaction.readers.office.word_body import BodyReader, Styles
+from services.redaction.readers.office.word_body import BodyReader
+from shared.office.word_styles import Styles
+from shared.office.xml_tree import WORD
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _MACROS = ("vbaproject", "wordvbadata", "attachedtoolbars")

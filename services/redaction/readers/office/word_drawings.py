@@ -10,9 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base.colours import Colour, is_black
 from services.redaction.readers.base.pictures_inside import find_flat_colour
-from services.redaction.readers.base.xml_tree import WORD
 from services.redaction.readers.office.drawings import (
     EMU,
     Drawings,
@@ -22,6 +20,8 @@ from services.redaction.readers.office.drawings import (
     find_shapes,
     parse_measure,
 )
+from shared.office.colours import Colour, is_black
+from shared.office.xml_tree import WORD
 
 HOLDERS = frozenset(f"{WORD}{name}" for name in ("drawing", "pict", "object"))
 _PAGE, _MARGIN, _OVERHANG = 842.0, 72.0, 5.0  # points

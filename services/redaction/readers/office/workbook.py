@@ -16,14 +16,10 @@ from xml.etree.ElementTree import Element
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MERGED_COLUMNS, Assembly
-from services.redaction.readers.base.colours import BLACK, WHITE
 from services.redaction.readers.base.completeness import shown_in_package
-from services.redaction.readers.base.crossed_out import said
-from services.redaction.readers.base.formatting import Format
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.base.tables import Merged, Tables, check_size
-from services.redaction.readers.base.xml_tree import parse_xml
 from services.redaction.readers.office.cell_values import CellFormats
 from services.redaction.readers.office.charts import add_chart
 from services.redaction.readers.office.drawings import A, Drawings, Theme
@@ -42,6 +38,10 @@ from services.redaction.readers.office.sheet_rows import (
 from services.redaction.readers.office.sheet_ticks import ticks
 from services.redaction.readers.office.slides import read_paragraph
 from shared.domain.encodings import decode_text
+from shared.office.colours import BLACK, WHITE
+from shared.office.crossed_out import said
+from shared.office.formatting import Format
+from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _R_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"

@@ -10,8 +10,8 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from services.redaction.readers.base.colours import Colour, parse_colour
-from services.redaction.readers.base.formatting import Format
+from shared.office.colours import Colour, parse_colour
+from shared.office.formatting import Format
 
 Names = frozenset[str]
 """What an element can be selected by: "p", ".note", "#top"."""

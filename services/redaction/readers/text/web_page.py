@@ -12,9 +12,7 @@ from urllib.parse import unquote
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
-from services.redaction.readers.base.colours import Colour, is_black
 from services.redaction.readers.base.completeness import shown_in_html
-from services.redaction.readers.base.crossed_out import has_struck, said, struck
 from services.redaction.readers.base.flowing import (
     BULLETS,
     Line,
@@ -25,7 +23,6 @@ from services.redaction.readers.base.flowing import (
     note_fills,
     text_of,
 )
-from services.redaction.readers.base.formatting import Format, describe_runs, strip_signs, tag_run
 from services.redaction.readers.base.numbering import written
 from services.redaction.readers.base.pictures_inside import (
     Placement,
@@ -33,8 +30,6 @@ from services.redaction.readers.base.pictures_inside import (
     measure_picture,
     place_picture,
 )
-from services.redaction.readers.base.superscripts import levelled, raised
-from services.redaction.readers.base.symbol_fonts import TICKED, UNTICKED, in_font, settled
 from services.redaction.readers.text.plain import decode_bytes, decode_declared
 from services.redaction.readers.text.style_sheets import (
     Names,
@@ -43,6 +38,11 @@ from services.redaction.readers.text.style_sheets import (
     find_fill,
     list_names,
 )
+from shared.office.colours import Colour, is_black
+from shared.office.crossed_out import has_struck, said, struck
+from shared.office.formatting import Format, describe_runs, strip_signs, tag_run
+from shared.office.superscripts import levelled, raised
+from shared.office.symbol_fonts import TICKED, UNTICKED, in_font, settled
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _CHARSET = re.compile(rb"charset\s*=\s*[\"']?\s*([A-Za-z0-9_.:-]{2,40})", re.IGNORECASE)

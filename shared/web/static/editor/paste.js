@@ -1,10 +1,11 @@
 // Turns what Word and other programs put on the clipboard into what the schema can hold.
 // Pasted HTML is only ever parsed in a document that runs and loads nothing.
 
+import { applyStyleSheets, getStyle, readAsShown } from "./word_text.js";
+
 const ITEM = /^( *)([-*•·]|[1-9]\d?[.)])[ \t]+(\S[^\t]*)$/;
 const MAX_SPAN = 100;
 const inert = document.implementation.createHTMLDocument("");
-const getStyle = (element) => element.getAttribute("data-style") || "";
 
 function make(tag, ...children) {
   const element = inert.createElement(tag);
@@ -63,9 +64,7 @@ function splitMergedCells(table) {
 
 function convertLook(element) {
   const style = getStyle(element);
-  if (element.matches("del") || /display:\s*none|mso-element:\s*comment|mso-special-character:\s*comment/i.test(style)) {
-    element.remove();
-  } else if (element.matches("img")) {
+  if (element.matches("img")) {
     element.replaceWith("[picture left out]");
   } else if ((element.matches("s, strike") || /line-through/.test(style)) && element.textContent.trim()) {
     element.prepend("[crossed out: ");
@@ -91,7 +90,9 @@ export function cleanHtml(html) {
   // The content policy reports styles and handlers even in an inert document, so they are renamed first.
   const unstyled = html.replace(/<style[^]*?<\/style>/gi, "").replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\s(style|on\w+)=/gi, " data-$1="));
   const { body } = new DOMParser().parseFromString(unstyled, "text/html");
+  applyStyleSheets(body, html);
   convertWordLists(body);
+  readAsShown(body, /mso-|urn:schemas-microsoft-com:office/.test(html));
   body.querySelectorAll("*").forEach(convertLook);
   body.querySelectorAll("br:not(.Apple-interchange-newline)").forEach(splitAtBreak);
   for (const one of body.querySelectorAll(":is(td, th, li) :is(table, thead, tbody, tfoot, tr, td, th, h1, h2, h3, h4, h5, h6)")) {

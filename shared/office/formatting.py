@@ -13,18 +13,20 @@ from functools import lru_cache
 from itertools import groupby
 from typing import NamedTuple
 
-from services.redaction.readers.base import colours
-from services.redaction.readers.base.colours import BLACK, WHITE, Colour
-from services.redaction.readers.base.crossed_out import find_struck
+from shared.office import colours
+from shared.office.colours import BLACK, WHITE, Colour
+from shared.office.crossed_out import find_struck
 
 # No characters: Unicode keeps them for a program's own use.
 BLACKED, BOLD, NOTED, _OPEN, _CLOSE = "\ufdd4", "\ufdd5", "\ufdd6", "\ufdd7", "\ufdd8"
+BAR = "\u2588\u2588\u2588"
+_BLACKED_OUT = re.compile(rf".{BLACKED}(?: *.{BLACKED})*")
 _SPELT = str.maketrans("0123456789", "".join(map(chr, range(0xFDE0, 0xFDEA))))
 _SIGNS = re.compile(f"[{BLACKED}{BOLD}{NOTED}]")
 _TAGS = re.compile(f"[{_OPEN}{_CLOSE}\ufde0-\ufde9]")
 _RUN = re.compile(f"{_OPEN}([\ufde0-\ufde9]+)([^{_OPEN}{_CLOSE}]*){_CLOSE}")
 _VISIBLE = re.compile(r"[^\s\ufdd0-\ufdef]")
-_ANSWER = re.compile(
+ANSWER = re.compile(
     r"yes|no|y|n|n/a|none|low|medium|moderate|standard|high|true|false|(?:dis)?agree|(?:fe)?male"
     r"|unknown|unsure|not known|(?:not )?met|red|amber|green",
     re.IGNORECASE,
@@ -93,7 +95,7 @@ def tag_run(text: str, look: Format) -> str:
         _CODES[meaning] = str(len(_CODES)).translate(_SPELT)
         _MEANINGS[_CODES[meaning]] = meaning
     if text.isspace() and text.strip("\n") not in {"", " "} and colours.is_black(look.highlight):
-        text = " \u2588\u2588\u2588 "  # a bar where the words were deleted
+        text = f" {BAR} "  # where the words were deleted
     return f"{_OPEN}{_CODES[meaning]}{_TAGS.sub('', text)}{_CLOSE}"
 
 
@@ -210,12 +212,17 @@ def note_bold_answers(cells: list[str]) -> list[str]:
 
 def is_answer(text: str) -> bool:
     """Whether a text is one of the usual options of a form, such as "No" or "High"."""
-    return bool(_ANSWER.fullmatch(strip_signs(text).strip()))
+    return bool(ANSWER.fullmatch(strip_signs(text).strip()))
 
 
 def add_sign(text: str, sign: str) -> str:
     """The text with ``BLACKED`` or ``BOLD`` after each of its characters."""
     return _VISIBLE.sub(lambda letter: letter[0] + sign, text.replace(sign, ""))
+
+
+def replace_blacked(text: str) -> str:
+    """The text with a bar in place of each stretch that carries ``BLACKED``."""
+    return _BLACKED_OUT.sub(BAR, text)
 
 
 def strip_signs(text: str) -> str:

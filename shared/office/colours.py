@@ -13,7 +13,7 @@ WHITE: Colour = (255, 255, 255)
 _HEX = re.compile(r"(?:[0-9a-f]{2})?([0-9a-f]{6})")
 _RGB = re.compile(r"rgba?\(\s*(\d{1,3})[\s,]+(\d{1,3})[\s,]+(\d{1,3})(?:[\s,/]+(\d?\.?\d+))?\s*\)")
 _OFFICE = {"windowtext": "black", "window": "white", "darkyellow": "olive"}
-_HUES = (
+HUES = (
     (16, "red"), (47, "amber"), (70, "yellow"), (170, "green"), (255, "blue"), (295, "purple"),
     (340, "pink"), (361, "red"),
 )  # fmt: skip
@@ -84,7 +84,7 @@ def name_colour(colour: Colour) -> str:
     if max(colour) - min(colour) <= _GREY or is_black(colour):
         return "grey"
     hue = 360 * rgb_to_hls(*(value / 255 for value in colour))[0]
-    return next(name for below, name in _HUES if hue < below)
+    return next(name for below, name in HUES if hue < below)
 
 
 def is_signal(colour: Colour) -> bool:

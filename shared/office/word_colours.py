@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Protocol
 from xml.etree.ElementTree import Element
 
-from services.redaction.readers.base.colours import BLACK, WHITE, Colour, mix_colours, parse_colour
-from services.redaction.readers.base.xml_tree import WORD
-from services.redaction.readers.office.drawings import Theme, find_child, parse_measure
+from shared.office.colours import BLACK, WHITE, Colour, mix_colours, parse_colour
+from shared.office.xml_tree import WORD
 
 _LOOK_BITS = {
     "firstRow": 0x20, "lastRow": 0x40, "firstColumn": 0x80, "lastColumn": 0x100, "noHBand": 0x200,
@@ -15,8 +15,15 @@ _LOOK_BITS = {
 }  # fmt: skip
 
 
+class Palette(Protocol):
+    """The colours of a file's theme."""
+
+    def find_colour(self, name: str) -> Colour | None:
+        """The colour of a name such as "accent1"; None leaves the one that is stored beside it."""
+
+
 def read_colour(
-    element: Element | None, theme: Theme, value: str = "val", themed: str = "themeColor"
+    element: Element | None, theme: Palette, value: str = "val", themed: str = "themeColor"
 ) -> Colour | None:
     """The colour in two attributes, of which the theme's counts; None where it is automatic."""
     if element is None:
@@ -27,16 +34,17 @@ def read_colour(
     return theme.find_colour(element.get(WORD + themed, "")) or stored
 
 
-def read_shading(shading: Element | None, theme: Theme) -> Colour | None:
+def read_shading(shading: Element | None, theme: Palette) -> Colour | None:
     """The colour of a fill together with the pattern on it."""
     if shading is None or (pattern := shading.get(f"{WORD}val", "clear")) == "nil":
         return None
     fill = read_colour(shading, theme, "fill", "themeFill")
     if pattern == "clear":
         return fill
-    percent = 100 if pattern == "solid" else parse_measure(pattern.removeprefix("pct"), 30)
+    share = "100" if pattern == "solid" else pattern.removeprefix("pct")[:3]
+    percent = int(share) if share.isdecimal() else 30
     over = read_colour(shading, theme, "color") or BLACK
-    return mix_colours(fill or WHITE, over, min(abs(percent), 100) / 100)
+    return mix_colours(fill or WHITE, over, min(percent, 100) / 100)
 
 
 def find_table_formats(
@@ -47,8 +55,9 @@ def find_table_formats(
     ``row`` and ``column`` are the cell's place from 0, and how many there are.
     """
     if parts := [one for style in styles for one in style.findall(f"{WORD}tblStylePr")]:
-        look = find_child(table, f"{WORD}tblPr/{WORD}tblLook")
-        written = look.get(f"{WORD}val", "" if look.attrib else "04A0")
+        stored = table.find(f"{WORD}tblPr/{WORD}tblLook")
+        look = {} if stored is None else stored.attrib
+        written = look.get(f"{WORD}val", "" if look else "04A0")
         bits = 0 if written.strip("0123456789abcdefABCDEF") else int(written or "0", 16)
         on = {
             name: look.get(WORD + name, "1" if bits & bit else "0") in {"1", "true"}

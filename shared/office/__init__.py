@@ -1,0 +1,1 @@
+"""What the text of an office file says: the rules for agencies' files and for drafts alike."""
