@@ -20,13 +20,17 @@ class Box(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """Page ``section.page`` of ``count``. A page of a sheet is a run of rows, and has no size."""
+    """Page ``section.page`` of ``count``. A page of a sheet is a run of rows, and has no size.
+
+    ``pixels`` is a digest of its pictures, if it has any.
+    """
 
     count: int
     section: Section
     width: float = 0
     height: float = 0
     words: tuple[Box, ...] = ()
+    pixels: str = ""
 
     @property
     def number(self) -> int:

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import csv
 import ctypes
+import hashlib
 import io
 import re
 from collections.abc import Iterator, Mapping
@@ -74,8 +75,16 @@ def _pages(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> Non
         page = document[number - 1]
         section = asdict(_section(page, number, source))
         words = list(_words(page)) if request["words"] else []
-        emit({"count": len(document), "section": section, "size": page.get_size(), "words": words})
+        about = {"count": len(document), "size": page.get_size(), "pixels": _hash_pictures(page)}
+        emit({**about, "section": section, "words": words})
         page.close()
+
+
+def _hash_pictures(page: Any) -> str:
+    """A digest of the page's pictures as they are stored; empty if it has none."""
+    pictures = page.get_objects(filter=[pdfium.FPDF_PAGEOBJ_IMAGE])
+    digests = b"".join(hashlib.sha256(one.get_data()).digest() for one in pictures)
+    return hashlib.sha256(digests).hexdigest() if digests else ""
 
 
 def _words(page: Any) -> Iterator[tuple[str, float, float, float, float]]:

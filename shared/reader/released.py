@@ -72,7 +72,8 @@ def _page(untrusted: Any) -> Page:
     try:
         width, height = map(float, untrusted.get("size", (0, 0)))
         words = tuple(Box(str(text), *map(float, box)) for text, *box in untrusted.get("words", ()))
-        return Page(int(untrusted["count"]), _section(untrusted["section"]), width, height, words)
+        section, pixels = _section(untrusted["section"]), str(untrusted.get("pixels", ""))
+        return Page(int(untrusted["count"]), section, width, height, words, pixels)
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise _crash() from error
 

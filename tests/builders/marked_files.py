@@ -114,7 +114,7 @@ def sheet(rows: list[list[str]], shapes=(), change=None) -> bytes:
     return files.with_member(data, "xl/worksheets/_rels/sheet1.xml.rels", links)
 
 
-def slide(*shapes: tuple[str, str, str]) -> bytes:
+def slide(*shapes: tuple[str, str, str], frames: str = "") -> bytes:
     """One slide; a shape is its ``outline``, its text, and the properties of that text."""
     names = f"xmlns='{_OX}/presentationml/2006/main' {_A}"
     tree = "".join(
@@ -127,7 +127,7 @@ def slide(*shapes: tuple[str, str, str]) -> bytes:
             "_rels/.rels": _links(officeDocument="ppt/presentation.xml"),
             "ppt/presentation.xml": f"<presentation {names}><sldId r:id='slide'/></presentation>",
             "ppt/_rels/presentation.xml.rels": _links(slide="slides/slide1.xml"),
-            "ppt/slides/slide1.xml": f"<sld {names}><cSld><spTree>{tree}</spTree></cSld></sld>",
+            "ppt/slides/slide1.xml": f"<sld {names}><cSld><spTree>{tree}{frames}</spTree></cSld></sld>",
         }
     )
 

@@ -1,9 +1,10 @@
 """Pages that stand elsewhere in the case as well, compared word by word. No I/O here.
 
-A page is *the same* when every word of it stands there in the same order, spelling and case, and
-nothing is left out at its edges: there the other file has the edge of a page too, or goes on as
-this one does. So a letter is the same after it was quoted, or printed with other page breaks. A
-page that goes out as pixels is the same only in an identical file: it may show more than its words.
+A page is *the same* when every word of it stands there in the same order, spelling, case and
+column, and nothing is left out at its edges: there the other file has the edge of a page too, or
+goes on as this one does. So a letter is the same after it was quoted, or printed with other page
+breaks, and a checklist is not once a tick has moved. A page that goes out as pixels is the same
+only in an identical file: it may show more than its words.
 Any other page of which much stands elsewhere is a *near copy*, with its differences.
 """
 
@@ -21,6 +22,7 @@ from itertools import accumulate, chain, islice, pairwise
 
 from services.redaction.domain.pagination import Pagination, ShownPage
 from services.redaction.domain.reading import EditionKind, PageSource, Reading
+from services.redaction.domain.word_columns import WordColumns, is_same_edge
 
 Run = tuple[int, int, int]
 """Equal words: the number of the first in this file and in the other, and how many."""
@@ -41,6 +43,7 @@ class PagedWords:
     def __init__(self, reading: Reading) -> None:
         self.reading = reading
         self.pages = Pagination(reading).pages
+        self.columns = WordColumns(reading)
         text = reading.text
         by_page = [
             [word for start, end in _list_ranges(page) for word in text[start:end].split()]
@@ -67,6 +70,10 @@ class PagedWords:
     def find_range(self, first: int, after: int) -> tuple[int, int]:
         """Where some words stand in the text."""
         return self.starts[first], self.starts[after - 1] + len(self.words[after - 1])
+
+    def find_lefts(self, word: int) -> dict[int, float] | None:
+        """``WordColumns.find_printed`` of the page on which a word stands."""
+        return self.columns.find_printed(self.pages[self.find_page(word) - 1].printed)
 
     def is_typed(self, page: int) -> bool:
         """Whether a copy of the page shows its words and nothing else."""
@@ -103,12 +110,24 @@ def match_identical(file: PagedWords) -> Iterator[Match]:
 
 def match_within(file: PagedWords) -> Iterator[Match]:
     """The pages that repeat an earlier page of the same file word for word."""
-    first_with: dict[tuple[str, ...], int] = {}
+    versions: dict[tuple[str, ...], list[int]] = defaultdict(list)  # with words in other columns
     for page, (first, after) in enumerate(pairwise(file.edges), start=1):
-        earlier = first_with.setdefault(tuple(file.words[first:after]), page)
-        if earlier != page and after - first >= _FEWEST_WORDS:
-            same = file.is_typed(page) and file.is_typed(earlier)
-            yield Match(page, (earlier,), same, ((first, file.edges[earlier - 1], after - first),))
+        if after - first < _FEWEST_WORDS:
+            continue
+        earlier = versions[tuple(file.words[first:after])]
+        found = [_match_repeat(file, page, one) for one in earlier[:_MOST_PLACES]]
+        if found:
+            yield min(found, key=lambda one: len(one.differences))
+        if all(one.differences for one in found):
+            earlier.append(page)
+
+
+def _match_repeat(file: PagedWords, page: int, earlier: int) -> Match:
+    first, after = file.get_bounds(page)
+    runs = ((first, file.edges[earlier - 1], after - first),)
+    moved = tuple(list_moved(file, file, runs))
+    same = not moved and file.is_typed(page) and file.is_typed(earlier)
+    return Match(page, (earlier,), same, runs, moved)
 
 
 def match_pages(file: PagedWords, pages: Collection[int], other: PagedWords) -> Iterator[Match]:
@@ -118,15 +137,32 @@ def match_pages(file: PagedWords, pages: Collection[int], other: PagedWords) -> 
         runs = _align(file.words, first, after, other.words, shift)
         if sum(count for *_, count in runs) < NEAR_SHARE * (after - first):
             continue
-        differing = _list_differences(file, page, other, runs)
+        differing = [file.find_range(*one) for one in _list_differences(file, page, other, runs)]
+        differing += [one for one in list_moved(file, other, runs) if one not in differing]
         last = runs[-1][1] + runs[-1][2] - 1
         yield Match(
             page,
             tuple(range(other.find_page(runs[0][1]), other.find_page(last) + 1)),
             not differing and file.is_typed(page),
             tuple(runs),
-            tuple(file.find_range(*words) for words in differing),
+            tuple(sorted(differing)),
         )
+
+
+def list_moved(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> list[tuple[int, int]]:
+    """The ranges of those equal words that stand in another column in the other file."""
+    moved = []
+    for first, there, count in runs:
+        for word, theirs in enumerate(range(there, there + count), first):
+            start, their_start = file.starts[word], other.starts[theirs]
+            same = file.columns.written.get(start) == other.columns.written.get(their_start)
+            lefts, their_lefts = file.find_lefts(word), other.find_lefts(theirs)
+            if lefts is not None and their_lefts is not None:  # a page's cells are only guessed
+                edges = lefts.get(start), their_lefts.get(their_start)
+                same = same if edges == (None, None) else is_same_edge(*edges)
+            if not same:
+                moved.append(file.find_range(word, word + 1))
+    return moved
 
 
 def find_stretches(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> tuple[int, ...]:

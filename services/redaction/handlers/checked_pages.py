@@ -87,7 +87,24 @@ def reopen_twins(case: str, uow: UnitOfWork, sources: Collection[str] | None = N
     """
     if sources is None:
         sources = [key for (key,) in uow.tally(Review, ("id",), case=case)]
-    broken = list(_find_broken(case, uow, source_document=tuple(sources)))
+    _reopen_pages(case, list(_find_broken(case, uow, source_document=tuple(sources))), uow)
+
+
+def reopen_unseen(case: str, spared: Sequence[PageCopy], uow: UnitOfWork) -> None:
+    """The same for pages that were wrongly spared a look, if nobody saw them after all."""
+    unseen = [
+        one
+        for one in spared
+        if not _is_seen_anywhere(one, uow)
+        and (
+            _is_relied_on(one, uow.get(Review, one.document))
+            or uow.count(Edition, item=one.item, state=LIVE)
+        )
+    ]
+    _reopen_pages(case, unseen, uow)
+
+
+def _reopen_pages(case: str, broken: Sequence[PageCopy], uow: UnitOfWork) -> None:
     for item, page in sorted({(one.item, one.page) for one in broken}):
         for one in uow.find(PageCopy, item=item, page=page):
             uow.save(replace(one, checked_by=""))

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 
-from services.redaction.domain.copies import find_stretches
+from services.redaction.domain.copies import find_stretches, list_moved
 from services.redaction.domain.passages import Passage, concerns, list_unnamed
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -20,7 +21,7 @@ from services.redaction.domain.records import (
     Review,
 )
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.checked_pages import reopen_twins
+from services.redaction.handlers.checked_pages import reopen_twins, reopen_unseen
 from services.redaction.handlers.copies import OpenWords
 from services.redaction.handlers.decision_hashes import is_as_approved
 from services.redaction.handlers.kept_values import shows_unexplained_value
@@ -144,6 +145,14 @@ def _record_stretches(case: str, units: UnitOfWorkFactory, vault: Vault) -> None
             continue
         with units() as uow:
             where = {"document": items[key].document, "item": key, "source_item": source_key}
+            spared = []
             for copy in uow.find(PageCopy, same=True, **where):
-                uow.save(replace(copy, stretches=find_stretches(own, source, copy.list_runs())))
+                runs = copy.list_runs()
+                if moved := tuple(chain.from_iterable(list_moved(own, source, runs))):
+                    # Release 0.3.0 compared words without their columns.
+                    uow.save(replace(copy, same=False, differences=moved, checked_by=""))
+                    spared += [copy] if copy.checked_by else []
+                else:
+                    uow.save(replace(copy, stretches=find_stretches(own, source, runs)))
+            reopen_unseen(case, spared, uow)
             uow.commit()

@@ -21,7 +21,8 @@ class IndexState(StrEnum):
 class SearchIndex:
     """Of the edition ``id``, ``done`` of ``pages`` pages can be searched; 0 pages: not counted.
 
-    ``sealed_digest`` is of all its words, once they are read and if there are enough of them.
+    ``sealed_digest`` is of all its words, cells and pictures, once they are read and if there are
+    enough words. While it waits, it is of the pictures so far.
     """
 
     id: str

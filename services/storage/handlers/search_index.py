@@ -31,6 +31,7 @@ _INDEXER = Actor("storage", "index")
 _PAGES_AT_ONCE = 50
 _CHARACTERS = 250_000  # four bytes each still fit into a sealed value
 _DIGEST = "search-index-digest"
+_FORM = b"with cells "  # before a finished digest
 _GUESSES = ".guesses"  # after an edition's id
 _FEWEST_WORDS = 100  # more than an edition says of its own accord
 _NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)")
@@ -104,24 +105,41 @@ class Indexer:
         ]
 
     def find_repeats(self, indexes: Sequence[SearchIndex]) -> dict[str, str]:
-        """For each of one case's editions that has the same words as one before it, that one."""
-        sealed = {one.id: one.sealed_digest for one in indexes if one.sealed_digest}
+        """For each of one case's editions that shows the same as one before it, that one.
+
+        A digest of release 0.3.0 is of words alone, so such an edition repeats only the same bytes.
+        """
+        done = (one for one in indexes if one.state is IndexState.DONE)
+        sealed = {one.id: one.sealed_digest for one in done if one.sealed_digest}
         if len(sealed) <= 1:
             return {}
-        digests = self.vault.open_values(indexes[0].case, _DIGEST, [*sealed.values()])
+        opened = self.vault.open_values(indexes[0].case, _DIGEST, [*sealed.values()])
+        digests = dict(zip(sealed, opened, strict=True))
+        if older := tuple(key for key, digest in digests.items() if not digest.startswith(_FORM)):
+            with self.units() as uow:
+                digests |= {one.id: one.sha256.encode() for one in uow.find(EditionFact, id=older)}
         first: dict[bytes, str] = {}
         return {
             edition: first[digest]
-            for edition, digest in zip(sealed, digests, strict=True)
+            for edition, digest in digests.items()
             if first.setdefault(digest, edition) != edition
         }
 
-    def _seal_digest(self, index: SearchIndex, last_pages: str) -> bytes | None:
-        text = (self.text(index) if index.done else "") + last_pages
-        words = _NEUTRAL_TITLE.sub("", text).split()
-        if len(words) < _FEWEST_WORDS:
+    def _seal_digest(self, index: SearchIndex, batch: list[Page], text: str) -> bytes | None:
+        """The digest after these pages; None for too few words, or an index begun without one."""
+        if index.done and not index.sealed_digest:
             return None
-        digest = hashlib.sha256(" ".join(words).encode(errors="replace")).digest()
+        digest = bytes(32)
+        if index.sealed_digest:
+            [digest] = self.vault.open_values(index.case, _DIGEST, [index.sealed_digest])
+        for pixels in filter(None, (page.pixels for page in batch)):
+            digest = hashlib.sha256(digest + pixels.encode(errors="replace")).digest()
+        if batch[-1].number == batch[-1].count:
+            whole = _NEUTRAL_TITLE.sub("", (self.text(index) if index.done else "") + text)
+            if len(whole.split()) < _FEWEST_WORDS:
+                return None
+            words = _keep_cells(whole).encode(errors="replace")
+            digest = _FORM + hashlib.sha256(digest + words).digest()
         return self.vault.seal_value(index.case, _DIGEST, digest)
 
     def _extend(self, index: SearchIndex, end: float) -> None:
@@ -157,8 +175,7 @@ class Indexer:
             guessed = "".join(guesses.get(page.number, "") + PAGE_END for page in batch)
             segments += self._seal_segments(index.case, index.id + _GUESSES, first, guessed)
         state = IndexState.DONE if last.number == last.count else IndexState.WAITING
-        if state is IndexState.DONE:
-            index = replace(index, sealed_digest=self._seal_digest(index, text))
+        index = replace(index, sealed_digest=self._seal_digest(index, batch, text))
         self._commit(replace(index, state=state, pages=last.count, done=last.number), *segments)
         return replace(index, pages=last.count, done=last.number, revision=index.revision + 1)
 
@@ -170,6 +187,13 @@ class Indexer:
             for segment in segments:
                 uow.add(segment)
             uow.commit()
+
+
+def _keep_cells(text: str) -> str:
+    """The words without the breaks of lines and pages, but each in its row and cell."""
+    lines = re.split(f"[\n{PAGE_END}]", text)
+    marked = (f"\0 {line} \0".replace("\t", " \1 ") if "\t" in line else line for line in lines)
+    return " ".join(word for line in marked for word in line.split())
 
 
 def _purpose(key: str) -> str:

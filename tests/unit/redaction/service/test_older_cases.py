@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from services.redaction.domain import copies
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import CaseRegister, EditionState, ReviewState
 from services.redaction.domain.secret_records import SecretSearch
@@ -85,6 +86,23 @@ def test_a_twin_that_missed_a_correction_is_withdrawn(bundles, changed):  # noqa
         twins.submit(first)
         assert twins.count_copies(second) == 1
     assert twins.count_copies(second) == (not changed)
+
+
+def test_a_page_that_was_spared_although_a_tick_differs_needs_its_look(make_database, clock):
+    """Its document opens again, and the officer is shown the tick."""
+    site = reading_site(make_database, clock)
+    with upgrade_after(site), pytest.MonkeyPatch.context() as old:
+        old.setattr(copies, "list_moved", lambda *_: [], raising=False)
+        first = twins.add_bundle(site, "doc-1", f"{twins.LETTER} Fed\tX\t\tend")
+        second = twins.add_bundle(site, "doc-2", f"{twins.LETTER} Fed\t\tX\tend")
+        twins.submit(first)
+        twins.submit(second, look=False)
+        site.approve("doc-2")
+        site.work()
+        assert twins.count_copies(second) == 1
+    page = twins.get_page(second)
+    assert (twins.count_copies(second), page["seen"]) == (0, False)
+    assert page["repeats"]["heading"].startswith("Partly the same as")
 
 
 @pytest.mark.slow
