@@ -7,6 +7,7 @@ import io
 import json
 from collections.abc import Callable
 
+from services.redaction.domain.comment_pointers import drop_pointer
 from services.redaction.domain.reader_notes import strip_notes
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.register import MAX_ENTRIES, Register, dump_register, load_register
@@ -104,6 +105,6 @@ def _as_csv(reading: Reading) -> str:
     titles = [one for one in reading.blocks if one.kind is BlockKind.PARAGRAPH]
     places = [*([(one.start, one.end)] for one in titles), *(row.cells for row in rows)]
     csv.writer(made).writerows(
-        [strip_notes(reading.text[start:end]) for start, end in row] for row in places
+        drop_pointer([strip_notes(reading.text[start:end]) for start, end in row]) for row in places
     )
     return made.getvalue()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain, islice
 
 from services.redaction.domain.reader_notes import strip_notes
@@ -24,11 +24,14 @@ def check_size(rows: int = 0, cells: int = 0, characters: int = 0) -> None:
 
 
 class Merged(list[str]):
-    """The cells of a row, with the ``columns`` in which the cell above goes on."""
+    """The cells of a row, with the ``columns`` in which the cell above goes on.
 
-    def __init__(self, cells: Iterable[str], columns: Sequence[int]) -> None:
+    ``number`` is the row's own on its sheet.
+    """
+
+    def __init__(self, cells: Iterable[str], columns: Sequence[int], number: int = 0) -> None:
         super().__init__(cells)
-        self.columns = columns
+        self.columns, self.number = columns, number
 
 
 class Tables:
@@ -38,8 +41,21 @@ class Tables:
         self._assembly = assembly
         self._rows = self._cells = 0
 
-    def add(self, rows: Iterable[Sequence[str]], *, headed: bool = True) -> None:
-        """One table. A cell alone in a row above the headings is a title, and becomes text."""
+    def add(
+        self,
+        rows: Iterable[Sequence[str]],
+        *,
+        headed: bool = True,
+        point_from: Callable[[int, str], str] | None = None,
+    ) -> None:
+        """One table. A cell alone in a row above the headings is a title, and becomes text.
+
+        ``point_from`` is that of ``SheetComments``. Only rows below the headings get a pointer.
+        """
+        width = 0
+        if point_from:
+            rows = list(_bound_rows(rows))
+            width = max(map(len, rows), default=0)
         filled = (row for row in rows if any(map(str.strip, row)))
         first = list(islice(filled, 2 * MOST_TITLES))
         typed = [[strip_notes(strip_signs(cell)) for cell in row] for row in first]
@@ -52,8 +68,24 @@ class Tables:
             length = self._assembly.next_start + sum(map(len, row)) + len(row)
             check_size(self._rows, self._cells, length)
             titles = titles and at < heading and sum(bool(cell.strip()) for cell in row) == 1
+            cells = row
+            if point_from and isinstance(row, Merged):
+                place = "the heading of column {}" if at == heading else "a title"
+                pointer = point_from(row.number, "column {}" if at > heading else place)
+                if pointer and at > heading:
+                    cells = [*row, *[""] * (width - len(row)), pointer]
+                    self._cells += len(cells) - len(row)
             if titles:
                 self._assembly.add(BlockKind.PARAGRAPH, "".join(row))
             else:
                 merged = row.columns if isinstance(row, Merged) else ()
-                self._assembly.row(row, table, header=at == heading, merged=merged)
+                self._assembly.row(cells, table, header=at == heading, merged=merged)
+
+
+def _bound_rows(rows: Iterable[Sequence[str]]) -> Iterator[Sequence[str]]:
+    """The rows that hold anything, as long as one file may have so many."""
+    cells = 0
+    for count, row in enumerate((row for row in rows if any(map(str.strip, row))), 1):
+        cells += len(row)
+        check_size(count, cells)
+        yield row

@@ -23,6 +23,7 @@ from services.redaction.readers.base.tables import Merged, Tables, check_size
 from services.redaction.readers.office.cell_values import CellFormats
 from services.redaction.readers.office.charts import add_chart
 from services.redaction.readers.office.drawings import A, Drawings, Theme
+from services.redaction.readers.office.sheet_comments import SheetComments
 from services.redaction.readers.office.sheet_drawings import SheetDrawings
 from services.redaction.readers.office.sheet_parts import batches, check_sheets, merged_down
 from services.redaction.readers.office.sheet_rows import (
@@ -32,7 +33,6 @@ from services.redaction.readers.office.sheet_rows import (
     Tick,
     note_fills,
     read_rows,
-    rich_text,
     rows_of_ticks,
 )
 from services.redaction.readers.office.sheet_ticks import ticks
@@ -47,7 +47,6 @@ from shared.ports.program import ProgramRefusal, ProgramSource
 _R_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
 _MACROS = ("vbaproject", "macrosheets/", "xl/activex/")
 _HEADER_CODES = re.compile(r'&(?:"[^"]*"|K[0-9A-Fa-f]{6}|K\d\d[+-]\d{3}|\d+|.)')
-_THREADED = "{http://schemas.microsoft.com/office/spreadsheetml/2018/threadedcomments}text"
 _FLAGS = (
     ("xl/pivotcache/", "pivot-cache"),
     ("xl/externallinks/", "external-data"),
@@ -102,7 +101,7 @@ class _Apart:
             for column, text in enumerate(row.cells[:MERGED_COLUMNS] if merged else ()):
                 if text and (row.number, column) in merged:
                     ends[column] = merged[row.number, column]
-            yield Merged(row.cells, above) if above else row.cells
+            yield Merged(row.cells, above, row.number)
 
 
 class _Book:
@@ -124,6 +123,7 @@ class _Book:
         )
         self._strings = SharedStrings(self._shared_part("sharedStrings"))
         self._tables = Tables(assembly)
+        self._comments = 0
 
     def _shared_part(self, kind: str) -> Element | None:
         for relation in self._relations.values():
@@ -155,7 +155,9 @@ class _Book:
         for one in self._find_linked(part, "drawing"):
             drawings = Drawings(self._assembly, self._package, one)
             drawn.add(self._package.xml(one), drawings, hidden=hidden)
-        self._tables.add(apart.shown(note_fills(self._rows(part, apart.margins, drawn)), merged))
+        comments = self._read_comments(part)
+        rows = apart.shown(note_fills(self._rows(part, apart.margins, drawn)), merged)
+        self._tables.add(rows, point_from=comments.point_from if comments else None)
         self._unseen("Hidden rows", apart.rows, "hidden-rows")
         self._unseen("Hidden columns", apart.columns, "hidden-columns")
         self._assembly.part("Sheet header or footer")
@@ -164,7 +166,7 @@ class _Book:
             if words.split() not in (["Page"], ["Page", "of"]):  # the numbers are not kept
                 self._assembly.add(BlockKind.NOTE, words)
         self._text_boxes(drawn, hidden=hidden)
-        self._belongings(part)
+        self._belongings(part, comments)
         if apart.crossed_out:
             self._assembly.warn("crossed-out-text")
         if apart.lacks_value:
@@ -211,23 +213,20 @@ class _Book:
             self._assembly.part(title)
             self._tables.add(rows, headed=False)
 
-    def _belongings(self, part: str) -> None:
-        for relation in self._package.relations(part):
-            name = package_name(self._package, relation.target, relation.external)
-            if name is None:
-                continue
-            if relation.kind == "comments":
-                self._comments(name, f"{SHEET}comment")
-            elif relation.kind == "threadedComment":
-                self._comments(name, _THREADED)
-            elif relation.kind == "drawing":
-                self._drawing(name)
+    def _read_comments(self, part: str) -> SheetComments:
+        names = (*self._find_linked(part, "comments"), *self._find_linked(part, "threadedComment"))
+        parts = map(self._package.xml, names)
+        comments = SheetComments(parts, self._comments + 1, self._assembly.completeness)
+        self._comments += len(comments)
+        return comments
 
-    def _comments(self, name: str, tag: str) -> None:
-        self._assembly.warn("comments")
+    def _belongings(self, part: str, comments: SheetComments) -> None:
         self._assembly.part("Comment")
-        for comment in self._package.xml(name).iter(tag):
-            self._assembly.add(BlockKind.NOTE, said(rich_text(comment)) or comment.text or "")
+        for note in comments.list_notes():
+            self._assembly.warn("comments")
+            self._assembly.add(BlockKind.NOTE, note)
+        for name in self._find_linked(part, "drawing"):
+            self._drawing(name)
 
     def _drawing(self, name: str) -> None:
         for relation in self._package.relations(name):
