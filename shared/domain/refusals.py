@@ -48,6 +48,11 @@ REFUSALS = MappingProxyType(
         "file-winmail": "Outlook packed an email and its attached files into winmail.dat, which "
         "cannot be opened here. Ask the sender to send them again as HTML or plain text, not Rich "
         "Text, or as PDF, and upload what comes.",
+        "file-protected-mail": "This is a protected Outlook email, which only the people it was "
+        "sent to can read. Ask the agency to open it, save the message as PDF, and send that with "
+        "its attached files.",
+        "file-7zip": "This is a 7-Zip or RAR archive, which cannot be opened here, even with its "
+        "password. Ask the agency to send the files in it one by one, or as a ZIP file.",
         "file-executable": "The file is a program or a script. Programs are never accepted; "
         "upload the document itself.",
         "file-mislabelled": "The file's name says one kind of file and its content is another. "
@@ -79,6 +84,9 @@ _BY_TYPE = {
     "empty": "file-empty",
     "encrypted-office": "file-encrypted",
     "executable": "file-executable",
+    "rpmsg": "file-protected-mail",
+    "7z": "file-7zip",
+    "rar": "file-7zip",
     "winmail": "file-winmail",
 }
 

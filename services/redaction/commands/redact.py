@@ -71,6 +71,7 @@ _READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
     "blacked-out",
     "handwriting",
+    "portal-notice",
     *(f"hidden-{what}" for what in ("text", "rows", "columns", "sheet", "slide")),
 }
 """Warnings that are printed beside what the editions say of themselves; the report has all."""

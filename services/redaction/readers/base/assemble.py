@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from array import array
 from base64 import b64encode
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import repeat
 from operator import mul
 from typing import Any
@@ -18,6 +18,7 @@ from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
 from services.redaction.readers.base.completeness import LEFT_OUT, Completeness
 from services.redaction.readers.base.lines import around
+from services.redaction.readers.base.portal_notices import LONGEST_NOTICE, is_portal_notice
 from services.redaction.readers.base.warnings import WARNINGS
 from shared.domain.filetypes import PICTURES
 from shared.office.control_characters import clean as clean  # noqa: PLC0414 - readers take it here
@@ -83,6 +84,8 @@ class Assembly:
         self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
         self.page_breaks: list[int] = []  # the same, also where some pages are not known
         self.pictures: dict[bytes, dict[object, str]] = {}  # notes, by digest and by what shows
+        self.holds_words: Callable[[bytes], bool] = lambda _: False  # asked of small pictures
+        self._opening = ""  # of the text
         self._has_signs = file_type != "pdf" and file_type not in PICTURES
 
     @property
@@ -271,6 +274,8 @@ class Assembly:
         self.flush()
         if self.completeness.falls_short():
             self.warn(LEFT_OUT)
+        if self._length <= LONGEST_NOTICE and is_portal_notice(self._opening):
+            self.warn("portal-notice")
         if "handwritten" in self.ranges:
             self.warn("handwriting")
         self.emit(
@@ -298,6 +303,7 @@ class Assembly:
         if self._text:
             text = "".join(self._text)
             self.completeness.see(text)
+            self._opening += text[: LONGEST_NOTICE - len(self._opening)]
             self.emit({"text": text})
         if self._rows:
             self.emit({"blocks": self._rows})

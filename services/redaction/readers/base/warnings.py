@@ -81,6 +81,9 @@ WARNINGS = MappingProxyType(
         "pictures-apart": "The document shows pictures. Each is a file of its own, without what "
         "the sender cropped away, and its place is marked.",
         "pivot-cache": "The workbook stores the data behind a pivot table. It is left behind.",
+        "portal-notice": "This looks like a notice that a message or files wait in a secure mail "
+        "or file-sharing portal. Lockgate does not fetch them. Ask the agency to open them there "
+        "and send the message and the files themselves.",
         "reading-order-unsure": "The order of the text on a page is uncertain.",
         "signature-left-out": "The message is digitally signed. The signature is not checked, and "
         "is in no copy.",
