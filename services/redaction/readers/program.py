@@ -24,6 +24,7 @@ from services.redaction.readers.protocols import (
     load_renderer,
 )
 from services.redaction.readers.recognition import ocr
+from services.redaction.readers.recognition.small_pictures import WordFinder
 from shared.domain.filetypes import CONVERTED, PICTURES, identify
 from shared.domain.refusals import refusal_of
 from shared.ports.program import Asking, Emit, ProgramRefusal, ProgramSource, ProgramStopped
@@ -90,6 +91,8 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
         reader = load_reader(READERS[file_type])
         with _errors_as_damage():
             assembly = Assembly(emit, file_type, int(request.get("jobs", 1)))
+            if request.get("ocr"):
+                assembly.holds_words = WordFinder().holds_words
             if converted:
                 assembly.warn("converted")
             reader.read(source, assembly, ocr=bool(request.get("ocr")))

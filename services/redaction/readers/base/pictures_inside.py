@@ -1,7 +1,7 @@
 """Pictures inside documents: each has its place marked, and is handed out as a file or left out.
 
 Only what the document shows of a picture is handed out. One that is small on the page is a logo or
-an ornament. Bytes and dots decide only where the size on the page is not known.
+an ornament, unless it holds words. Bytes and dots decide only where that size is not known.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ _KINDS = (
     (b"II*\x00", "tiff"),
     (b"MM\x00*", "tiff"),
 )
-_FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP", "BMP")
-_UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
+FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP", "BMP")
+UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 _RULE, _LOGO_SHORT, _LOGO_LONG, _LETTERHEAD = 5, 72, 180, 150  # points
 _MOST_PARTS = 100
 _LEFT_OUT, _SMALL = "[picture left out]", "[small picture]"
@@ -55,7 +55,7 @@ def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
     """
     notes = assembly.pictures.setdefault(sha256(data).digest(), {})
     shown = (placed.crop if any(placed.crop) else (), placed.oval)
-    if _is_small(data, placed):
+    if _is_small(data, placed) and not _shows_words(assembly, data, placed):
         assembly.warn("images-left-out")
         return "" if 0 < min(placed.size) < _RULE else _SMALL
     if placed.covered:
@@ -84,8 +84,8 @@ def is_placed(assembly: Assembly, data: bytes) -> bool:
 def measure_picture(data: bytes) -> tuple[int, int]:
     """Width and height in dots; noughts for what cannot be read as a picture."""
     try:
-        return Image.open(BytesIO(data), formats=_FORMATS).size
-    except _UNREADABLE:
+        return Image.open(BytesIO(data), formats=FORMATS).size
+    except UNREADABLE:
         return 0, 0
 
 
@@ -94,8 +94,8 @@ def find_flat_colour(data: bytes) -> Colour | None:
     if len(data) > _ORNAMENT:
         return None
     try:
-        image = Image.open(BytesIO(data), formats=_FORMATS).convert("RGBA")
-    except _UNREADABLE:
+        image = Image.open(BytesIO(data), formats=FORMATS).convert("RGBA")
+    except UNREADABLE:
         return None
     red, green, blue, alpha = image.crop((0, 0, 1, 1)).tobytes()
     return (red, green, blue) if alpha and image.getcolors(1) else None
@@ -109,6 +109,13 @@ def _is_small(data: bytes, placed: Placement) -> bool:
     return logo or short < (_LETTERHEAD if placed.margin else _RULE)
 
 
+def _shows_words(assembly: Assembly, data: bytes, placed: Placement) -> bool:
+    """Whether words can be read in a picture, other than those of a letterhead."""
+    unseen = placed.margin or placed.covered or 0 < min(placed.size) < _RULE
+    whole = not any(placed.crop) and not placed.oval
+    return not unseen and assembly.holds_words(data if whole else crop_picture(data, placed)[1])
+
+
 def crop_picture(data: bytes, placed: Placement) -> tuple[str, bytes]:
     """The type and bytes of what shows of a picture; no type where it cannot be read."""
     kind = next((kind for magic, kind in _KINDS if data.startswith(magic)), "")
@@ -118,7 +125,7 @@ def crop_picture(data: bytes, placed: Placement) -> tuple[str, bytes]:
     left, top, right, bottom = (max(share, 0) for share in placed.crop or (0, 0, 0, 0))
     kind, made = "jpeg" if kind == "jpeg" else "png", BytesIO()
     try:
-        whole = Image.open(BytesIO(data), formats=_FORMATS)
+        whole = Image.open(BytesIO(data), formats=FORMATS)
         if whole.getexif().get(ExifTags.Base.Orientation, 1) > 1:
             return "", b""  # programs differ in which sides they then crop
         wide, high = whole.size
@@ -131,7 +138,7 @@ def crop_picture(data: bytes, placed: Placement) -> tuple[str, bytes]:
             ImageDraw.Draw(corners).ellipse((0, 0, *part.size), fill=0)
             paper.paste("white", mask=corners)
         paper.save(made, kind, quality=92)
-    except _UNREADABLE:
+    except UNREADABLE:
         return "", b""
     return kind, made.getvalue()
 

@@ -186,6 +186,7 @@ def add_body(
     ``pictures`` are the files that the HTML may show, by their address.
     """
     trial = Assembly(lambda _: None, "html")
+    trial.holds_words = assembly.holds_words
     if html and plain.strip():
         add_html(trial, html, pictures)
     if not plain.strip() or trial.warnings & _ONLY_IN_HTML:
@@ -377,7 +378,8 @@ def _files(assembly: Assembly, parts: list[Message], shown: frozenset[str]) -> I
             continue
         if _is_in_text(part, shown) and is_placed(assembly, data):
             continue
-        if _is_decoration(part, data, shown) or is_logo(name, data, in_text=False):
+        small = _is_decoration(part, data, shown) or is_logo(name, data, in_text=False)
+        if small and not assembly.holds_words(data):
             assembly.warn("images-left-out")
             continue
         inner = part.get_content_maintype() == "message"

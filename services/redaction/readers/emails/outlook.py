@@ -186,7 +186,8 @@ def attached_file(assembly: Assembly, properties: Any, shown: frozenset[str]) ->
     if is_placed(assembly, data):
         return []
     flagged = (properties.int_prop_value(_ATTACH_FLAGS) or 0) & _SHOWN_IN_HTML
-    if is_logo(name, data, in_text=bool(flagged) or _text(properties, _CONTENT_ID) in shown):
+    in_text = bool(flagged) or _text(properties, _CONTENT_ID) in shown
+    if is_logo(name, data, in_text=in_text) and not assembly.holds_words(data):
         assembly.warn("images-left-out")
         return []
     return [(name or "attachment", data)] if name or data else []
@@ -196,7 +197,7 @@ def _pasted(assembly: Assembly, name: str, storage: Any) -> list[File]:
     """A picture or document that was pasted into Rich Text."""
     held = (one.bytes_ for one in storage.streams if one.name.casefold() in _OBJECT_STREAMS)
     data = next(held, b"")
-    if not data or is_logo(name, data, in_text=True):
+    if not data or (is_logo(name, data, in_text=True) and not assembly.holds_words(data)):
         assembly.warn("images-left-out" if data else "text-left-out")
         return []
     return [(name or "attachment", data)]
