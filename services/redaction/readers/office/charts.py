@@ -12,7 +12,7 @@ from xml.etree.ElementTree import Element, SubElement
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.office.cell_values import CellFormats
-from services.redaction.readers.office.word_body import DRAWING
+from shared.office.word_text import DRAWING
 
 _CHART = "{http://schemas.openxmlformats.org/drawingml/2006/chart}"
 _NEWER = "{http://schemas.microsoft.com/office/drawing/2014/chartex}"
