@@ -18,12 +18,12 @@ from services.redaction.domain.reading import BlockKind, PageSource
 from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.lines import RawWord, lines_of
 from services.redaction.readers.base.warnings import WARNINGS
-from services.redaction.readers.base.xml_tree import parse_xml
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.layout.page_order import answered, in_order, margins_in_place
 from services.redaction.readers.layout.page_words import place
 from services.redaction.readers.office.cell_values import CellFormats, plain_number
 from services.redaction.readers.recognition.ruled_tables import _parted
+from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal
 from shared.ports.source import BytesSource
 from tests.unit.readers.parts import rows, texts
