@@ -127,7 +127,9 @@ MODULES = {
         "assemble completeness warnings lines right_to_left package xml_tree crossed_out flowing "
         "raised>superscripts signs>symbol_fonts tables pictures_inside numbering turning"
     ),
-    ("services.redaction.readers.base", "shared.office"): "colours formatting xml_tree",
+    ("services.redaction.readers.base", "shared.office"): (
+        "colours formatting xml_tree crossed_out superscripts symbol_fonts"
+    ),
     ("services.redaction.readers.office", "shared.office"): "word_colours",
     ("services.notification", "services.notification.web"): (
         "api pages pack_pages desk case_pack notice_files"

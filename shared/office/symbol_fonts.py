@@ -48,7 +48,8 @@ _SIGN_FONTS = (
 )  # fmt: skip
 _IS_SYMBOL = re.compile(r"symbol(?!a|s|neu)|standardsym")
 _IS_CALIBRI = re.compile(r"calibri(?!light)")
-_JOINED = {0x14C: "ft", 0x19E: "tf", 0x19F: "ti", 0x1A9: "tt", 0x1AB: "tti"}
+JOINED = {0x14C: "ft", 0x19E: "tf", 0x19F: "ti", 0x1A9: "tt", 0x1AB: "tti"}
+"""Calibri's ligatures, by the numbers of their glyphs."""
 _PRIVATE = 0xF000
 _UNSETTLED = 0xF0000  # plus its code: a letter of Symbol, until its neighbours are known
 _NOT_NAME = re.compile(r"[^A-Za-z0-9]")
@@ -74,7 +75,7 @@ def signs_of(font: str) -> dict[int, str]:
         both = {**_WINGDINGS, 0xB7: "\u2022"}
         return {_PRIVATE + code: sign for code, sign in both.items()}
     if _IS_CALIBRI.match(name):
-        return _JOINED
+        return JOINED
     if _IS_SYMBOL.match(name):
         # A sign that the font has elsewhere, as the micro sign, was already given its meaning.
         own = {code: sign for code, sign in _SYMBOL.items() if chr(code) not in _SYMBOL.values()}
@@ -105,7 +106,7 @@ def as_shown(text: str, font: str) -> str:
 def in_font(text: str, font: str) -> str:
     """The same for a piece of a paragraph, until ``settled`` is given the whole of it."""
     signs = signs_of(font)
-    if not signs or signs is _JOINED:
+    if not signs or signs is JOINED:
         return text
     if _IS_SYMBOL.match(_plain(font)):
         return text.translate(signs | _TO_UNSETTLED)

@@ -96,8 +96,8 @@ _NOT_CHECKED = (
     "(page {}). Read the copy before you pass it on, or send the file through a review."
 )
 _NOT_READ = (
-    "No machine has read a page of it. Run the command with text recognition, or send the file "
-    "through a review."
+    "No machine has read a page of it: it is a picture without words, or text recognition is "
+    "off. Send the file through a review, where a person looks at it."
 )
 
 

@@ -11,7 +11,7 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
-from services.redaction.readers.base.crossed_out import said, struck
+from shared.office.crossed_out import said, struck
 from tests.builders import files
 from tests.unit.readers.parts import part_of, rows
 

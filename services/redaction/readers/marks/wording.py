@@ -15,11 +15,11 @@ from statistics import median
 
 from services.redaction.domain.reading import EditionKind
 from services.redaction.readers.base.assemble import Assembly
-from services.redaction.readers.base.crossed_out import goes_on
 from services.redaction.readers.base.lines import Box, Line, RawWord
 from services.redaction.readers.layout.page_words import Placed, place
 from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.mark import Mark, get_box, is_option
+from shared.office.crossed_out import goes_on
 
 _BESIDE = frozenset((mark.COMMENT, mark.DRAWING, mark.PICTURE, mark.UNREAD))
 """Marks that take no word's place: they are named after the nearest phrase."""

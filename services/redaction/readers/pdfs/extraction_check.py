@@ -17,8 +17,8 @@ from typing import IO, TYPE_CHECKING, Any, BinaryIO, cast
 import pikepdf
 
 from services.redaction.readers.base.assemble import clean
-from services.redaction.readers.base.symbol_fonts import JOINED
 from services.redaction.readers.pdfs.pdf_strings import PageStrings
+from shared.office.symbol_fonts import JOINED
 from shared.ports.program import ProgramSource
 
 if TYPE_CHECKING:

@@ -7,8 +7,8 @@ from dataclasses import replace
 from functools import lru_cache
 
 from services.redaction.readers.base.lines import RawWord
-from services.redaction.readers.base.superscripts import levelled, raised
-from services.redaction.readers.base.symbol_fonts import in_font, signs_of
+from shared.office.superscripts import levelled, raised
+from shared.office.symbol_fonts import in_font, signs_of
 
 _PRIVATE = 0xF000
 _SMALL, _RAISED, _TOUCHING = 0.8, 0.1, 0.2  # of the height of a line

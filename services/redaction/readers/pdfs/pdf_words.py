@@ -20,7 +20,6 @@ import pypdfium2.raw as pdfium
 from services.redaction.readers.base.assemble import clean
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.right_to_left import runs_leftward, spelled
-from services.redaction.readers.base.symbol_fonts import JOINED, settled
 from services.redaction.readers.pdfs.ligatures import Drawn, find_suspects
 from services.redaction.readers.pdfs.pdf_calls import bare
 from services.redaction.readers.pdfs.pdf_clips import SLACK, Clips, part_cells
@@ -33,6 +32,7 @@ from services.redaction.readers.pdfs.rotated_text import (
     with_doubles,
     with_slanted,
 )
+from shared.office.symbol_fonts import JOINED, settled
 
 _INVISIBLE_MODES = frozenset((3, 7))
 _FILLED = frozenset((0, 2))

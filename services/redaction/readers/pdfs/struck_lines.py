@@ -10,9 +10,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from services.redaction.readers.base.crossed_out import PARTLY_DRAWN, WHOLLY, goes_on
 from services.redaction.readers.base.lines import Line, RawWord
 from services.redaction.readers.pdfs.pdf_shapes import Stroke, WordsByHeight
+from shared.office.crossed_out import PARTLY_DRAWN, WHOLLY, goes_on
 
 _THROUGH = 0.33, 0.72  # of a word's height from its top; its base line lies at 0.8
 _LETTER, _OVERSHOOT, _WATERMARK = 0.25, 2.0, 2.0  # of a word's height

@@ -11,8 +11,8 @@ from dataclasses import replace
 from itertools import chain
 
 from services.redaction.readers.base.lines import Box, RawWord
-from services.redaction.readers.base.symbol_fonts import TICKED, UNTICKED
 from services.redaction.readers.pdfs.pdf_shapes import Point, Shape, Stroke, WordsByHeight, box_of
+from shared.office.symbol_fonts import TICKED, UNTICKED
 
 _LEAST_BOX = 5.5  # points
 _BULLET, _EMBLEM = 0.5, 2.2  # of a word's height: a box to tick lies between the two
