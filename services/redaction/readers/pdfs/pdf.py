@@ -290,7 +290,8 @@ class _PageReader:
         if _may_show_code(drawn):
             image, dpi = self._drawn_to_read()
             codes = find_codes(image.picture(), dpi, ocr=self._shared.ocr)
-            self._codes = [box for box in codes if not mark.find_words_under(box, text.words)]
+            free = (box for box in codes if not mark.find_words_under(box, text.words))
+            self._codes = [box for box in free if not mark.is_within(box, drawn.curves, _NEAR)]
         if self._codes:
             self._assembly.edition = EditionKind.PAGE
             drawn.outlines = [box for box in drawn.outlines if not mark.is_within(box, self._codes)]
