@@ -14,6 +14,7 @@ import weakref
 import zlib
 from collections.abc import Hashable, Iterator
 from dataclasses import asdict, dataclass, replace
+from itertools import chain
 from typing import Any
 
 from services.redaction.domain.reading import Page, PageSource, Reading
@@ -109,11 +110,15 @@ class ShownPages:
                     self._pages[int(number)] = replace(self._pages[int(number)], reading=read)
 
     def dump(self) -> Iterator[bytes]:
-        """The packed pixels, then their index with the readings, then its length."""
-        for at in range(0, self._size, _PIECE):
-            yield os.pread(self.handle(), min(_PIECE, self._size - at), at)
-        index = zlib.compress(json.dumps([asdict(one) for one in self._pages.values()]).encode())
-        yield index + len(index).to_bytes(_LENGTH)
+        """The packed pixels, then their index with the readings, then its length.
+
+        Taking the pieces needs no lock, since the vault does that in another thread.
+        """
+        with self.lock:
+            handle, size = self.handle(), self._size
+            index = zlib.compress(json.dumps(list(map(asdict, self._pages.values()))).encode())
+        pixels = (os.pread(handle, min(_PIECE, size - at), at) for at in range(0, size, _PIECE))
+        return chain(pixels, [index + len(index).to_bytes(_LENGTH)])
 
     def load(self, dumped: Source) -> None:
         """Take in what ``dump`` wrote, in place of the same pages."""
