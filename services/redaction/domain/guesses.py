@@ -19,6 +19,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Replacement, Span
 from shared.domain.audience import Audience
 
+PARTLY_HIDDEN = "[partly hidden]"
 HANDWRITING, UNCLEAR = "[handwriting]", "[unclear]"
 _IN_A_CELL = re.compile(r"[^\t\n]+")
 _NOTE = f"(?:{re.escape(HANDWRITING)}|{re.escape(UNCLEAR)})"

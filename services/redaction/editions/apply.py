@@ -15,9 +15,9 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from services.redaction.domain.guesses import replace_guesses
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.guesses import replace_guesses
 from shared.domain.errors import Invalid
 
 

@@ -9,6 +9,7 @@ from operator import attrgetter
 
 import numpy as np
 
+from services.redaction.domain.guesses import HANDWRITING
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Reading
 from services.redaction.editions.canvas import Canvas
@@ -16,7 +17,6 @@ from services.redaction.editions.chips import ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.covers import DARK_COVER
 from services.redaction.editions.faces import FaceMatcher, find_plain_face
-from services.redaction.editions.guesses import HANDWRITING
 from services.redaction.editions.ink import grow_box
 from services.redaction.editions.ink_check import keeps_ink
 from services.redaction.editions.pdf_writer import Placed

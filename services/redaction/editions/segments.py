@@ -24,11 +24,11 @@ from operator import attrgetter
 from statistics import median
 from typing import NamedTuple
 
+from services.redaction.domain.guesses import PARTLY_HIDDEN, find_note
 from services.redaction.domain.page_remarks import REMARK
 from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.guesses import PARTLY_HIDDEN, find_note
 from services.redaction.editions.pixels import Region
 from services.redaction.imaging.ruled_lines import Rules
 

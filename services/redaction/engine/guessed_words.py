@@ -26,6 +26,7 @@ _FIGURES = re.compile(
 )
 _WHOLE = 10  # figures of a whole telephone or NHS number
 _LONG, _SLIPS = 9, 2  # figures of a number that is no date, and those that may be misread
+_SPACES = 2  # in one number; more make a row of readings
 _DIGITS = (7, 13)  # of a telephone number, or of one that is like it
 
 
@@ -89,7 +90,7 @@ def _judge_number(text: str, start: int, *, guessed: bool, register: Register) -
             own = _keep_digits(value)
             if len(own) >= _LONG and Levenshtein.distance(digits, own) <= _SLIPS:
                 guessed = True
-    if not guessed or len(digits) < _LONG or text.count(" ") > _SLIPS:
+    if not guessed or len(digits) < _LONG or text.count(" ") > _SPACES:
         return None
     return Span(start, end, Category.OTHER, UNCLEAR_NUMBER, Reason.DIRECT_ID, "recognition", 0.5)
 

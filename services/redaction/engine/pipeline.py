@@ -12,7 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 
-from services.redaction.domain.guesses import list_replacements
+from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR, list_replacements
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay
@@ -21,7 +21,6 @@ from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
-from services.redaction.editions.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.pixels import REMOVED
