@@ -1,7 +1,7 @@
 """Words that their author crossed out, said in plain words, so that no edition asserts them.
 
-A mark amid a name or a number would hide it from detection. So where only a part of one is crossed
-out, it is written twice and whole: as it stands, and as it was before.
+A name or a number is taken out whole. So where only a part of one is crossed out, it is written
+twice and whole: as it stands, and as it was before.
 """
 
 from __future__ import annotations
@@ -10,9 +10,11 @@ import re
 from collections.abc import Callable
 from itertools import groupby
 
+from shared.office.notes import unsign_notes, write_note
+
 _ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a program's own use
 _STRUCK = re.compile(f"{_ON}([^{_ON}{_OFF}]*){_OFF}")
-WHOLLY, _PARTLY = "[crossed out: ", "[before crossing out: "
+WHOLLY, BEFORE = "[crossed out: ", "[before crossing out: "
 PARTLY_DRAWN = "[partly crossed out: "
 """For a word that is written once: on a page, where each has its place, or cut in two."""
 _VALUE = re.compile(r"\w(?:\S*\w)?")
@@ -46,6 +48,11 @@ def replace_struck(text: str, write: Callable[[str], str]) -> str:
 
 def said(text: str) -> str:
     """The text with what is crossed out in square brackets that say so."""
+    return unsign_notes(note_struck(text)) if _ON in text else text
+
+
+def note_struck(text: str) -> str:
+    """The same with the signs of ``notes``."""
     if _ON not in text:
         return text
     pieces = _STRUCK.split(text)
@@ -68,7 +75,7 @@ def said(text: str) -> str:
 
 def is_marked(text: str) -> bool:
     """Whether a text that was ``said`` had anything crossed out."""
-    return any(mark in text for mark in (WHOLLY, _PARTLY, PARTLY_DRAWN))
+    return any(mark in text for mark in (WHOLLY, BEFORE, PARTLY_DRAWN))
 
 
 def goes_on(before: str, word: str) -> bool:
@@ -104,8 +111,12 @@ def _cuts_a_value(text: str, gone: bytes) -> bool:
 
 def _marked(text: str, gone: bytes) -> str:
     if _cuts_a_value(text, gone):
-        return f"{PARTLY_DRAWN}{text}]"
+        return _enclose(PARTLY_DRAWN, text)
     if stands := _standing(text, gone):
-        return f"{stands} {_PARTLY}{text}]"
+        return f"{stands} {_enclose(BEFORE, text)}"
     start, end = gone.index(1), gone.rindex(1) + 1
-    return f"{text[:start]}{WHOLLY}{text[start:end]}]{text[end:]}"
+    return text[:start] + _enclose(WHOLLY, text[start:end]) + text[end:]
+
+
+def _enclose(opening: str, words: str) -> str:
+    return write_note(opening) + words + write_note("]")

@@ -16,13 +16,16 @@ from typing import NamedTuple
 from shared.office import colours
 from shared.office.colours import BLACK, WHITE, Colour
 from shared.office.crossed_out import find_struck
+from shared.office.notes import ENDED, write_note
+from shared.office.notes import NOTED as NOTED  # noqa: PLC0414 - released here
 
 # No characters: Unicode keeps them for a program's own use.
-BLACKED, BOLD, NOTED, _OPEN, _CLOSE = "\ufdd4", "\ufdd5", "\ufdd6", "\ufdd7", "\ufdd8"
+BLACKED, BOLD, _OPEN, _CLOSE = "\ufdd4", "\ufdd5", "\ufdd7", "\ufdd8"
 BAR = "\u2588\u2588\u2588"
 _BLACKED_OUT = re.compile(rf".{BLACKED}(?: *.{BLACKED})*")
 _SPELT = str.maketrans("0123456789", "".join(map(chr, range(0xFDE0, 0xFDEA))))
-_SIGNS = re.compile(f"[{BLACKED}{BOLD}{NOTED}]")
+_LOOKS = re.compile(f"[{BLACKED}{BOLD}]")
+_SIGNS = re.compile(f"[{BLACKED}{BOLD}{NOTED}{ENDED}]")
 _TAGS = re.compile(f"[{_OPEN}{_CLOSE}\ufde0-\ufde9]")
 _RUN = re.compile(f"{_OPEN}([\ufde0-\ufde9]+)([^{_OPEN}{_CLOSE}]*){_CLOSE}")
 _VISIBLE = re.compile(r"[^\s\ufdd0-\ufdef]")
@@ -66,6 +69,7 @@ class _Meaning(NamedTuple):
 _PLAIN = _Meaning()
 _CODES: dict[_Meaning, str] = {}
 _MEANINGS: dict[str, _Meaning] = {}
+_NAMED_LOOKS: set[str] = set()
 
 
 @lru_cache(maxsize=1024)
@@ -130,8 +134,8 @@ def _write_runs(runs: list[tuple[str, _Meaning]]) -> str:
         for start, end, note in _place_notes(line[0], meanings[line.start() : line.end()]):
             if any(a < line.start() + end and line.start() + start < b for a, b in struck):
                 continue
-            written[line.start() + start] = f"[{NOTED}{note}: {written[line.start() + start]}"
-            written[line.start() + end - 1] += "]"
+            written[line.start() + start] = name_look(f"[{note}: ") + written[line.start() + start]
+            written[line.start() + end - 1] += write_note("]")
     return _TAGS.sub("", "".join(written))
 
 
@@ -206,8 +210,19 @@ def note_bold_answers(cells: list[str]) -> list[str]:
         if BOLD in cell and is_answer(cell):
             beside = cells[max(at - 1, 0) : at + 2]
             if any(BOLD not in one and is_answer(one) for one in beside):
-                noted[at] = f"[{NOTED}bold: {cell}]"
+                noted[at] = name_look("[bold: ") + cell + write_note("]")
     return noted
+
+
+def name_look(note: str) -> str:
+    """``write_note`` for a note that names a colour or another look."""
+    _NAMED_LOOKS.add(note)
+    return write_note(note)
+
+
+def names_a_look(note: str) -> bool:
+    """Whether ``name_look`` wrote a note."""
+    return note in _NAMED_LOOKS
 
 
 def is_answer(text: str) -> bool:
@@ -230,9 +245,14 @@ def strip_signs(text: str) -> str:
     return text if text.isascii() else _SIGNS.sub("", text)
 
 
+def strip_looks(text: str) -> str:
+    """The text with no signs but those of notes."""
+    return _LOOKS.sub("", text)
+
+
 def find_signed(text: str, sign: str) -> Iterator[tuple[int, int]]:
     """The stretches that carry a sign, as ranges of the text without signs; none has a tab."""
-    for other in {BLACKED, BOLD, NOTED} - {sign}:
+    for other in {BLACKED, BOLD, NOTED, ENDED} - {sign}:
         text = text.replace(other, "")
     gap = r"[^\S\t]" if sign == BLACKED else r"[^\S\t\n]"
     done = end = 0

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 
 from services.redaction.domain.decisions import Covered
-from services.redaction.domain.reader_notes import find_pictures
+from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import BlockKind, Reading
 
 Range = tuple[int, int]
@@ -22,7 +22,7 @@ def find_parts_inside(
     """
     if not ranges:
         return set()
-    covered, pictures = Covered(ranges), list(find_pictures(reading.text))
+    covered, pictures = Covered(ranges), list(list_pictures(reading))
     inside = {number for number, place in pictures if covered.touches(*place)}
     others = sorted(set(numbers).difference(number for number, _ in pictures))
     names = list(_list_names(reading))

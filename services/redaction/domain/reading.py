@@ -201,6 +201,8 @@ class Reading:
     not sure of, both in order. They serve detection and search, and are not the record's words.
     ``engine`` recognised its scanned pages; it is empty where tesseract did, up to version 0.3.
     ``recognised`` are the words of typed pages that were read from a picture or from outlines.
+    ``notes`` are the words that the reader wrote, in order; up to version 0.3 none were recorded,
+    so ask ``reader_notes.list_notes``.
     """
 
     file_type: str
@@ -219,3 +221,4 @@ class Reading:
     doubtful: tuple[tuple[int, int], ...] = ()
     engine: str = ""
     recognised: tuple[tuple[int, int], ...] = ()
+    notes: tuple[tuple[int, int], ...] | None = None

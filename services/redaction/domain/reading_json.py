@@ -34,6 +34,8 @@ def to_bytes(reading: Reading) -> bytes:
     for name in _OPTIONAL:
         if not raw[name]:
             del raw[name]
+    if reading.notes is None:
+        del raw["notes"]
     return json.dumps(raw, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
 
 
@@ -59,6 +61,7 @@ def from_bytes(data: bytes) -> Reading:
         doubtful=tuple((start, end) for start, end in raw.get("doubtful", ())),
         recognised=tuple((start, end) for start, end in raw.get("recognised", ())),
         engine=raw.get("engine", ""),
+        notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
     )
 
 

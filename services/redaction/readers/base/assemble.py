@@ -10,7 +10,7 @@ from __future__ import annotations
 from array import array
 from base64 import b64encode
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import repeat
+from itertools import chain, repeat
 from operator import mul
 from typing import Any
 
@@ -25,11 +25,13 @@ from shared.office.control_characters import clean as clean  # noqa: PLC0414 - r
 from shared.office.formatting import (
     BLACKED,
     BOLD,
-    NOTED,
     find_signed,
+    names_a_look,
     note_bold_answers,
+    strip_looks,
     strip_signs,
 )
+from shared.office.notes import NOTED, find_written
 from shared.ports.program import Emit, ProgramRefusal
 
 MAX_TEXT = 20_000_000
@@ -87,6 +89,8 @@ class Assembly:
         self.holds_words: Callable[[bytes], bool] = lambda _: False  # asked of small pictures
         self._opening = ""  # of the text
         self._has_signs = file_type != "pdf" and file_type not in PICTURES
+        self.notes: list[tuple[int, int]] = []  # what the reader itself wrote, in order
+        self.knows_notes = self._has_signs
 
     @property
     def attachments(self) -> int:
@@ -172,8 +176,10 @@ class Assembly:
             for sign, record in ((BLACKED, self.black_out), (BOLD, self.bold)):
                 for start, end in find_signed(text, sign):
                     record(self.next_start + start, self.next_start + end)
-            if NOTED in text:
-                self.warn("formatting-in-words")
+            for start, end in find_written(strip_looks(text)) if NOTED in text else ():
+                self.notes.append((self.next_start + start, self.next_start + end))
+                if names_a_look(plain[start:end]):
+                    self.warn("formatting-in-words")
         return plain
 
     def bold(self, start: int, end: int) -> None:
@@ -290,6 +296,7 @@ class Assembly:
                     "page_starts": self.page_starts,
                     "page_breaks": self.page_breaks,
                     "blacked_out": [at for one in merge_ranges(self._blacked_out) for at in one],
+                    **({"notes": list(chain(*self.notes))} if self.knows_notes else {}),
                     **{
                         name: [at for one in merge_ranges(ranges) for at in one]
                         for name, ranges in self.ranges.items()

@@ -13,7 +13,7 @@ from itertools import pairwise
 from shared.domain.delimited import MOST_TITLES, heading_row
 from shared.office import colours
 from shared.office.colours import Colour
-from shared.office.formatting import BLACKED, NOTED, is_answer, strip_signs
+from shared.office.formatting import BLACKED, is_answer, name_look, strip_signs
 
 FilledRow = tuple[Sequence[str], Mapping[int, Colour]]
 """The texts of a row's cells, and their fills by column from 0."""
@@ -54,10 +54,10 @@ def name_fills(
     for at, row in enumerate(rows):
         if row.colour is None or len(row.fills) == 1:
             named = ((column, names[one]) for column, one in row.fills.items() if one in meant)
-            yield from ((at, column, f"[{NOTED}{name}]") for column, name in named)
+            yield from ((at, column, name_look(f"[{name}]")) for column, name in named)
         elif row.colour in meant and row.texts and (at != heading or row.has_figures):
             _, longest = max((len(text), column) for column, text in row.texts.items())
-            yield at, longest, f"[{NOTED}{names[row.colour]} row]"
+            yield at, longest, name_look(f"[{names[row.colour]} row]")
 
 
 def _find_row_colours(rows: Sequence[_Row], heading: int) -> Iterator[Colour]:

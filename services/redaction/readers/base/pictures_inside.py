@@ -17,6 +17,7 @@ from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, pieces_of
 from services.redaction.readers.base.package import Package
 from shared.office.colours import Colour
+from shared.office.notes import write_note
 from shared.ports.program import ProgramRefusal
 
 _ORNAMENT = 48 << 10  # bytes
@@ -31,7 +32,7 @@ FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP", "BMP")
 UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 _RULE, _LOGO_SHORT, _LOGO_LONG, _LETTERHEAD = 5, 72, 180, 150  # points
 _MOST_PARTS = 100
-_LEFT_OUT, _SMALL = "[picture left out]", "[small picture]"
+_LEFT_OUT, _SMALL = write_note("[picture left out]"), write_note("[small picture]")
 
 
 class Placement(NamedTuple):
@@ -60,13 +61,13 @@ def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
         return "" if 0 < min(placed.size) < _RULE else _SMALL
     if placed.covered:
         assembly.warn("picture-covered")
-        return "[picture left out: the sender covered it]"
+        return write_note("[picture left out: the sender covered it]")
     if shown not in notes:
         kind, data = crop_picture(data, placed) if assembly.attachments < _MOST_PARTS else ("", b"")
         assembly.warn("pictures-apart" if kind else "images-left-out")
         if kind:
             assembly.attachment(f"picture.{kind}", len(data), pieces_of(data))
-        notes[shown] = f"[picture, part {assembly.attachments}]" if kind else _LEFT_OUT
+        notes[shown] = write_note(f"[picture, part {assembly.attachments}]") if kind else _LEFT_OUT
     return notes[shown]
 
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain, islice
 
-from services.redaction.domain.reader_notes import strip_notes
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from shared.domain.delimited import MOST_TITLES, heading_row
 from shared.office.formatting import strip_signs
+from shared.office.notes import drop_notes
 from shared.ports.program import ProgramRefusal
 
 MAX_ROWS = 200_000
@@ -58,7 +58,7 @@ class Tables:
             width = max(map(len, rows), default=0)
         filled = (row for row in rows if any(map(str.strip, row)))
         first = list(islice(filled, 2 * MOST_TITLES))
-        typed = [[strip_notes(strip_signs(cell)) for cell in row] for row in first]
+        typed = [[strip_signs(drop_notes(cell)) for cell in row] for row in first]
         heading = heading_row(typed) if headed else -1
         table = self._assembly.new_table()
         titles = True

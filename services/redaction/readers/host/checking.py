@@ -117,6 +117,7 @@ class ReadingCheck:
             handwritten=_ranges(untrusted_end.get("handwritten", []), len(text)),
             doubtful=_ranges(untrusted_end.get("doubtful", []), len(text)),
             recognised=_ranges(untrusted_end.get("recognised", []), len(text)),
+            notes=_ranges(untrusted_end["notes"], len(text)) if "notes" in untrusted_end else None,
             engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
 

@@ -14,6 +14,7 @@ from services.redaction.readers.base.pictures_inside import Placement, place_pic
 from shared.office import colours
 from shared.office.colours import BLACK, WHITE, Colour, parse_colour
 from shared.office.formatting import Format
+from shared.office.notes import write_note
 from shared.ports.program import ProgramRefusal
 
 A = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
@@ -243,4 +244,4 @@ class Drawings:
             return ""
         self._assembly.warn("drawn-shapes")
         # After "Yes No", a bare "[ring]" would seem to pick the word before it.
-        return f"[drawn {shape.kind}, position not shown]"
+        return write_note(f"[drawn {shape.kind}, position not shown]")

@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 from services.redaction.domain.comment_pointers import write_pointer
 from services.redaction.readers.base.completeness import Completeness
 from services.redaction.readers.office.sheet_rows import SHEET, rich_text
-from shared.office.crossed_out import said
+from shared.office.crossed_out import note_struck
 
 _THREADED = "{http://schemas.microsoft.com/office/spreadsheetml/2018/threadedcomments}"
 _CELL = re.compile(r"([A-Z]{1,3})(\d{1,7})")
@@ -34,7 +34,7 @@ class SheetComments:
                 str(at): one.text or "" for at, one in enumerate(root.iter(f"{SHEET}author"))
             }
             for one in root.iter(f"{SHEET}comment"):
-                cell, text = one.get("ref", ""), said(rich_text(one))
+                cell, text = one.get("ref", ""), note_struck(rich_text(one))
                 if cell in threads and authors.get(one.get("authorId", ""), "").startswith("tc="):
                     completeness.see(text)  # the thread again, for older programs
                 elif text.strip():

@@ -14,7 +14,7 @@ from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.office.cell_values import CellFormats, strikes
 from services.redaction.readers.office.drawings import Box
 from shared.office.colours import WHITE, Colour
-from shared.office.crossed_out import has_struck, said, struck
+from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import (
     BLACKED,
     Format,
@@ -148,7 +148,7 @@ def read_rows(
             if formats.strikes(cell.get("s", "0")) and not has_struck(text):
                 text = struck(text)
             row.crossed_out |= has_struck(text)
-            _put(row.hidden_cells if unseen else row.cells, place, said(describe_runs(text)))
+            _put(row.hidden_cells if unseen else row.cells, place, note_struck(describe_runs(text)))
         _cover(row, covers)
         if ticks and number.isdigit():
             yield from rows_of_ticks(ticks, int(number))

@@ -21,7 +21,7 @@ from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.office.charts import add_chart
 from services.redaction.readers.office.drawings import Drawings, Theme, find_child
 from services.redaction.readers.office.slide_drawings import find_layers
-from shared.office.crossed_out import has_struck, said, struck
+from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import Format, describe_runs, tag_run
 from shared.office.superscripts import levelled, raised
 from shared.office.symbol_fonts import in_font, settled
@@ -232,7 +232,7 @@ class _Deck:
         text = read_paragraph(paragraph, self._theme, self._formats.get(paragraph, _UNKNOWN))
         if has_struck(text):
             self._assembly.warn("crossed-out-text")
-        return said(text)
+        return note_struck(text)
 
 
 def read_paragraph(paragraph: Element, theme: Theme, around: Format) -> str:

@@ -31,8 +31,9 @@ from services.redaction.readers.base.pictures_inside import leave_behind
 from services.redaction.readers.office.drawings import Drawings, Theme
 from services.redaction.readers.office.word_drawings import Overlays
 from shared.office.colours import WHITE
-from shared.office.crossed_out import has_struck, said
+from shared.office.crossed_out import has_struck, note_struck
 from shared.office.formatting import Format
+from shared.office.notes import write_note
 from shared.office.word_styles import Styles as Styles  # noqa: PLC0414 - a released name
 from shared.office.word_styles import find_list_depth, is_on
 from shared.office.word_text import (
@@ -116,7 +117,7 @@ class BodyReader(TextReader):
             self._part = part
             self._assembly.part(part)
         number = self._notes.get((f"{note.tag}Reference", note.get(f"{WORD}id", "")))
-        mark = f"[{number}] " if number else ""
+        mark = write_note(f"[{number}]") + " " if number else ""
         self._assembly.add(BlockKind.NOTE, mark + text_of(lines_of(self._cell(note))))
 
     def end_pages(self, count: int) -> None:
@@ -260,7 +261,7 @@ class BodyReader(TextReader):
         marks, self._marks = dict.fromkeys(self._marks), outer
         if has_struck(text):
             self._assembly.warn("crossed-out-text")
-        return " ".join([said(text), *marks])
+        return " ".join([note_struck(text), *marks])
 
     def _format_paragraph(self, paragraph: Element, around: Format) -> Format:
         """What a paragraph, and the shapes around it, give to its runs."""
@@ -286,7 +287,7 @@ class BodyReader(TextReader):
             self._turns.noted += 1
         elif element.tag in _NOTE_MARKS:
             key = (element.tag, element.get(f"{WORD}id", ""))
-            return f"[{self._notes.setdefault(key, len(self._notes) + 1)}]"
+            return write_note(f"[{self._notes.setdefault(key, len(self._notes) + 1)}]")
         return ""
 
     def _end_run(self, run: Element, text: str, look: Format | None) -> str:

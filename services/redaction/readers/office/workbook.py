@@ -39,7 +39,7 @@ from services.redaction.readers.office.sheet_ticks import ticks
 from services.redaction.readers.office.slides import read_paragraph
 from shared.domain.encodings import decode_text
 from shared.office.colours import BLACK, WHITE
-from shared.office.crossed_out import said
+from shared.office.crossed_out import note_struck
 from shared.office.formatting import Format
 from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal, ProgramSource
@@ -204,7 +204,7 @@ class _Book:
             around = Format(shape.ink or BLACK, shape.fill or WHITE, covered=covered or hidden)
             for paragraph in shape.element.iter(f"{A}p"):
                 self._assembly.add(
-                    BlockKind.NOTE, said(read_paragraph(paragraph, self._theme, around))
+                    BlockKind.NOTE, note_struck(read_paragraph(paragraph, self._theme, around))
                 )
 
     def _unseen(self, title: str, rows: list[list[str]], code: str) -> None:

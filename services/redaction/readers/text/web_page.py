@@ -39,7 +39,7 @@ from services.redaction.readers.text.style_sheets import (
     list_names,
 )
 from shared.office.colours import Colour, is_black
-from shared.office.crossed_out import has_struck, said, struck
+from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import Format, describe_runs, strip_signs, tag_run
 from shared.office.superscripts import levelled, raised
 from shared.office.symbol_fonts import TICKED, UNTICKED, in_font, settled
@@ -426,7 +426,7 @@ class _Page(HTMLParser):
         text, self._text = describe_runs(levelled(settled("".join(self._text)))), []
         if self._assembly is not None and has_struck(text):
             self._assembly.warn("crossed-out-text")
-        if taken := text_of(Line(line.strip()) for line in said(text).split("\n")):
+        if taken := text_of(Line(line.strip()) for line in note_struck(text).split("\n")):
             self._lines.append(Line(taken, bold=not self._plain))
             self.seen.append(taken)
         self._plain = False
