@@ -10,7 +10,9 @@ from itertools import groupby
 from PIL import Image
 
 from services.redaction.domain.page_changes import PageChanges, Written
+from services.redaction.domain.page_remarks import list_comment_places
 from services.redaction.domain.pagination import A4
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import Piece, edited_blocks
@@ -49,7 +51,7 @@ def list_closing_paragraphs(
             part = reading.text[block.start : block.end]
         elif part in _PARTS:
             blocks.append(block)
-    if blocks and "[comment]" not in reading.text:
+    if blocks and not list_comment_places(reading.text, list_notes(reading)):
         # Read by 0.1.0 or 0.2.0, whose officers were told that no copy prints comments.
         blocks, notes = [], [*notes, COMMENTS_LEFT_OUT]
     covered = _list_covered_words(reading, regions) if blocks and regions else set()

@@ -9,9 +9,9 @@ from operator import attrgetter
 from statistics import median
 
 from services.redaction.domain.page_changes import PixelBox
-from services.redaction.domain.page_remarks import REMARK
+from services.redaction.domain.page_remarks import is_note
 from services.redaction.domain.reading import Page, PageSource, Word
-from services.redaction.domain.recognised import overlaps
+from services.redaction.domain.recognised import Range
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import ChipKey, Chips
 from services.redaction.editions.closing_up import Closed, close_up
@@ -36,14 +36,14 @@ class KeptLines:
         text: str,
         boxes: Sequence[PixelBox],
         scale: float,
+        notes: Sequence[Range] = (),
     ) -> None:
         self.set_anew: set[Word] = set()
         self._page, self._lines, self._stops, self._text = page, lines, stops, text
         self._boxes, self._scale = boxes, scale
         self._segments = [segment for line in lines for segment in line]
         self._words = [word for segment in self._segments for word in segment.words]
-        ranges = [found.span() for found in REMARK.finditer(text, page.start, page.end)]
-        self._remarks = {w for w in self._words if ranges and overlaps(ranges, w.start, w.end)}
+        self._remarks = {word for word in self._words if notes and is_note(word, notes)}
         printed = [word for word in self._words if word not in self._remarks]
         self._values: dict[Word, list[Value]] = {}  # by the first word of a segment
         self.neighbours = Neighbours(printed, scale)
@@ -149,5 +149,6 @@ class KeptLines:
         for (x0, x1), sharing in groupby(staying, attrgetter("x0", "x1")):
             words = list(sharing)
             said = " ".join([notes.get(w.start) or written(self._text, w) for w in words])
+            said = said.replace(" ]", "]")  # the end of a note is a word of its own
             off = shifts.get(words[0], 0) / self._scale
             yield Placed(said, x0 + off, top, x1 + off, bottom, words[0].start)

@@ -21,6 +21,7 @@ from typing import BinaryIO, cast
 from services.redaction.domain.page_changes import PageChanges
 from services.redaction.domain.page_remarks import mark_comment_places
 from services.redaction.domain.pagination import A4
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, PageSource, Reading, Words
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import check_replacements
@@ -70,7 +71,7 @@ def build_page_edition(
 
     check_replacements(len(reading.text), replacements)
     _check_regions(reading, regions)
-    replacements = mark_comment_places(reading.text, replacements)
+    replacements = mark_comment_places(reading.text, replacements, list_notes(reading))
     segmenter = Segmenter(reading, replacements, regions)
     for page in reading.pages:
         _check_page(reading, page, replacements, segmenter, reviewed)

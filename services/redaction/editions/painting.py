@@ -80,7 +80,7 @@ def _blanked(
         rules = Rules(image, dpi, _AROUND[page.source])
         boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
         painter = PagePainter(page, image, dpi, chips.setdefault(dpi, Chips(dpi)), rules, boxes)
-        painter.blank(*segmenter.lines(page, rules), reading.text, matcher)
+        painter.blank(*segmenter.lines(page, rules), reading.text, matcher, segmenter.notes)
         yield painter
     if next(rendered, None) is not None:
         raise _mismatch(len(reading.pages) + 1)

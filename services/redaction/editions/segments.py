@@ -25,7 +25,8 @@ from statistics import median
 from typing import NamedTuple
 
 from services.redaction.domain.guesses import PARTLY_HIDDEN, find_note
-from services.redaction.domain.page_remarks import REMARK
+from services.redaction.domain.page_remarks import is_note
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
@@ -52,7 +53,8 @@ class Item(NamedTuple):
     """One thing to set in a touched segment, in order.
 
     A ``word`` with its box when a whole word survives, a label, or a bare remnant of a word
-    ("'s"). ``at`` is its place in the text; ``glued`` means no space before it.
+    ("'s"). ``at`` is its place in the text; ``glued`` means no space before it. A ``note``
+    is a word of the reader's.
     """
 
     text: str
@@ -60,6 +62,7 @@ class Item(NamedTuple):
     label: bool = False
     glued: bool = False
     word: Word | None = None
+    note: bool = False
 
 
 @dataclass(frozen=True)
@@ -81,7 +84,7 @@ class Segment:
     @property
     def names_a_ring(self) -> bool:
         """Whether a remark in it says that a word is ringed."""
-        return any("ringed]" in item.text or "[ringed" in item.text for item in self.items or ())
+        return any(item.note and "ringed" in item.text for item in self.items or ())
 
     @cached_property
     def x0(self) -> float:
@@ -132,7 +135,7 @@ class Segmenter:
         self._items = replacements
         self._ends = [item.end for item in replacements]
         self._regions = regions
-        self._remarks = {at for one in REMARK.finditer(self._text) for at in range(*one.span())}
+        self.notes = list_notes(reading)
         self._shown: set[int] = set()
         cells = [c for b in reading.blocks if b.kind is BlockKind.ROW for c in b.cells]
         self._cell_starts = [start for start, _ in cells]
@@ -187,7 +190,7 @@ class Segmenter:
         made = self._set_anew(page, words, [], GOES_ON)
         top, bottom = made.height
         fixed = page.source is PageSource.NONE or any(
-            word.start in self._remarks
+            is_note(word, self.notes)
             or overlaps(self._reading.handwritten, word.start, word.end)
             or _TICK_BOX.fullmatch(self._text, word.start, word.end)
             for word in words
@@ -347,7 +350,8 @@ class Segmenter:
     def _parts(self, word: Word, again: str) -> list[Item]:
         """What is set for a word; ``again`` stands for a label that was shown before."""
         if not self._touches(word.start, word.end):
-            return [Item(written(self._text, word), word.start, word=word)]
+            text, note = written(self._text, word), is_note(word, self.notes)
+            return [Item(text, word.start, glued=note and text == "]", word=word, note=note)]
         indexes = self.touching(word.start, word.end)
         parts: list[Item] = []
         at = word.start

@@ -29,6 +29,7 @@ from PIL import Image, ImageDraw
 
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Word
+from services.redaction.domain.recognised import Range
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import (
     LABEL_SHADE,
@@ -118,9 +119,10 @@ class PagePainter:
         stops: Stops,
         text: str,
         matcher: FaceMatcher | None = None,
+        notes: Sequence[Range] = (),
     ) -> None:
         """Blanks every touched line that will be typeset; ``set`` covers what the others hide."""
-        self._kept = KeptLines(self.page, lines, stops, text, self._boxes, self._scale)
+        self._kept = KeptLines(self.page, lines, stops, text, self._boxes, self._scale, notes)
         whole = [segment for line in lines for segment in line if not segment.recognised]
         if self.page.source is PageSource.TEXT and any(one.items is not None for one in whole):
             self._blank_typed(lines, whole, stops, text, matcher or FaceMatcher())
@@ -268,7 +270,9 @@ class PagePainter:
             if not named and left < (word.x0 + word.x1) / 2 * self._scale < right
         )
         items = segment.items or ()  # "Yes [ringed] No" alone would leave a doubt which
-        self._ringed.update(a.word for a, b in pairwise(items) if a.word and b.text == "[ringed]")
+        self._ringed.update(
+            a.word for a, b in pairwise(items) if a.word and b.note and b.text == "[ringed]"
+        )
 
     def _box(self, x0: float, y0: float, x1: float, y1: float) -> tuple[int, int, int, int]:
         s = self._scale

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import accumulate
 
@@ -18,8 +18,9 @@ from services.redaction.domain.checked_pages import hides_from_everybody
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.overlap import PEOPLE, SURE
 from services.redaction.domain.page_changes import PixelBox
-from services.redaction.domain.page_remarks import REMARK
+from services.redaction.domain.page_remarks import is_note
 from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Spot, SpotKind, Word
 from services.redaction.domain.recognised import Range, overlaps
 from services.redaction.domain.register import Register, dump_register
@@ -70,10 +71,12 @@ def find_missed(
     )
     more: list[Span] = []
     spots: list[Spot] = []
+    notes = list_notes(reading)
     for page in reading.pages:
         if page.number not in readings:
             continue
-        own = _PageSearch(page, reading.text, readings[page.number], hidden, covers)
+        printed = replace(page, words=[word for word in page.words if not is_note(word, notes)])
+        own = _PageSearch(printed, reading.text, readings[page.number], hidden, covers)
         own.cover([*own.locate_values(register), *own.locate_likely(register, detect)], register)
         more += [
             Span(*place, Category.OTHER, _LABEL, Reason.DIRECT_ID, BY_VERIFIER, SURE)
@@ -95,8 +98,7 @@ class _PageSearch:
         self._read = placed_words.PageReading.load(read)
         self._scale = self._read.size[0] / page.width
         self._covers = [self._to_pixels(one) for one in covers if one.page == page.number]
-        remarks = [found.span() for found in REMARK.finditer(text, page.start, page.end)]
-        self._words = [word for word in page.words if not overlaps(remarks, word.start, word.end)]
+        self._words = list(page.words)
         self._staying = self._lay_under()
 
     def locate_values(self, register: Register) -> list[Sequence[placed_words.Word]]:

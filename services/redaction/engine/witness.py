@@ -6,7 +6,9 @@ from collections.abc import Sequence
 from typing import Any, Self
 
 from services.redaction.domain.page_changes import PageChanges, PixelBox
+from services.redaction.domain.page_remarks import is_note
 from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import Range, overlaps
 from services.redaction.engine.shown_pages import (
@@ -32,6 +34,7 @@ class Witness:
         self.shown = ShownPages(most) if shown is None else shown
         self._known: dict[int, Page] = {}
         self._scanned: set[int] = set()
+        self._notes: Sequence[Range] = ()
         self._models = True
         self._changes: list[dict[str, Any]] = []
         self._kept: dict[int, list[PixelBox]] = {}
@@ -59,12 +62,14 @@ class Witness:
         if not self._known:
             self._known = {one.number: one for one in reading.pages}
             self._scanned = {one.number for one in list_scanned_pages(reading)}
+            self._notes = list_notes(reading)
             self._models = may_use_models(reading)
         known = self._known.get(page.number)
         if known is None or page.number not in self.shown:
             return
         scale, scanned = page.dpi / 72, page.number in self._scanned
-        words = [] if scanned else [_noted(reading.text, word, scale) for word in known.words]
+        typed = () if scanned else (one for one in known.words if not is_note(one, self._notes))
+        words = [_noted(reading.text, word, scale) for word in typed]
         self.pages.append({"number": page.number, "words": words})
         self._kept[page.number] = [
             _widen(word, scale)

@@ -37,7 +37,8 @@ class RawWord:
     it. A ``boxed`` one is written one character to a box. Of ``recognised`` words, a ``doubtful``
     one may be misread, and an ``unread`` one is part of a line that could not be read. One that
     ``opens_cell`` is never joined to the letter before it. ``way`` is the direction of typed text
-    that is not level, in degrees against the clock.
+    that is not level, in degrees against the clock. A ``note`` is the reader's word and not the
+    sender's, and so are the last ``closed`` characters of a word, each the end of a note.
     """
 
     text: str
@@ -61,6 +62,16 @@ class RawWord:
     unread: bool = False
     opens_cell: bool = False
     way: int = 0
+    note: bool = False
+    closed: int = 0
+
+    def make_note(self, text: str) -> RawWord:
+        """A word of the reader's in the same place."""
+        return replace(self, text=text, note=True, closed=0)
+
+    def close_note(self) -> RawWord:
+        """The word with the bracket that ends a note around it."""
+        return replace(self, text=f"{self.text}]", closed=self.closed + 1)
 
 
 class Line:
@@ -302,7 +313,7 @@ def _pulled_together(words: list[RawWord], widest: float) -> list[RawWord]:
     joined = [words[0]]
     for word in words[1:]:
         last = joined[-1]
-        if 0 <= word.x0 - last.x1 <= widest and not word.opens_cell:
+        if 0 <= word.x0 - last.x1 <= widest and not (word.opens_cell or word.note or last.note):
             joined[-1] = _as_one(last, word)
         else:
             joined.append(word)

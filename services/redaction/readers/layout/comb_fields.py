@@ -42,7 +42,7 @@ def _joined(words: list[RawWord], comb: Comb) -> list[RawWord]:
         return words
     answer = [inside[0]]
     for before, word in pairwise(inside):
-        if word.x0 - before.x1 < comb.pitch:
+        if word.x0 - before.x1 < comb.pitch and not (word.note or before.note):
             last = answer[-1]
             top, bottom = min(last.y0, word.y0), max(last.y1, word.y1)
             answer[-1] = replace(last, text=last.text + word.text, x1=word.x1, y0=top, y1=bottom)

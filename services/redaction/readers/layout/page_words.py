@@ -131,11 +131,25 @@ class _Writer:
             start = at
             for word in words:
                 end = start + len(word.text)
-                add((start, end, word.x0, word.y0, word.x1, word.y1, self._line))
+                if word.note or word.closed:
+                    self._add_noted(word, start, end)
+                else:
+                    add((start, end, word.x0, word.y0, word.x1, word.y1, self._line))
                 start = end + 1
             self._line += 1
             at += len(text)
         return at
+
+    def _add_noted(self, word: RawWord, start: int, end: int) -> None:
+        """Place a word and record the notes in it; each closing bracket is a word of its own."""
+        notes, own = self._assembly.notes, end - word.closed
+        brackets = [(at, at + 1) for at in range(own, end)]
+        box = (word.x0, word.y0, word.x1, word.y1, self._line)
+        self.placed += [(*piece, *box) for piece in ((start, own), *brackets)]
+        if word.note:
+            first = start if word.text[0] == "[" else notes.pop()[0]
+            notes.append((first, own + word.text.endswith(":")))  # an opening takes its space
+        notes += brackets
 
 
 def _columns(table: Table) -> list[Column]:

@@ -39,11 +39,12 @@ def insert_marks(words: Sequence[RawWord], marks: Sequence[Mark]) -> list[RawWor
     for name, box, on_words in sorted(marks, key=lambda one: (one.box[1], one.box[0])):
         if on_words or (name in _BESIDE and _find_nearest(box, words)):
             continue
-        if name == mark.COVER:  # what text recognition made of the box
+        note = name != mark.COVER  # that is a span, which takes the place of words
+        if not note:  # what text recognition made of the box
             result = [word for word in result if not mark.is_within(get_box(word), [box], 3)]
         if near := _find_nearest(box, result):
             after = near.x0 < box[0]
-            remark = replace(near, text=f"[{name}]", x0=box[0], x1=box[2], boxed=False)
+            remark = replace(near, text=f"[{name}]", x0=box[0], x1=box[2], boxed=False, note=note)
             if near.group >= 0:  # a recognised word's box is no measure of its line
                 remark.y0, remark.y1 = box[1], min(box[3], near.y1 + near.size)
             elif box[2] - box[0] > _SIZE:  # clear of the lines of its cell
@@ -51,7 +52,7 @@ def insert_marks(words: Sequence[RawWord], marks: Sequence[Mark]) -> list[RawWor
             result.insert(result.index(near) + after, remark)
         else:
             size = median([word.size for word in words] or [_SIZE])
-            remark = RawWord(f"[{name}]", *box[:3], box[1] + size, size)
+            remark = RawWord(f"[{name}]", *box[:3], box[1] + size, size, note=note)
             result.insert(_find_place_below(box, result), remark)
     return result
 
@@ -65,6 +66,7 @@ def place_marked(
     scanned: bool,
 ) -> list[Placed]:
     """Append the lines with their marks named, and report what is blacked out or only guessed."""
+    assembly.knows_notes = True
     placed = _place_marked(assembly, lines, marks, walls, scanned=scanned)
     recognised = [word for line in lines for word in line.words if word.recognised]
     for name, words in {
@@ -97,7 +99,9 @@ def _place_marked(
     for one in marks:
         secret += mark.find_words_under(one.box, words) if one.name == mark.REDACTION else []
     written = _name_marks(lines, words, marks, scanned=scanned)
-    if any(word.text in {"[partly", "[an"} for new in written.values() for word in new):
+    if any(
+        word.note and word.text in {"[partly", "[an"} for new in written.values() for word in new
+    ):
         assembly.edition = EditionKind.PAGE
     lines = [
         line.rewritten(lambda w: [one for new in written.get(id(w), [w]) for one in _split(new)])
@@ -131,10 +135,12 @@ def _split(word: RawWord) -> list[RawWord]:
     if len(texts) <= 1:
         return [word]
     step = (word.x1 - word.x0) / len(texts)
-    return [
-        replace(word, text=text, x0=word.x0 + at * step, x1=word.x0 + (at + 1) * step)
+    pieces = [
+        replace(word, text=text, x0=word.x0 + at * step, x1=word.x0 + (at + 1) * step, closed=0)
         for at, text in enumerate(texts)
     ]
+    pieces[-1].closed = word.closed
+    return pieces
 
 
 def _name_marks(
@@ -151,7 +157,9 @@ def _name_marks(
                 continue
             marked.setdefault(name, set()).update(map(id, under))
             partly.update(id(w) for w in under if max(box[0] - w.x0, w.x1 - box[2]) > w.size)
-        elif name in _BESIDE and (near := _find_nearest(box, words)) and near.text != f"[{name}]":
+        elif name in _BESIDE and (near := _find_nearest(box, words)):
+            if near.note and near.text == f"[{name}]":
+                continue
             near = _find_nearest(box, [word for word in words if word.x0 < box[2]]) or near
             marked.setdefault(name, set()).add(id(near))
     written: dict[int, list[RawWord]] = {}
@@ -164,8 +172,8 @@ def _name_marks(
             ending = written.setdefault(id(last), [last])
             enclosed = len(stretch) > 1 or (name == mark.HIGHLIGHT and is_option(first))
             if enclosed and not scanned and name in {mark.RING, mark.HIGHLIGHT}:
-                ending[-1] = replace(ending[-1], text=f"{ending[-1].text}]")
-                opening = [replace(first, text=text) for text in f"[{said}:".split()]
+                ending[-1] = ending[-1].close_note()
+                opening = [first.make_note(text) for text in f"[{said}:".split()]
                 written.setdefault(id(first), [first])[:0] = opening
             else:
                 said = said if id(last) in ids or whole else f"{_EARLIER} {name}"
@@ -178,7 +186,7 @@ def _make_remark(text: str, last: RawWord, words: Sequence[RawWord]) -> list[Raw
     box = (last.x1 + _SPACE * last.size, last.y0, last.x1 + _REMARK * last.size, last.y1)
     if all(mark.measure_gap(word, box) > 0 for word in mark.find_level_words(box, words)):
         last = replace(last, x0=box[0], x1=box[2])
-    return [replace(last, text=piece) for piece in text.split()]
+    return [last.make_note(piece) for piece in text.split()]
 
 
 def _find_chosen(word: RawWord, box: Box) -> str:

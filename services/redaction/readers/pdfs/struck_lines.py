@@ -7,7 +7,6 @@ without what was drawn on it. As in ``crossed_out``, no mark stands amid a name 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import groupby
 
 from services.redaction.readers.base.lines import Line, RawWord
@@ -33,8 +32,8 @@ def with_strikes(lines: Sequence[Line], strokes: Sequence[Stroke]) -> list[Line]
         return None
     written: dict[int, list[RawWord]] = {}
     for words, mark in _stretches(lines, covered):
-        written[id(words[-1])] = [replace(words[-1], text=f"{words[-1].text}]")]
-        opening = [replace(words[0], text=text) for text in mark.split()]
+        written[id(words[-1])] = [words[-1].close_note()]
+        opening = [words[0].make_note(text) for text in mark.split()]
         written[id(words[0])] = [*opening, *written.get(id(words[0]), words[:1])]
     return [line.rewritten(lambda word: written.get(id(word), [word])) for line in lines]
 
@@ -106,5 +105,5 @@ def _runs_through(stroke: Stroke, word: RawWord) -> bool:
         return False
     ends = [y0 + (y1 - y0) * (x - x0) / (x1 - x0) - word.y0 for x in (left, right)]
     through = min(ends) <= _THROUGH[1] * height and max(ends) >= _THROUGH[0] * height
-    remark = " " in word.text  # in the place of a cover, which a thick stroke may draw
+    remark = word.note or " " in word.text  # in the place of a cover, which a thick stroke may draw
     return through and not remark and any(map(str.isalnum, word.text))
