@@ -202,7 +202,8 @@ class Reading:
     ``engine`` recognised its scanned pages; it is empty where tesseract did, up to version 0.3.
     ``recognised`` are the words of typed pages that were read from a picture or from outlines.
     ``notes`` are the words that the reader wrote, in order; up to version 0.3 none were recorded,
-    so ask ``reader_notes.list_notes``.
+    so ask ``reader_notes.list_notes``. ``picture_sizes`` are the number of each part that is a
+    picture in the text, and its width and height there in points, where the file says so.
     """
 
     file_type: str
@@ -222,3 +223,4 @@ class Reading:
     engine: str = ""
     recognised: tuple[tuple[int, int], ...] = ()
     notes: tuple[tuple[int, int], ...] | None = None
+    picture_sizes: tuple[tuple[int, int, int], ...] = ()

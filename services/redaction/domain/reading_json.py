@@ -19,8 +19,8 @@ from services.redaction.domain.reading import (
 )
 
 _OPTIONAL = (
-    "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised".split()
-)
+    "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes"
+).split()
 
 
 def to_bytes(reading: Reading) -> bytes:
@@ -61,6 +61,7 @@ def from_bytes(data: bytes) -> Reading:
         doubtful=tuple((start, end) for start, end in raw.get("doubtful", ())),
         recognised=tuple((start, end) for start, end in raw.get("recognised", ())),
         engine=raw.get("engine", ""),
+        picture_sizes=tuple(map(tuple, raw.get("picture_sizes", ()))),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
     )
 

@@ -20,6 +20,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import apply_replacements
 from services.redaction.editions.content import Content, weigh_text
+from services.redaction.editions.figures import Figure, describe_figures, insert_figures
 from services.redaction.editions.joining import joined, page_count
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
 from services.redaction.editions.text_template import TEXT_TEMPLATE
@@ -70,17 +71,21 @@ def build_text_edition(
     title: str,
     notes: Sequence[str] = (),
     landscape_widths: Sequence[float] = (),
+    figures: Sequence[Figure] = (),
 ) -> bytes:
     """Typesets a reading with labels in place of what is replaced.
 
     ``title`` and ``notes`` are shown as given: the caller keeps them neutral. With
     ``landscape_widths`` all pages are landscape, and tables of so many columns have these widths.
+    ``figures`` stand in front of their notes, which no replacement may touch.
 
     Raises:
         Invalid: ``replacements-invalid``, or ``text-not-typesettable`` when the typesetter refuses.
     """
     content = Content(landscape_widths)
-    blocks = list(with_page_marks(reading, apply_replacements(reading, replacements)))
+    pictured = [note for figure in figures for note in figure.notes]
+    written = sorted([*replacements, *pictured]) if pictured else replacements
+    blocks = list(with_page_marks(reading, apply_replacements(reading, written)))
     sections = [_as_json(section) for section in content.sections(blocks)]
     del blocks
     if sum(map(weigh_text, sections)) <= _WHOLE:
@@ -96,8 +101,10 @@ def build_text_edition(
         "whole": len(sections) == 1,
         "letter": title == LETTER_TITLE and len(sections) == 1,
         "leftward": any(map(_LEFTWARD.search, sections)),
+        "pictures": describe_figures(figures),
     }
-    return joined(list(_typeset(head, sections)))  # in turns, the two would tear the heap apart
+    made = [insert_figures(section, figures) for section in _typeset(head, sections)]
+    return joined(made)  # in turns, typesetting and joining would tear the heap apart
 
 
 def _typeset(head: dict[str, object], sections: list[str]) -> Iterator[bytes]:

@@ -30,10 +30,26 @@ TEXT_TEMPLATE = rb"""
 #let label(words) = box(
   fill: grey, inset: (x: 2pt), outset: (y: 2.5pt), text(weight: "bold", dir: ltr, words),
 )
+#let pictures = d.at("pictures", default: (:))
+// A dot that `figures` exchanges for the picture, as large as there is room, and then its note.
+#let pictured(words) = {
+  let (at, wide, high) = pictures.at(words)
+  let dot = bytes((0, calc.quo(at, 256), calc.rem(at, 256)))
+  box(layout(room => {
+    let share = calc.min(1, room.width / (wide * 1pt), 0.85 * room.height / (high * 1pt))
+    image(
+      dot, format: (encoding: "rgb8", width: 1, height: 1), alt: "Picture", fit: "stretch",
+      width: share * wide * 1pt, height: share * high * 1pt,
+    )
+  }))
+  [ ]
+  box(text(size: 8pt, weight: "regular", fill: luma(70), dir: ltr, words))
+}
 #let looks = (bold: strong, page: words => text(size: 9pt, fill: luma(70), words))
 #let piece(p) = {
   if type(p) == str { p }
   else if p == 0 { linebreak() }
+  else if p.len() == 1 and p.first() in pictures { pictured(p.first()) }
   else if p.len() == 1 { label(p.first()) }
   else { looks.at(p.last())(p.first()) }
 }

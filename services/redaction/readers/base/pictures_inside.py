@@ -31,6 +31,7 @@ _KINDS = (
 FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP", "BMP")
 UNREADABLE = (OSError, ValueError, SyntaxError, Image.DecompressionBombError)
 _RULE, _LOGO_SHORT, _LOGO_LONG, _LETTERHEAD = 5, 72, 180, 150  # points
+_LARGEST = 1200  # points: the long side of A3
 _MOST_PARTS = 100
 _LEFT_OUT, _SMALL = write_note("[picture left out]"), write_note("[small picture]")
 
@@ -52,13 +53,13 @@ class Placement(NamedTuple):
 def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
     """Hand a picture out, once, or warn that it is left out; answers the note for its place.
 
-    A rule or a spacer has no note.
+    A rule, a spacer and the logo of a letterhead have no note.
     """
     notes = assembly.pictures.setdefault(sha256(data).digest(), {})
     shown = (placed.crop if any(placed.crop) else (), placed.oval)
     if _is_small(data, placed) and not _shows_words(assembly, data, placed):
         assembly.warn("images-left-out")
-        return "" if 0 < min(placed.size) < _RULE else _SMALL
+        return "" if placed.margin or 0 < min(placed.size) < _RULE else _SMALL
     if placed.covered:
         assembly.warn("picture-covered")
         return write_note("[picture left out: the sender covered it]")
@@ -68,7 +69,19 @@ def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
         if kind:
             assembly.attachment(f"picture.{kind}", len(data), pieces_of(data))
         notes[shown] = write_note(f"[picture, part {assembly.attachments}]") if kind else _LEFT_OUT
+        if kind:
+            assembly.picture_sizes[notes[shown]] = (assembly.attachments, 0, 0)
+    _record_size(assembly, notes[shown], placed)
     return notes[shown]
+
+
+def _record_size(assembly: Assembly, note: str, placed: Placement) -> None:
+    """Keep the largest size at which a part is shown. A margin has little room in a copy."""
+    if note in assembly.picture_sizes and min(placed.size) > 0:
+        share = min(1, (_LETTERHEAD if placed.margin else _LARGEST) / max(placed.size))
+        wide, high = (round(side * share) for side in placed.size)
+        known = assembly.picture_sizes[note]
+        assembly.picture_sizes[note] = max(known, (known[0], wide, high))
 
 
 def leave_behind(assembly: Assembly, data: bytes) -> None:

@@ -118,6 +118,7 @@ class ReadingCheck:
             doubtful=_ranges(untrusted_end.get("doubtful", []), len(text)),
             recognised=_ranges(untrusted_end.get("recognised", []), len(text)),
             notes=_ranges(untrusted_end["notes"], len(text)) if "notes" in untrusted_end else None,
+            picture_sizes=_check_sizes(untrusted_end.get("picture_sizes", []), attachments),
             engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
 
@@ -260,6 +261,15 @@ def _warnings(untrusted_value: Any) -> tuple[str, ...]:
         if not isinstance(untrusted_code, str) or untrusted_code not in WARNINGS:
             raise crash("warnings")
     return tuple(untrusted_codes)
+
+
+def _check_sizes(untrusted_value: Any, parts: int) -> tuple[tuple[int, int, int], ...]:
+    """The numbers of parts, each with a width and a height in points."""
+    most = int(_MAX_POINTS)
+    return tuple(
+        (checked_int(part, 1, parts), checked_int(wide, 0, most), checked_int(high, 0, most))
+        for part, wide, high in (_checked_list(one, 3) for one in _checked_list(untrusted_value))
+    )
 
 
 def _places(untrusted_value: Any, length: int) -> tuple[int, ...]:
