@@ -1,5 +1,6 @@
-"""What recognition guessed of the writing that an edition shows: a sealed object beside it.
+"""What a search needs to know of an edition besides its text: a sealed object beside it.
 
+That is what recognition guessed of its writing, and the wording of its reader's notes.
 Redaction writes it before announcing the edition, and storage searches it. It is shown to nobody.
 """
 
@@ -13,13 +14,14 @@ from shared.contracts.envelope import canonical
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, ObjectContext, Vault
 
+NOTES = 0
 _PADDED_TO = 4096
 
 
 def seal_guesses(
     case: str, edition_object: str, pages: Mapping[int, str], vault: Vault, actor: Actor
 ) -> None:
-    """Seal the guessed words of each page."""
+    """Seal the guessed words of each page; ``NOTES`` is no page, and has a note on each line."""
     # The log has each object's size and digest: neither may confirm a guess at the words.
     content = canonical({"pages": [*map(list, pages.items())], "salt": secrets.token_hex(16)})
     padded = content + b" " * (-len(content) % _PADDED_TO)

@@ -13,7 +13,6 @@ from services.redaction.chronology.when import (
     normalise_date,
     read_time,
     read_when,
-    strip_remarks,
 )
 
 
@@ -332,7 +331,7 @@ def _is_serial(cell: str) -> bool:
 
 def _plain(heading: str) -> str:
     """Without its number, and without what it explains in brackets or on further lines."""
-    text = re.sub(r"_|(?<=[a-z]{2})(?=[A-Z][a-z])", " ", strip_remarks(heading[:_LONGEST]))
+    text = re.sub(r"_|(?<=[a-z]{2})(?=[A-Z][a-z])", " ", heading[:_LONGEST])
     text = re.sub(r"^\W*(?:\d{1,2}[.)] )?(?=\w)", "", text.lower())
     first, *rest = text.split("\n")
     whole = first if len(" ".join(rest).split()) > _PROSE else text

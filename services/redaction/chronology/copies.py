@@ -10,14 +10,13 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 
 from services.redaction.chronology.dating import Dating
-from services.redaction.chronology.lines import Line, row_blocks, tuples_as
+from services.redaction.chronology.lines import Line, get_words, row_blocks, tuples_as
 from services.redaction.chronology.paragraphs import TEXT, find_paragraphs
 from services.redaction.chronology.when import (
     find_date,
     normalise_date,
     read_time,
     read_when,
-    strip_remarks,
 )
 from services.redaction.domain import sender_marks
 from services.redaction.domain.decisions import Covered
@@ -115,7 +114,7 @@ def copy_of(
     )
     cells, guarded = [list(line.cells) for line in lines], {}
     for (at, column, cell), cut in zip(places, edited, strict=True):
-        said = strip_remarks(cells[at][column])
+        said = get_words(cells[at][column])
         # A number that was taken out must not come back as a time, or as a date without signs.
         figures = (
             said.isdecimal()

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import groupby, pairwise
@@ -13,15 +12,25 @@ from typing import NamedTuple, TypeVar
 
 from services.redaction.chronology.columns import Column, are_headings, by_heading, is_date
 from services.redaction.chronology.paragraphs import TEXT, find_paragraphs
-from services.redaction.chronology.when import strip_remarks
 from services.redaction.detectors.cells.rows import rows_of, with_cells
+from services.redaction.domain.crossed_out import list_other_notes
 from services.redaction.domain.guesses import make_quoter
 from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.senders_words import SendersWords
 from shared.heap import collector_paused
 
 _LOOK_AHEAD = 4
-_FILLS = re.compile(r"picture|blacked|hidden|redact|withheld|date|illegible")
 _Tuple = TypeVar("_Tuple", bound=tuple[object, ...])
+
+
+class _Noted(str):
+    """A cell with a reader's notes, which knows its ``words`` without them.
+
+    It is stored, and goes into copies, as a plain text.
+    """
+
+    __slots__ = ("words",)
+    words: str
 
 
 class Line(NamedTuple):
@@ -95,15 +104,33 @@ def sort_lines(lines: Sequence[Line]) -> list[int]:
 
 
 def strip_lines(lines: Sequence[Line]) -> list[Line]:
-    """The lines without a reader's remarks on their look; a picture or gap still fills a cell."""
+    """The lines with ``get_words`` of each cell."""
     return [
-        line._replace(
-            cells=[strip_remarks(it) or it * bool(_FILLS.search(it)) for it in line.cells]
-        )
-        if "[" in "".join(line.cells)
+        line._replace(cells=list(map(get_words, line.cells)))
+        if _Noted in map(type, line.cells)
         else line
         for line in lines
     ]
+
+
+def get_words(cell: str) -> str:
+    """A cell without a reader's notes; what is crossed out says so, and a picture fills it."""
+    return cell.words if isinstance(cell, _Noted) else cell
+
+
+def _make_cell_reader(reading: Reading) -> Callable[[int, int], str]:
+    quote, own = make_quoter(reading), SendersWords(reading, list_other_notes(reading))
+
+    def read_cell(start: int, end: int) -> str:
+        text = quote(start, end).strip()
+        if not own.cuts or own.shift(end) - own.shift(start) == end - start:
+            return text
+        cell = _Noted(text)
+        cell.words = "".join(quote(*part) for part in own.list_between(start, end)).strip()
+        cell.words = cell.words or text * ("picture" in text)
+        return cell
+
+    return read_cell
 
 
 def _make_lines(reading: Reading, rows: Iterable[tuple[Block, bool]]) -> list[Line]:
@@ -111,7 +138,7 @@ def _make_lines(reading: Reading, rows: Iterable[tuple[Block, bool]]) -> list[Li
         [0, *reading.page_starts] if reading.page_starts else []
     )
     text, blocks = reading.text, [one.start for one in reading.blocks]
-    quote = make_quoter(reading)
+    read_cell = _make_cell_reader(reading)
     hidden = {
         after.table
         for one, after in pairwise(reading.blocks)
@@ -119,7 +146,7 @@ def _make_lines(reading: Reading, rows: Iterable[tuple[Block, bool]]) -> list[Li
     }
     return [
         Line(
-            [quote(start, end).strip() for start, end in row.cells],
+            [read_cell(start, end) for start, end in row.cells],
             row.table,
             bisect_right(starts, row.start),
             bisect_right(blocks, row.start) - 1,

@@ -8,8 +8,10 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from services.redaction.chronology.when import find_opening_date
+from services.redaction.domain.crossed_out import list_other_notes
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.senders_words import SendersWords
 
 TEXT = -1
 """The table number of such a row."""
@@ -29,6 +31,7 @@ def find_paragraphs(reading: Reading, rows: Sequence[Block]) -> Iterator[Block]:
     Stored rows name these by their places, so their number must not depend on how dates are read.
     """
     text, margins, in_margin = reading.text, _find_margins(reading), False
+    own = SendersWords(reading, list_other_notes(reading))
     typed = Covered((row.start, row.end) for row in rows if row.table < 0)
     for block in reading.blocks:
         if block.kind is BlockKind.ROW or (reading.pages and block.start >= reading.pages[-1].end):
@@ -39,12 +42,23 @@ def find_paragraphs(reading: Reading, rows: Sequence[Block]) -> Iterator[Block]:
         elif block.kind is BlockKind.HEADING:
             level = PART + max(1, block.level)
         for start, end in _split_block(text, block, typed):
-            first, last, rest = (start + at for at in find_opening_date(text[start:end]))
+            first, last, rest = _find_opening(start, end, own)
             if start > block.start and re.match(r"[.,]| [a-z]", text[last:end]):
                 first = last = rest = start  # a sentence that was wrapped before a date
             running = in_margin or block.start in margins
             cells = ((start, start),) * 2 if running else ((first, last), (rest, end))
             yield Block(BlockKind.ROW, start, end, level, cells, TEXT)
+
+
+def _find_opening(start: int, end: int, own: SendersWords) -> tuple[int, int, int]:
+    """``find_opening_date`` of the sender's words, as places in the reading's text."""
+    begin = own.shift(start)
+    first, last, rest = (begin + at for at in find_opening_date(own.text[begin : own.shift(end)]))
+    if first == last:
+        return start, start, start
+    closed = max(own.restore(first, last)[1], min(end, own.restore(last, last)[0]))
+    opened, following = own.restore(first, first)[1], own.restore(rest, rest)[1]
+    return (opened if first > begin else start), closed, min(end, max(closed, following))
 
 
 def _split_block(text: str, block: Block, typed: Covered) -> list[tuple[int, int]]:

@@ -13,6 +13,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from services.redaction.domain.dates import MONTHS, WELSH_MONTHS, full_year, month_number
+from services.redaction.domain.reader_notes import strip_notes
 
 
 class When(NamedTuple):
@@ -88,9 +89,6 @@ IN_FIGURES = re.compile(
     r"(?<![\d/.:])(?<!\d{4}-)(\d\d?)([-./])(\d\d?)(?=\2\d\d|(?:(?<=/\d)|(?<=/\d\d))(?![\d/]))"
 )
 """The day and month of a date in figures, in either order, and the sign between them."""
-_MARKED = re.compile(
-    r"\[(?![a-z ]*cross|handwriting\])[a-z][a-z ,-]*(?:: ([^\[\]]*)|(?<= )\d{1,3})?\]"
-)
 _ASIDE = re.compile(r"(?i)\n|[(\[]|\b(?:aged?|recorded|entered|reported|written|logged)\b")
 _IN_TEXT = re.compile(
     r"(?i)(?<![\w/.])(?:\d{1,4}[-./]\d\d?[-./]\d{2,4}|(?:\d\d?(?:st|nd|rd|th)?(?: of)?[- ])?"
@@ -104,13 +102,8 @@ _SERIALS, _SERIAL_ZERO = range(25_569, 54_789), date(1899, 12, 30)  # 1970 to 20
 
 
 def strip_remarks(text: str) -> str:
-    """A text without a reader's remarks on its look: "[highlighted: No] [red]" gives "No".
-
-    What is crossed out keeps its remark, and so do handwriting and doubt in brackets.
-    """
-    for _ in range(2 if "[" in text else 0):  # one remark may hold another
-        text = _MARKED.sub(lambda it: it[1] or it[0] * bool(_DOUBT.match(it[0], 1)), text).strip()
-    return text
+    """A text without what reads like a reader's notes. A reading says where they are."""
+    return strip_notes(text).strip()
 
 
 def normalise_date(cell: str, *, month_first: bool = False) -> str:
@@ -153,8 +146,8 @@ def find_opening_date(text: str) -> tuple[int, int, int]:
     start = bullet.end() if (bullet := _BULLET.match(text)) else 0
     head = text[start : start + _LONGEST].partition("\n")[0]
     ends = [one.start() for one in _WORD_END.finditer(head)][:9]
-    for end in reversed(ends) if _OPENS.match(strip_remarks(head)) else ():
-        said, gap = strip_remarks(head[:end]), _AFTER_DATE.findall(head[end:])[0]
+    for end in reversed(ends) if _OPENS.match(head) else ():
+        said, gap = head[:end], _AFTER_DATE.findall(head[end:])[0]
         parted = bool(gap.strip(" ,.")) and any(map(str.isalpha, said))
         if re.fullmatch(r"\d\.\d\.\d\d", said) and gap == " ":
             break  # as likely the number of a paragraph
@@ -168,7 +161,6 @@ def find_opening_date(text: str) -> tuple[int, int, int]:
 @lru_cache(maxsize=8192)
 def read_when(cell: str, year: int = 0) -> When:
     """What a cell says; nothing if it cannot be read. ``year`` is for a date that names none."""
-    cell = strip_remarks(cell)
     whole = _read_whole(cell, year)
     if whole.start or len(cell) > 2 * _LONGEST:
         return whole
@@ -209,7 +201,7 @@ def _read_whole(cell: str, year: int) -> When:
 @lru_cache(maxsize=2048)
 def read_time(cell: str) -> When:
     """The time, or the two times, of a cell that holds no date."""
-    text = _tidy(strip_remarks(cell)) if len(cell) <= _LONGEST else ""
+    text = _tidy(cell) if len(cell) <= _LONGEST else ""
     bare = re.sub(r"^(?=\d{3}$)", "0", _DOUBT.sub("", text).strip(" .|"))  # 0930 as a number
     if re.fullmatch(r"0\.\d{3,}", bare):  # a sheet's time that has lost its format
         return When(time="{:02}:{:02}".format(*divmod(min(round(float(bare) * 1440), 1439), 60)))

@@ -38,7 +38,7 @@ from services.redaction.detectors.registered.name_ends import (
 from services.redaction.detectors.registered.note_marks import across_note_marks, without_note_marks
 from services.redaction.detectors.registered.soft_hyphens import torn
 from services.redaction.detectors.scoring.guidance_pages import is_guidance_page
-from services.redaction.detectors.scoring.placeholders import is_placeholder
+from services.redaction.detectors.scoring.placeholders import is_optional_ending, is_placeholder
 from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
@@ -123,6 +123,7 @@ def _in_lines(text: str, register: Register, detectors: Sequence[Detector]) -> l
     found += stamped("register.as_written", find_as_written(text, register))
     if "}" in text or ">>" in text or "\u00bb" in text:
         found = [s for s in found if not is_placeholder(s, text)]
+    found = [s for s in found if not is_optional_ending(s, text)]
     if ".uk" in text:
         found = [s for s in found if not is_guidance_page(s, text)]
     if "#" in text:

@@ -1,10 +1,10 @@
 """Pages that stand elsewhere in the case as well, compared word by word. No I/O here.
 
 A page is *the same* when every word of it stands there in the same order, spelling, case and
-column, and nothing is left out at its edges: there the other file has the edge of a page too, or
-goes on as this one does. So a letter is the same after it was quoted, or printed with other page
-breaks, and a checklist is not once a tick has moved. A page that goes out as pixels is the same
-only in an identical file: it may show more than its words.
+column, with the same marks, and nothing is left out at its edges: there the other file has the edge
+of a page too, or goes on as this one does. So a letter is the same after it was quoted, or printed
+with other page breaks, and a checklist is not once a tick has moved. A page that goes out as pixels
+is the same only in an identical file: it may show more than its words.
 Any other page of which much stands elsewhere is a *near copy*, with its differences.
 """
 
@@ -14,15 +14,18 @@ import re
 from array import array
 from bisect import bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import accumulate, chain, islice, pairwise
 
 from services.redaction.domain.pagination import Pagination, ShownPage
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import EditionKind, PageSource, Reading
+from services.redaction.domain.senders_words import blank_notes
 from services.redaction.domain.word_columns import WordColumns, is_same_edge
+from services.redaction.domain.word_marks import list_marks
 
 Run = tuple[int, int, int]
 """Equal words: the number of the first in this file and in the other, and how many."""
@@ -38,13 +41,13 @@ _MOST_WORDS = 3_000  # on a page whose differences are worked out
 
 
 class PagedWords:
-    """The words of a file in the order of its pages, numbered from 0."""
+    """The sender's words of a file in the order of its pages, numbered from 0."""
 
     def __init__(self, reading: Reading) -> None:
         self.reading = reading
         self.pages = Pagination(reading).pages
         self.columns = WordColumns(reading)
-        text = reading.text
+        self._text = text = blank_notes(reading.text, list_notes(reading))
         by_page = [
             [word for start, end in _list_ranges(page) for word in text[start:end].split()]
             for page in self.pages
@@ -56,8 +59,13 @@ class PagedWords:
     def starts(self) -> array[int]:
         """Where each word begins in the text."""
         ranges = (one for page in self.pages for one in _list_ranges(page))
-        text = self.reading.text
+        text = self._text
         return array("q", (word.start() for one in ranges for word in _WORD.finditer(text, *one)))
+
+    @cached_property
+    def marks(self) -> Mapping[int, Collection[str]]:
+        """What picks out a word or stands beside it, by the word's number."""
+        return list_marks(self.reading, self.starts, self.words)
 
     def get_bounds(self, page: int) -> tuple[int, int]:
         """The number of a page's first word, and of the word after its last."""
@@ -150,7 +158,7 @@ def match_pages(file: PagedWords, pages: Collection[int], other: PagedWords) -> 
 
 
 def list_moved(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> list[tuple[int, int]]:
-    """The ranges of those equal words that stand in another column in the other file."""
+    """The ranges of those equal words that have another column or mark in the other file."""
     moved = []
     for first, there, count in runs:
         for word, theirs in enumerate(range(there, there + count), first):
@@ -160,7 +168,7 @@ def list_moved(file: PagedWords, other: PagedWords, runs: Iterable[Run]) -> list
             if lefts is not None and their_lefts is not None:  # a page's cells are only guessed
                 edges = lefts.get(start), their_lefts.get(their_start)
                 same = same if edges == (None, None) else is_same_edge(*edges)
-            if not same:
+            if not same or file.marks.get(word) != other.marks.get(theirs):
                 moved.append(file.find_range(word, word + 1))
     return moved
 

@@ -19,7 +19,7 @@ _WORDS = r"(?P<words>(?:[^\[\]\n]|\[[^\[\]\n]*\])*+)"
 _NOTE = re.compile(
     rf"\[{_LOOK}(?:, in part|, [a-z]+ word)?: {_WORDS}\]"
     rf"| ?\[(?:{_COLOUR}(?: row)?|drawn (?:ring|box|arrow|line|shape), position not shown"
-    r"|small picture|picture, part \d{1,3}|picture left out(?:: the sender covered it)?)\]"
+    r"|small picture|picture(?:, part)? \d{1,3}|picture left out(?:: the sender covered it)?)\]"
 )
 _ON_PAGES = re.compile(
     r"\[(?:partly )?(?:ringed|highlighted): (?P<words>[^\[\]]*+)\]"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -69,6 +70,12 @@ def from_bytes(data: bytes) -> Reading:
 def extract_text(data: bytes) -> str:
     """Only the text of what ``to_bytes`` made, without parsing the boxes of its words."""
     return str(json.loads(b"{" + data[data.rindex(b',"text":"') + 1 :])["text"])
+
+
+def extract_notes(data: bytes) -> list[tuple[int, int]]:
+    """Only its ``notes``; none where they are not recorded."""
+    found = re.search(rb',"notes":(\[[\d,\[\]]*\])', data)
+    return [(start, end) for start, end in json.loads(found[1])] if found else []
 
 
 def _block(raw: dict[str, Any]) -> Block:

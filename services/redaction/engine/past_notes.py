@@ -1,49 +1,67 @@
 """Detection on the sender's own words, without the notes that readers put between them.
 
 "Born [highlighted: 9 March 2017]" is a date of birth, and "Surname [red]" heads a column of names.
+What is written twice because a part of it is crossed out is searched once in each form.
 """
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
-from dataclasses import replace
-from itertools import accumulate
+from bisect import bisect_right, insort
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.domain.reader_notes import find_notes, strip_notes
+from services.redaction.domain.crossed_out import WrittenTwice, list_written_twice
+from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.reader_notes import Range, list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.register import Register
+from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import Detect, Span
 from services.redaction.engine.guessed_words import allow_for_misreading
 
 
 def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> list[Span]:
     """The spans that ``detect`` finds without the notes, at their places in the reading."""
-    notes = [] if reading.pages else list(find_notes(reading.text))
-    if not notes:
-        spans = detect(with_cells(reading), register)
-        return allow_for_misreading(reading, spans, register) if reading.pages else spans
-    ends = [end for _, end in notes]
-    removed = [0, *accumulate(end - start for start, end in notes)]
-    gaps = [end - count for end, count in zip(ends, removed[1:], strict=True)]
 
-    def shift(at: int) -> int:
-        return at - removed[bisect_right(ends, at)]
+    def detect_without(more: Sequence[Range]) -> list[Span]:
+        notes = list_notes(reading)
+        own = SendersWords(reading, merge_ranges([*notes, *more]) if more else notes)
+        spans = detect(with_cells(own.make_reading()), register)
+        return list(_restore(spans, own, reading.text)) if own.cuts else spans
 
-    blocks = tuple(
-        replace(
-            one,
-            start=shift(one.start),
-            end=shift(one.end),
-            cells=tuple((shift(start), shift(end)) for start, end in one.cells),
-        )
-        for one in reading.blocks
-    )
-    bare = Reading(reading.file_type, strip_notes(reading.text), blocks)
-    return [
-        span._replace(
-            start=span.start + removed[bisect_right(gaps, span.start)],
-            end=span.end + removed[bisect_left(gaps, span.end)],
-        )
-        for span in detect(with_cells(bare), register)
-    ]
+    twice = list(list_written_twice(reading))
+    spans = detect_without([one.stands for one in twice])
+    if twice:
+        starts = [one.stands[0] for one in twice]
+        for span in detect_without([one.was for one in twice]):
+            first, last = twice[max(0, bisect_right(starts, span.end - 1) - 1)].stands
+            if span.start < last and first < span.end:
+                insort(spans, span._replace(start=max(span.start, first)))
+        _take_twins(spans, twice)
+    return allow_for_misreading(reading, spans, register) if reading.pages else spans
+
+
+def _restore(spans: Sequence[Span], own: SendersWords, text: str) -> Iterator[Span]:
+    """Spans in the reading, cut around the notes amid them: a label must not swallow one."""
+    for span in spans:
+        for start, end in own.list_between(*own.restore(span.start, span.end)):
+            if words := text[start:end].strip():
+                first = text.index(words, start)
+                yield span._replace(start=first, end=first + len(words))
+
+
+def _take_twins(spans: list[Span], twice: Sequence[WrittenTwice]) -> None:
+    """A word that is taken out in one form is taken out in the other."""
+
+    def find_span(start: int, end: int) -> Span | None:
+        at = bisect_right(spans, end - 1, key=lambda one: one.start) - 1
+        return spans[at] if at >= 0 and spans[at].end > start else None
+
+    for twins in (one.twins for one in twice):
+        for pairs in (twins, [pair[::-1] for pair in twins]):
+            free = [(word, None if find_span(*word) else find_span(*twin)) for word, twin in pairs]
+            for span, run in groupby(free, lambda one: one[1]):
+                if span:
+                    words = [word for word, _ in run]
+                    insort(spans, span._replace(start=words[0][0], end=words[-1][1]))

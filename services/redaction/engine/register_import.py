@@ -8,10 +8,10 @@ import json
 from collections.abc import Callable
 
 from services.redaction.domain.comment_pointers import drop_pointer
-from services.redaction.domain.reader_notes import strip_notes
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.register import MAX_ENTRIES, Register, dump_register, load_register
 from services.redaction.domain.register_rows import COLUMNS, read_rows, with_rows
+from services.redaction.domain.senders_words import SendersWords
 from shared.domain.encodings import decode_text
 from shared.domain.errors import Invalid
 from shared.domain.filetypes import text_encoding
@@ -104,7 +104,9 @@ def _as_csv(reading: Reading) -> str:
     made.write("sep=,\n")
     titles = [one for one in reading.blocks if one.kind is BlockKind.PARAGRAPH]
     places = [*([(one.start, one.end)] for one in titles), *(row.cells for row in rows)]
+    own = SendersWords(reading)
     csv.writer(made).writerows(
-        drop_pointer([strip_notes(reading.text[start:end]) for start, end in row]) for row in places
+        drop_pointer([own.text[own.shift(start) : own.shift(end)] for start, end in row])
+        for row in places
     )
     return made.getvalue()

@@ -12,7 +12,8 @@ from services.redaction.domain.decisions import places_of
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import Item, Proposal, ProposalState, Review, ReviewState
 from services.redaction.domain.secret_records import Match, SecretHit, SecretPlace
-from services.redaction.handlers.case_secrets import open_text
+from services.redaction.domain.senders_words import blank_notes
+from services.redaction.handlers.case_secrets import open_noted_text, open_text
 from services.redaction.handlers.reviews import name_documents
 from services.redaction.handlers.secret_search import OPENED_AT_ONCE, list_files
 from shared.domain.audience import name_audiences
@@ -88,10 +89,17 @@ def search_case(
     with units() as uow:
         files = list_files(case, uow)
 
-    def search(_file: Item, text: str) -> list[SecretPlace]:
-        return [SecretPlace(*one) for one in places_of(text, words)]
+    own: dict[Item, str] = {}
 
-    return _list_places(case, files, search, units, partial(open_text, vault=vault, actor=actor))
+    def read(file: Item) -> str:
+        text, notes = open_noted_text(file, vault, actor)
+        own[file] = blank_notes(text, notes)
+        return text
+
+    def search(file: Item, _text: str) -> list[SecretPlace]:
+        return [SecretPlace(*one) for one in places_of(own.pop(file), words)]
+
+    return _list_places(case, files, search, units, read)
 
 
 def _list_places(

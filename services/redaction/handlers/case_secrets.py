@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from services.redaction.detectors.tables import cues
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END, Passage, concerns
-from services.redaction.domain.reader_notes import blank_pictures
-from services.redaction.domain.reading_json import extract_text
+from services.redaction.domain.reader_notes import Range, blank_pictures
+from services.redaction.domain.reading_json import extract_notes, extract_text
 from services.redaction.domain.records import CaseRegister, Item, Proposal
 from services.redaction.domain.secret_records import (
     SealedSecret,
@@ -81,6 +81,14 @@ def open_text(item: Item, vault: Vault, actor: Actor = SEARCHER) -> str:
     with ignore_destroyed_key():
         return extract_text(vault.read(item.reading, reading_context(item), actor))
     return ""
+
+
+def open_noted_text(item: Item, vault: Vault, actor: Actor) -> tuple[str, Sequence[Range]]:
+    """The same with the ranges of its reader's notes, where they are recorded."""
+    with ignore_destroyed_key():
+        data = vault.read(item.reading, reading_context(item), actor)
+        return extract_text(data), extract_notes(data)
+    return "", ()
 
 
 def open_wordings(

@@ -8,6 +8,7 @@ from services.redaction.domain.boxes import find_moved_marks
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.recognised import Range, list_guesses, overlaps
 from services.redaction.domain.records import CaseRegister, Item, Proposal, Region
@@ -17,7 +18,7 @@ from services.redaction.editions.withheld import with_covers
 from services.redaction.engine import pipeline
 from services.redaction.handlers.registers import linked_part
 from services.redaction.proof.report import Report
-from shared.edition_guesses import seal_guesses
+from shared.edition_guesses import NOTES, seal_guesses
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -35,9 +36,26 @@ def keep_searchable_guesses(
     units: UnitOfWorkFactory,
     vault: Vault,
 ) -> None:
-    """Seal an edition's guessed words beside it, unless the verifier finds anything in them."""
-    if not list_guesses(reading) or is_everything(wanted.withheld):
+    """Seal an edition's guessed words beside it, and the notes that a search is to pass over."""
+    if is_everything(wanted.withheld):
         return
+    pages = _prove_guesses(item, reading, wanted, prove, units)
+    if notes := {reading.text[start:end] for start, end in list_notes(reading)} - {"]"}:
+        pages[NOTES] = "\n".join(sorted(" ".join(one.split()) for one in notes))
+    if pages:
+        seal_guesses(item.case, edition_object, pages, vault, _SEALER)
+
+
+def _prove_guesses(
+    item: Item,
+    reading: Reading,
+    wanted: pipeline.Wanted,
+    prove: Callable[..., Report],
+    units: UnitOfWorkFactory,
+) -> dict[int, str]:
+    """By page, the guessed words; none if the verifier finds anything in them."""
+    if not list_guesses(reading):
+        return {}
     with units() as uow:
         marks, boxes = uow.find(Proposal, item=item.id), uow.find(Region, item=item.id)
         record = uow.get(CaseRegister, item.case)
@@ -46,15 +64,15 @@ def keep_searchable_guesses(
         reading, wanted, [*registered, *find_moved_marks(boxes, marks).values()]
     )
     if not pages:
-        return
+        return {}
     content = as_csv([[words] for words in pages.values()])
     withheld = pipeline.withheld_words(reading, wanted, Labeller())
     for register in (wanted.register, linked_part(record, wanted.register, wanted.audience)):
         more = (None, withheld) if withheld else ()
         if register and not prove("words.csv", content, register, wanted.audience, (), *more).clean:
             logger().warning("guesses-not-searchable", document=item.document)
-            return
-    seal_guesses(item.case, edition_object, pages, vault, _SEALER)
+            return {}
+    return pages
 
 
 def list_visible_guesses(

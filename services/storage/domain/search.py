@@ -2,19 +2,22 @@
 
 A page is found if it holds every word; a word also finds longer words that begin with it. Words in
 quotation marks or square brackets, and a word with the number or letter after it (``Person 1``,
-``Child A``), must stand together. Case and accents do not count.
+``Child A``), must stand together. Case and accents do not count. A reader's notes, such as
+``[red]``, are found only by a search that has a square bracket.
 """
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 from functools import lru_cache
 
 LONGEST = 200
 _AROUND = 90
 _TERM = re.compile(r'"([^"]*)"|(\[[^\[\]]*\])|([^\s"]+(?: (?:\d+|[a-z])(?![^\s"]))?)')
+_ENCLOSED = r"((?:[^\[\]]|\[[^\[\]]*\])*+)\]"
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]")
 _TYPED_AS = {"\u2018": "'", "\u2019": "'", "\u201c": '"', "\u201d": '"', "\u2013": "-"}
 _CITATION = re.compile(
@@ -46,6 +49,7 @@ class Query:
     """Typed words, ready to be looked for; false if there are none."""
 
     terms: tuple[re.Pattern[str], ...] = ()
+    notes: re.Pattern[str] | None = None
 
     @classmethod
     def of(cls, typed: str) -> Query:
@@ -65,13 +69,31 @@ class Query:
     def __bool__(self) -> bool:
         return bool(self.terms)
 
+    def passing_over(self, notes: Iterable[str]) -> Query:
+        """The same search in a file that has these notes; one that ends in ":" encloses words."""
+        wordings = [
+            r"\s+".join(map(re.escape, folded(one).split())) + _ENCLOSED * one.endswith(":")
+            for one in notes
+        ]
+        if not wordings or any("\\[" in term.pattern for term in self.terms):
+            return self
+        return replace(self, notes=re.compile("|".join(wordings)))
+
+    def _blank_notes(self, plain: str) -> str:
+        def blank(note: re.Match[str]) -> str:
+            words = self._blank_notes(note[note.lastindex]) if note.lastindex else ""
+            return f"{words} ".rjust(len(note[0]))
+
+        return self.notes.sub(blank, plain) if self.notes else plain
+
     def finds(self, folded_page: str) -> bool:
         """Whether every term stands on a page."""
-        return bool(self) and all(term.search(folded_page) for term in self.terms)
+        plain = self._blank_notes(folded_page)
+        return bool(self) and all(term.search(plain) for term in self.terms)
 
     def spans(self, text: str) -> list[tuple[int, int]]:
         """Where any term stands, in order."""
-        plain = folded(text) if self else ""
+        plain = self._blank_notes(folded(text)) if self else ""
         return sorted(found.span() for term in self.terms for found in term.finditer(plain))
 
     def marked(self, text: str) -> list[Piece]:

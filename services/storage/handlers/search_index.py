@@ -17,7 +17,7 @@ from dataclasses import dataclass, replace
 from services.storage.domain.reader_records import IndexSegment, IndexState, SearchIndex
 from services.storage.domain.records import CaseKey, EditionFact, KeyState
 from shared.domain.errors import Conflict, Corrupt, Invalid
-from shared.edition_guesses import read_guesses
+from shared.edition_guesses import NOTES, read_guesses
 from shared.observe.log import logger
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -32,7 +32,7 @@ _PAGES_AT_ONCE = 50
 _CHARACTERS = 250_000  # four bytes each still fit into a sealed value
 _DIGEST = "search-index-digest"
 _FORM = b"with cells "  # before a finished digest
-_GUESSES = ".guesses"  # after an edition's id
+_GUESSES, _NOTES = ".guesses", ".notes"  # after an edition's id
 _FEWEST_WORDS = 100  # more than an edition says of its own accord
 _NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)")
 
@@ -45,7 +45,7 @@ def queue(edition: str, case: str, uow: UnitOfWork) -> None:
 
 def forget(edition: str, uow: UnitOfWork) -> None:
     """Delete an edition's index."""
-    for segment in uow.find(IndexSegment, edition=(edition, edition + _GUESSES)):
+    for segment in uow.find(IndexSegment, edition=(edition, edition + _GUESSES, edition + _NOTES)):
         uow.remove(IndexSegment, segment.id)
     uow.remove(SearchIndex, edition)
 
@@ -83,6 +83,10 @@ class Indexer:
     def open_guesses(self, index: SearchIndex) -> list[str]:
         """The guessed words of each page that is done; empty if the edition has none."""
         return self._open_segments(index.case, index.id + _GUESSES).split(PAGE_END)[:-1]
+
+    def open_notes(self, index: SearchIndex) -> list[str]:
+        """The wording of each note that a reader wrote into the edition."""
+        return self._open_segments(index.case, index.id + _NOTES).splitlines()
 
     def _open_segments(self, case: str, key: str) -> str:
         with self.units() as uow:
@@ -171,7 +175,9 @@ class Indexer:
         text = "".join(page.text.replace(PAGE_END, " ") + PAGE_END for page in batch)
         first, last = batch[0].number, batch[-1]
         segments = self._seal_segments(index.case, index.id, first, text)
-        if guesses:
+        if first == 1 and NOTES in guesses:
+            segments += self._seal_segments(index.case, index.id + _NOTES, 1, guesses[NOTES])
+        if guesses.keys() - {NOTES}:
             guessed = "".join(guesses.get(page.number, "") + PAGE_END for page in batch)
             segments += self._seal_segments(index.case, index.id + _GUESSES, first, guessed)
         state = IndexState.DONE if last.number == last.count else IndexState.WAITING

@@ -163,16 +163,16 @@ class Reader:
         by_item: Counter[str] = Counter()
         for item, index in (one for one in indexes if one[1].done):
             text, guesses = self._indexer.text(index), self._indexer.open_guesses(index)
-            pages = text.split(PAGE_END)
+            pages, own = text.split(PAGE_END), query.passing_over(self._indexer.open_notes(index))
             for number, plain in enumerate(folded(text).split(PAGE_END), start=1):
-                typed = query.finds(plain)
+                typed = own.finds(plain)
                 guess = guesses[number - 1] if not typed and number <= len(guesses) else ""
-                if not typed and not (guess and query.finds(f"{plain} | {folded(guess)}")):
+                if not typed and not (guess and own.finds(f"{plain} | {folded(guess)}")):
                     continue
                 by_item[item.id] += 1
                 total += within in {"", item.id}
                 if within in {"", item.id} and skip < total <= skip + HITS_AT_ONCE:
-                    pieces = query.snippet(pages[number - 1]) if typed else []
+                    pieces = own.snippet(pages[number - 1]) if typed else []
                     hits.append(Hit(item, number, view.citation(item, number), pieces, not typed))
         self._record(view, hits)
         return Found(total, hits, by_item, _unsearched(view, indexes))

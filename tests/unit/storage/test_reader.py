@@ -21,7 +21,7 @@ from services.storage.handlers.search_index import Indexer
 from services.storage.handlers.seen import Sought, who_saw
 from services.storage.web.reader import highlights
 from shared.domain.errors import Refused
-from shared.edition_guesses import seal_guesses
+from shared.edition_guesses import NOTES, seal_guesses
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from shared.reader.released import released_page, released_picture
@@ -378,3 +378,21 @@ def test_a_word_in_handwriting_leads_to_its_page_and_is_not_shown(room):
     )
     with room.units() as uow:
         assert {one.edition for one in uow.find(IndexSegment)} == {"ed-1", "ed-2"}
+
+
+def test_a_search_passes_over_a_readers_notes(room):
+    """Unless it has a bracket; a phrase is found across one, and its snippet shows the note."""
+    lines = ("Seen on Monday [red]", "He was [crossed out: not] there, with a [blue] mark")
+    body = room.edition("ed-0", document="doc-2", data=edition_of(*lines))
+    notes = {NOTES: "[crossed out:\n[red]"}
+    seal_guesses("case-1", body["object"], notes, room.vault, Actor("redaction", "build-edition"))
+    room.hear("edition.proved", **body)
+    release_report(room)
+    reviewer = Recipient(Site(room, sandbox=SANDBOX), "per-reviewer")
+
+    def search(words):
+        return [one["snippet"] for one in reviewer.api("/search", words=words).json["hits"]]
+
+    assert search('monday "red"') == search("crossed") == []
+    assert len(search("[red]")) == len(search("blue")) == 1
+    assert "was [crossed out: not] there" in search('"was not there"')[0]

@@ -1,10 +1,10 @@
-"""The fields of a template that nobody filled in: "{{section_1}}", "<<hearingVenue>>"."""
+"""What a template leaves open: "{{section_1}}", "<<hearingVenue>>", "child(ren)"."""
 
 from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.scoring.vocabulary import listed, ordinary
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.field_names import words_of
@@ -12,6 +12,7 @@ from services.redaction.domain.spans import Span
 
 _OPENS = re.compile(r"(?:\{\{|<<|\u00ab=|\$\{) ?\Z")
 _CLOSES = re.compile(r" ?(?:\}|>>|\u00bb)")
+_STEM = re.compile(r"([A-Za-z]{2,30})[(\[/]\Z")
 _FIELD = re.compile(r"[A-Za-z]+(?:[_.][A-Za-z]+)*(?:_?\d{1,2})?")
 
 
@@ -25,3 +26,11 @@ def is_placeholder(span: Span, text: str) -> bool:
     said = words_of(text[start:end])
     plain = all(map(ordinary, said)) and GIVEN_NAMES.isdisjoint(said)
     return plain and not WORD_NAMES.issuperset(said)
+
+
+def is_optional_ending(span: Span, text: str) -> bool:
+    """Whether a guess is the end of an everyday word, set apart by a bracket or a stroke."""
+    if span.entry or not span.start or text[span.start - 1] not in "([/":
+        return False
+    stem = _STEM.search(text, max(0, span.start - 31), span.start)
+    return stem is not None and listed((stem[1] + text[span.start : span.end]).lower())

@@ -1,4 +1,4 @@
-"""Places where the layout interrupts a sentence: page breaks, columns and a reader's remarks.
+"""Places where the layout interrupts a sentence: page breaks, columns and a sender's asides.
 
 Nothing says for certain where a page's body ends, so every line near a break is tried. The less
 likely it is that two pieces belong together, the less is believed of what they spell.
@@ -30,7 +30,7 @@ _PAGE_NUMBER = re.compile(rf"(?i)(?:\b{_NUMBERED}|^\W*\d\d?(?: ?(?:of|/) ?\d+)?)
 _TYPED_BREAK = re.compile(rf"(?im)\f|\n[ \t-]{{0,120}}+{_NUMBERED}[ \t-]*$")
 _TYPED_PIECE = re.compile(r"\S+(?: {1,2}\S+)*")
 _TYPED_COLUMNS = re.compile(r"(?m)^.*\S {3,}+\S.*")
-_REMARK = re.compile(r"(\[[a-z][a-z\d ,-]{2,60})(?:\]|: ([^\[\]]{1,2000})\])")
+_ASIDE = re.compile(r"(\[[a-z][a-z\d ,-]{2,60})(?:\]|: ([^\[\]]{1,2000})\])")
 _SENTENCE_END = re.compile(r"(?:[a-z]{4}|\d{4}|\s[a-z]{2,3}(?<!no))[.!?][\"'\u201d\u2019)]?\Z")
 _PROSE = re.compile(r"(?<!\S)[a-z]{2,}(?!\S)|[A-Za-z]:|[A-Z]{2} [A-Z]{2,} [A-Z]{2}")
 _COMPLETE = re.compile(r"\d{1,4}([/.-])\d\d\1\d{2,4}|\d\d?:\d\d|")  # a date, a time, nothing
@@ -80,7 +80,7 @@ def find_seams(text: str, pages: Sequence[Page], rows: Sequence[Block]) -> Itera
             continue
         for seam in _join(text, upper, lower, Fit.LIKELY):
             yield Seam(seam.pieces, seam.fit, not text.endswith(_UNFINISHED, *upper))
-    yield from _skip_remarks(text)
+    yield from _skip_asides(text)
 
 
 def _join(text: str, first: Range, second: Range, fit: Fit) -> Iterator[Seam]:
@@ -209,13 +209,13 @@ def _is_apart(one: _Line, other: _Line) -> bool:
     return max(one.y0 - other.y1, other.y0 - one.y1) >= 0.8 * higher or lower < 0.9 * higher
 
 
-def _skip_remarks(text: str) -> Iterator[Seam]:
-    """The words around "[ringed]", and around and inside "[highlighted: ...]"."""
+def _skip_asides(text: str) -> Iterator[Seam]:
+    """The words around a sender's "[sic]", and around and inside their "[amended: ...]"."""
     groups: list[list[int]] = []
-    for remark in _REMARK.finditer(text):
-        if not groups or remark.start() - groups[-1][-1] > _REACH:
-            groups.append([max(0, remark.start() - _REACH)])
-        groups[-1] += [remark.start(), *(remark.span(2) if remark[2] else ()), remark.end()]
+    for aside in _ASIDE.finditer(text):
+        if not groups or aside.start() - groups[-1][-1] > _REACH:
+            groups.append([max(0, aside.start() - _REACH)])
+        groups[-1] += [aside.start(), *(aside.span(2) if aside[2] else ()), aside.end()]
     for edges in groups:
         edges.append(min(len(text), edges[-1] + _REACH))
         pieces = []

@@ -24,7 +24,7 @@ from services.redaction.domain.spans import Reason as Why
 from services.redaction.engine import pipeline
 from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
 from shared.domain.audience import Audience
-from shared.edition_guesses import read_guesses
+from shared.edition_guesses import NOTES, read_guesses
 from shared.ports.vault import Actor
 from tests.unit.redaction.service.handwritten import (
     API,
@@ -160,3 +160,12 @@ def test_nothing_is_searchable_if_the_verifier_finds_a_registered_name(site):
     receive(site, reading)
     assert not site.proposals("doc-1")
     assert list_searchable(site, reading, "REVIEWER") == {}
+
+
+def test_the_wording_of_a_readers_notes_is_sealed_for_the_search(site):
+    """Each once, and nothing that the sender wrote."""
+    text = "[boxed: No] and [red], [red] or [blue]"
+    notes = ((0, 8), (10, 11), (16, 21), (23, 28))
+    reading = Reading("docx", text, (Block(BlockKind.PARAGRAPH, 0, len(text)),), notes=notes)
+    receive(site, write_by_hand(NOTE, "Typed words"))
+    assert list_searchable(site, reading, "REVIEWER") == {NOTES: "[boxed:\n[red]"}
