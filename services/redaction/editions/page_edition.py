@@ -1,4 +1,4 @@
-"""The page edition: rendered pages, masked, in a fresh PDF with a clean text layer.
+"""The page edition: rendered pages, masked, in a fresh PDF with a clean, tagged text layer.
 
 Guarantees:
 
@@ -30,6 +30,7 @@ from services.redaction.editions.closing_pages import (
     list_closing_paragraphs,
     list_written,
 )
+from services.redaction.editions.page_tags import tag_layer
 from services.redaction.editions.pdf_writer import PagePdf
 from services.redaction.editions.pixels import Region
 from services.redaction.editions.segments import Segmenter
@@ -82,8 +83,10 @@ def build_page_edition(
         for page, canvas, placed in paint_pages(reading, pages, segmenter, regions):
             if on_page is not None:
                 on_page(canvas.list_changes(page.number))
-            drawn = page.source is PageSource.TEXT and not page.has_images
-            file.page(page.width, page.height, canvas.image, placed, drawn=drawn)
+            drawn = page.source is PageSource.TEXT and not _shows_picture(reading, page, regions)
+            tagged = list(tag_layer(reading.blocks, placed))
+            tags, words = [own for own, _ in tagged], [some for _, some in tagged]
+            file.page(page.width, page.height, canvas.image, words, drawn=drawn, tags=tags)
         closing = list_closing_paragraphs(reading, replacements, regions, notes)
         for number, (image, layer) in enumerate(
             draw_closing_pages(closing), len(reading.pages) + 1
@@ -94,6 +97,18 @@ def build_page_edition(
     finally:
         forget()
     file.finish()
+
+
+def _shows_picture(reading: Reading, page: Page, regions: Sequence[Region]) -> bool:
+    """Whether a page has pictures, unless they were offered as regions and are all covered."""
+    if not page.has_images:
+        return False
+    boxes = [region for region in regions if region.page == page.number]
+    spots = [spot for spot in reading.spots if spot.page == page.number] if boxes else []
+    return not spots or not all(
+        any(b.x0 <= s.x0 and b.y0 <= s.y0 and s.x1 <= b.x1 and s.y1 <= b.y1 for b in boxes)
+        for s in spots
+    )
 
 
 def _check_regions(reading: Reading, regions: Sequence[Region]) -> None:

@@ -11,7 +11,8 @@ from __future__ import annotations
 import re
 import zlib
 from codecs import utf_16_be_encode
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from itertools import groupby
 from typing import BinaryIO, NamedTuple
 from xml.sax.saxutils import escape
 
@@ -50,6 +51,12 @@ _XMP = (
 )
 
 
+Tags = tuple[tuple[str, int], ...]
+"""The elements around some words, from the outside in. A number tells neighbours apart."""
+PARAGRAPH: Tags = (("P", 0),)
+_HEADS_COLUMN = " /A << /O /Table /Scope /Column >>"
+
+
 class Placed(NamedTuple):
     """Text of the invisible layer, its box in points from the top left, its place in the text."""
 
@@ -81,14 +88,16 @@ class PagePdf:
         paragraphs: Sequence[Sequence[Placed]],
         *,
         drawn: bool = False,
+        tags: Sequence[Tags] = (),
     ) -> None:
         """Adds a page of this size in points, filled by the image, with its text layer.
 
         ``drawn`` says that the picture shows letters and lines that a program drew.
 
-        The picture is marked as decoration and each paragraph of the layer as a paragraph, so
-        that a screen reader reads the words in their order and nothing else.
+        The picture is marked as decoration and each paragraph of the layer by its ``tags``, if
+        there are any, so that a screen reader reads the words in their order and nothing else.
         """
+        tags = tags or [PARAGRAPH] * len(paragraphs)
         number = self._file.reserve(4)
         self._image(number + 2, encode_image(image, drawn=drawn))
         for words in paragraphs:
@@ -96,8 +105,9 @@ class PagePdf:
             self._blocks.update(_wide(said)[::2])  # the high byte is the block
         drawing = f"/Artifact BMC\nq {_n(width)} 0 0 {_n(height)} 0 0 cm /I Do Q\nEMC\nBT 3 Tr\n"
         layer = [
-            b"/P <</MCID %d>> BDC\n%bEMC\n" % (at, b"".join([_shown(w, height) for w in words]))
-            for at, words in enumerate(paragraphs)
+            b"/%b <</MCID %d>> BDC\n%bEMC\n"
+            % (own[-1][0].encode(), at, b"".join([_shown(w, height) for w in words]))
+            for at, (own, words) in enumerate(zip(tags, paragraphs, strict=True))
         ]
         self._stream(number + 1, "", b"".join([drawing.encode(), *layer, b"ET\n"]))
         self._object(
@@ -106,24 +116,34 @@ class PagePdf:
             f"/Contents {number + 1} 0 R /Resources << /Font << /F {_FONT} 0 R >> "
             f"/XObject << /I {number + 2} 0 R >> >> /StructParents {len(self._kids)} /Tabs /S >>",
         )
-        self._structure(number, len(paragraphs))
+        self._structure(number, tags)
         self._kids.append(number)
 
-    def _structure(self, page: int, paragraphs: int) -> None:
-        """The page as a section of the document, its paragraphs, and where each is marked."""
-        first = self._file.reserve(paragraphs)
-        elements = " ".join(f"{first + at} 0 R" for at in range(paragraphs))
-        self._object(
-            page + 3,
-            f"<< /Type /StructElem /S /Sect /P {_DOCUMENT} 0 R /Pg {page} 0 R /K [{elements}] >>",
-        )
-        for at in range(paragraphs):
-            self._object(
-                first + at,
-                f"<< /Type /StructElem /S /P /P {page + 3} 0 R /Pg {page} 0 R /K {at} >>",
-            )
+    def _structure(self, page: int, tags: Sequence[Tags]) -> None:
+        """The page as a section of the document, its elements, and where each is marked."""
+        first = self._file.reserve(len(tags))
+
+        def write(number: int, tag: str, parent: int, kids: str) -> None:
+            about = f"/S /{tag} /P {parent} 0 R /Pg {page} 0 R{_HEADS_COLUMN * (tag == 'TH')}"
+            self._object(number, f"<< /Type /StructElem {about} /K {kids} >>")
+
+        def write_inside(parent: int, marks: Iterable[int], depth: int) -> str:
+            kids = []
+            for ((tag, _), is_innermost), inside in groupby(
+                marks, lambda at: (tags[at][depth], len(tags[at]) == depth + 1)
+            ):
+                if is_innermost:
+                    for at in inside:
+                        kids.append(first + at)
+                        write(kids[-1], tag, parent, str(at))
+                else:
+                    kids.append(self._file.reserve())
+                    write(kids[-1], tag, parent, write_inside(kids[-1], inside, depth + 1))
+            return f"[{' '.join(f'{kid} 0 R' for kid in kids)}]"
+
+        write(page + 3, "Sect", _DOCUMENT, write_inside(page + 3, range(len(tags)), 0))
         self._sections.append(page + 3)
-        self._marked.append((first, paragraphs))
+        self._marked.append((first, len(tags)))
 
     def finish(self) -> None:
         """Writes what ties the pages together; nothing may follow."""

@@ -45,6 +45,7 @@ GOES_ON = "…"
 """The label of a recognised value's further words, so that none of them goes without a trace."""
 _TICK_BOX = re.compile(r"[()\[\]_xX\u2610-\u2612\u25a0-\u25ff\u2713-\u2718]+")
 _MARGIN = 36.0
+_BEARING = 1.2  # points by which the ink of letters that are set at one place may differ
 _TOUCHING = 0.5  # points by which a word's box may reach into a drawn line
 _SAME_STOP = {PageSource.TEXT: 0.2, PageSource.OCR: 2.0, PageSource.NONE: 0.0}
 
@@ -103,18 +104,24 @@ class Segment:
 
 
 class Stops:
-    """Places, in points from the left, where a touched line may start."""
+    """Places, in points from the left, where a touched line may start.
 
-    def __init__(self, starts: Sequence[float], slack: float) -> None:
-        self._starts = sorted(starts)
+    ``free`` are the starts of untouched lines. They tell nothing of what is hidden, so they also
+    serve a word whose first letter has its ink a little further in or out.
+    """
+
+    def __init__(self, starts: Sequence[float], slack: float, free: Sequence[float] = ()) -> None:
+        self._starts, self._free = sorted(starts), sorted(free)
         self._slack = slack
         self.margin = self._starts[0] if self._starts else _MARGIN
 
     def at(self, x0: float) -> float | None:
         """The stop at this place, if there is one."""
-        near = bisect_left(self._starts, x0 - self._slack)
-        found = self._starts[near : near + 1]
-        return found[0] if found and found[0] <= x0 + self._slack else None
+        for starts, slack in ((self._starts, self._slack), (self._free, _BEARING)):
+            near = bisect_left(starts, x0 - slack)
+            if near < len(starts) and starts[near] <= x0 + slack:
+                return starts[near]
+        return None
 
     def several(self, x0: float) -> bool:
         """Whether more than one line starts something at this place."""
@@ -158,8 +165,11 @@ class Segmenter:
             walls.append(self._find_walls(page, words, rules) if touched else [])
             split.append(self._split(words, walls[-1]))
         stops = self._stops(split + recognised, _SAME_STOP[page.source])
+        ends = Stops(
+            [line[-1][-1].x1 for line in split if not any(map(self._touched, line))], _BEARING
+        )
         lines = [
-            [self._segment(page, run, between) for run in self._joined(line, stops, between)]
+            [self._segment(page, run, between) for run in self._joined(line, stops, ends, between)]
             for line, between in zip(split, walls, strict=True)
         ]
         lines = self._under_watermarks(page, [w for line in typed for w in line], lines, rules)
@@ -267,7 +277,7 @@ class Segmenter:
             for run in line
         ]
         common = [x for x in starts if _near(starts, x, slack) >= _SEVERAL]
-        return Stops([*free, *common], slack)
+        return Stops([*free, *common], slack, free if slack else ())
 
     def touching(self, start: int, end: int) -> list[int]:
         """Indexes of the replacements that share a character with the range."""
@@ -295,12 +305,16 @@ class Segmenter:
         return self._cell(left) != self._cell(right) or (walled is not None and walled <= right.x0)
 
     def _joined(
-        self, line: list[list[Word]], stops: Stops, walls: Sequence[float]
+        self, line: list[list[Word]], stops: Stops, ends: Stops, walls: Sequence[float]
     ) -> list[list[Word]]:
-        """A touched line in one piece, unless other lines confirm all its gaps as columns."""
+        """A touched line in one piece, unless other lines confirm all its gaps as columns.
+
+        The last may be set to the right, where untouched lines have their ``ends``.
+        """
         if not any(self._touched(run) for run in line):
             return line
-        columns = all(stops.at(run[0].x0) is not None for run in line[1:])
+        flush_right = ends.at(line[-1][-1].x1) is not None
+        columns = all(stops.at(run[0].x0) is not None for run in line[1 : len(line) - flush_right])
         runs = [list(line[0])]
         for run in line[1:]:
             if columns or self._apart(runs[-1][-1], run[0], walls):

@@ -213,12 +213,14 @@ class Surroundings:
         if before is not None and after is not None:
             anchors = [((before + after) / 2, 0.5)]
         reach = _NEAR * strip.size
-        anchors += [
-            ((s.x0 + s.x1) / 2, 0.5)
+        near = [
+            s
             for _, _, s in self._between(strip.base - reach, strip.base + reach)
             if s.items is None and not self.stops.several(s.x0)
         ]
+        anchors += [((s.x0 + s.x1) / 2, 0.5) for s in near]
         if segment.x0 - strip.start > _FIRST_LINE * strip.size:
+            ends += [s.x1 for s in near]
             anchors += [(end, 1.0) for end in (width - margin, right, *ends)]
         for place, share in anchors:
             off = abs(segment.x0 + share * (segment.x1 - segment.x0) - place)

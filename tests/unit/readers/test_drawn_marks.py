@@ -93,10 +93,13 @@ def test_a_drawn_answer_is_told_and_shown(read, markup, told):
     assert reading.edition is EditionKind.PAGE
 
 
-@pytest.mark.parametrize("markup", DECORATION.values(), ids=DECORATION)
-def test_rules_and_bullets_leave_the_text_edition(read, markup):
-    """They say nothing that the words do not."""
-    assert read(typeset(markup)).reading.edition is EditionKind.TEXT
+@pytest.mark.parametrize("name", DECORATION)
+def test_rules_and_bullets_are_neither_strikes_nor_ticks(read, name):
+    """Those that plain prose has leave the text edition."""
+    reading = read(typeset(DECORATION[name])).reading
+    assert not {"lines-through-text", "drawn-tick-boxes"} & set(reading.warnings)
+    if "bullets" in name or name in {"line to write on", "border behind a caption"}:
+        assert reading.edition is EditionKind.TEXT
 
 
 def test_words_struck_out_by_a_comment_are_struck_on_the_page_too(read, sandbox):

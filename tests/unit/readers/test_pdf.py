@@ -282,7 +282,6 @@ def test_a_short_note_that_lies_askew_is_read(read, note, askew):
 def test_pdf_words_drawn_as_outlines_are_read_where_they_stand(read, name, joined):
     """Text that was turned into shapes is no text to any extractor, and a name to every reader."""
     reading = read(files.pdf_outlined(LINES, name, joined=joined), ocr=True).reading
-    assert reading.edition is EditionKind.TEXT
     assert reading.text.endswith(f"\n{name}")
     first, last = reading.pages[0].words[-2:]
     assert 59 < first.x0 < first.x1 < last.x0 < last.x1 < 170
@@ -416,7 +415,7 @@ def test_pdf_boxes_with_round_corners_are_neither_letters_nor_handwriting(read):
         page.drawString(60, top + 6, "Seen at home")
     page.save()
     reading = read(out.getvalue()).reading
-    assert (reading.edition, reading.spots) == (EditionKind.TEXT, ())
+    assert (reading.pages[0].source, reading.spots, reading.notes) == (PageSource.TEXT, (), ())
 
 
 def test_pdf_number_of_a_footnote_is_no_figure_of_the_date(read):
@@ -429,15 +428,15 @@ def test_pdf_page_inside_a_form_object_is_text_for_all_its_logo(read):
     """A page that a bundle wraps whole is no picture because a small one is on it."""
     reading = read(files.pdf_bundled(LINES)).reading
     assert reading.pages[0].source is PageSource.TEXT
-    assert reading.edition is EditionKind.TEXT
+    assert "pages-are-images" not in reading.warnings
     assert "Amelia Okafor" in reading.text
 
 
 def test_pdf_white_words_on_a_dark_bar_are_words_like_others(read):
-    """What can be seen on its own ground needs no page edition."""
+    """What can be seen on its own ground is not hidden."""
     reading = read(files.pdf_white_on_dark("Chronology", LINES[0])).reading
     assert "Chronology" in [reading.text[w.start : w.end] for w in reading.pages[0].words]
-    assert reading.edition is EditionKind.TEXT
+    assert "covered-text" not in reading.warnings
 
 
 def test_pdf_two_extractors_that_disagree_ask_for_the_page_edition(read):
@@ -459,16 +458,13 @@ def test_pdf_lines_that_run_leftward_are_lines(read):
     assert reading.edition is EditionKind.TEXT
 
 
-@pytest.mark.parametrize(
-    ("side", "source", "edition"),
-    [(40, PageSource.TEXT, EditionKind.TEXT), (250, PageSource.NONE, EditionKind.PAGE)],
-)
-def test_pdf_pictures_on_text_pages(read, side, source, edition):
-    """A logo leaves the text edition possible; a large unread picture leaves the page unread."""
+@pytest.mark.parametrize(("side", "source"), [(40, PageSource.TEXT), (250, PageSource.NONE)])
+def test_pdf_pictures_on_text_pages(read, side, source):
+    """A logo leaves the page typed; a large unread picture leaves the page unread."""
     reading = read(files.pdf_with_logo(LINES, side=side)).reading
     assert reading.pages[0].source is source
     assert reading.pages[0].has_images
-    assert reading.edition is edition
+    assert reading.edition is EditionKind.PAGE
     assert "images-not-read" in reading.warnings
 
 

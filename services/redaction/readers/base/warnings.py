@@ -64,8 +64,8 @@ WARNINGS = MappingProxyType(
         "mail-incomplete": "The message ends before it should; a part may be missing.",
         "mail-malformed": "The message breaks the rules for email in places. Check that it reads "
         "as expected.",
-        "marks-on-pages": "Words or cells on a page are ringed, highlighted or shaded. Brackets in "
-        "the text say so; compare them with the picture of the page.",
+        "marks-on-pages": "Words or cells on a page are ringed, highlighted, underlined or shaded. "
+        "Brackets in the text say so; compare them with the picture of the page.",
         "not-english": "Some text is not in English. Register values, numbers and clear names are "
         "proposed there, but other names and details may be missed. Somebody who reads the "
         "language must check it.",
@@ -96,6 +96,8 @@ WARNINGS = MappingProxyType(
         "tiny-text": "Some text is too small to read.",
         "tracked-changes": "The document holds tracked changes: insertions are taken as written, "
         "deletions are left behind.",
+        "watermark": "A page has a watermark, which copies show. Look at it: if it names somebody, "
+        "draw a box over it.",
     }
 )
 """Warning code to its sentence."""

@@ -1,7 +1,8 @@
 """Areas of one colour on a page without its words: covers, highlights and shaded cells.
 
 Typed and scanned pages are judged alike, at one pixel to the point. The ground of a heading, of a
-whole row or of a first column is decoration.
+whole row or of a first column is design. So are an empty panel, a pale grey behind many lines, and
+the ground of a whole column unless it is red, amber or green.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from functools import reduce
-from itertools import groupby
+from itertools import groupby, pairwise
 from operator import itemgetter
 
 from PIL import Image, ImageChops, ImageStat
@@ -24,7 +25,9 @@ _COLOURS = ("", "black", "grey", "red", "amber", "yellow", "green", "blue", "pur
 _BLACK, _GREY = 1, 2
 _HUES = (12, 35, 50, 118, 185, 208, 243)  # where each colour from red on ends, of 255
 _BY_HUE = [3 + bisect_right(_HUES, hue) % len(_HUES) for hue in range(256)]
-_SIGNALS = frozenset(("red", "amber", "yellow", "green", "pink"))
+_STATUSES = frozenset(("red", "amber", "green"))
+_SIGNALS = _STATUSES | {"yellow", "pink"}
+_MANY_LINES = 3
 _DARK, _DIM, _PALE = 90, 160, 200  # shades
 _TINT, _CHROMA, _LIGHTER, _EVEN = 30, 32, 50, 3  # differences of shade
 _RIM = 2  # points that are taken off every area, so that lines are none
@@ -50,6 +53,7 @@ class Fills:
         self._grey, self._shown, self._words = bare.convert("L"), shown, words
         self._bare = bare
         self._walls = [box for box in borders if box[3] - box[1] > box[2] - box[0]]
+        self._floors = [box for box in borders if box[3] - box[1] <= box[2] - box[0]]
         self._colours = _name_colours(bare, self._grey)
         parted = self._colours.copy()
         for box in borders:
@@ -69,6 +73,10 @@ class Fills:
             even = max(ImageStat.Stat(self._bare.crop((start, y, end, y + 1))).stddev) < _EVEN
             level = mark.find_level_words(box, self._words)
             strips = {one: mark.find_words_under(one, level) for one in _cut_strips(area, level)}
+            if area.value == _GREY and shade >= _DIM and _count_lines(strips) >= _MANY_LINES:
+                continue
+            if self._fills_column(area.value, box):
+                continue
             if any(strips.values()):
                 yield from self._judge_ground(area.value, shade, strips)
             elif even or area.value <= _GREY:
@@ -117,7 +125,30 @@ class Fills:
                 yield from (Mark(mark.COVER, one) for one in covers)
         elif (shade < _PALE or _COLOURS[area.value] in _SIGNALS or amid) and (cell or not outer):
             name = f"{mark.SHADE} {_COLOURS[area.value]}"
-            yield Mark(name if high <= _ROW and (cell or len(strips) <= 1) else mark.DRAWING, box)
+            if high <= _ROW and (cell or len(strips) <= 1):
+                yield Mark(name, box)
+            elif amid or area.density < _SOLID:
+                yield Mark(mark.DRAWING, box)
+
+    def _fills_column(self, colour: int, box: Box) -> bool:
+        """Whether a colour that is no status fills a cell, and all its column below a heading."""
+        if colour <= _GREY or _COLOURS[colour] in _STATUSES or not self._is_cell(box):
+            return False
+        left, top, right, bottom = box
+        x = (left + right) / 2
+        levels = sorted({round((y0 + y1) / 2) for x0, y0, x1, y1 in self._floors if x0 < x < x1})
+        cells = [(left, y0, right, y1) for y0, y1 in pairwise(levels) if y1 - y0 >= _LEAST]
+        for ruled, same in groupby(cells, self._is_cell):
+            column = list(same)
+            if ruled and column[0][1] < (top + bottom) / 2 < column[-1][3]:
+                return len(column) >= _MANY_LINES and all(
+                    self._is_filled(cell, colour) for cell in column[1:]
+                )
+        return False
+
+    def _is_filled(self, box: Box, colour: int) -> bool:
+        ground = self._colours.crop(box).tobytes()
+        return 2 * ground.count(colour) >= len(ground)
 
     def _is_amid_text(self, box: Box) -> bool:
         tops = [word.y0 for word in self._words]
@@ -125,12 +156,8 @@ class Fills:
 
     def _find_unshaded(self, box: Box, colour: int) -> list[RawWord]:
         """The words at the height of a box that stand on another colour."""
-        return [
-            word
-            for word in mark.find_level_words(box, self._words)
-            if 2 * (ground := self._colours.crop(get_box(word)).tobytes()).count(colour)
-            < len(ground)
-        ]
+        level = mark.find_level_words(box, self._words)
+        return [word for word in level if not self._is_filled(get_box(word), colour)]
 
     def _is_lighter(self, strip: Box, words: list[RawWord], shade: int) -> bool:
         """Whether words are lighter than their ground, as in white on black."""
@@ -192,6 +219,10 @@ def _cut_strips(area: Component, level: Sequence[RawWord]) -> Iterator[Box]:
             for _, start, end in rows[min(max(int(middle), area.box[1]), area.box[3] - 1)]:
                 yield start - _RIM, word.y0, end + _RIM, word.y1
             done = word.y1
+
+
+def _count_lines(strips: dict[Box, list[RawWord]]) -> int:
+    return len({strip[1] for strip, words in strips.items() if words})
 
 
 def _is_snug(strip: Box, words: Sequence[RawWord]) -> bool:

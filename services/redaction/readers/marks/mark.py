@@ -14,7 +14,7 @@ REDACTION = "redaction"
 """Words that can be read, though the sender meant them not to be."""
 CODE = "code"
 """A bar code, which becomes a region."""
-RING, HIGHLIGHT, SHADE = "ringed", "highlighted", "shaded"
+RING, HIGHLIGHT, SHADE, UNDERLINE = "ringed", "highlighted", "shaded", "underlined"
 COMMENT, DRAWING, PICTURE, UNREAD = "comment", "drawing", "picture", "not read"
 
 OPTIONS = frozenset(

@@ -2,7 +2,7 @@
 
 As in ``crossed_out``, no remark stands amid a name or a number, or after the word that announces
 one: detection would miss it. Where the remark therefore cannot say which word of a phrase is
-marked, the pages keep their look.
+marked, it says so.
 """
 
 from __future__ import annotations
@@ -43,6 +43,8 @@ def insert_marks(words: Sequence[RawWord], marks: Sequence[Mark]) -> list[RawWor
         if not note:  # what text recognition made of the box
             result = [word for word in result if not mark.is_within(get_box(word), [box], 3)]
         if near := _find_nearest(box, result):
+            if name in _BESIDE and near.note and near.text == f"[{name}]":
+                continue  # one note for a row of pictures
             after = near.x0 < box[0]
             remark = replace(near, text=f"[{name}]", x0=box[0], x1=box[2], boxed=False, note=note)
             if near.group >= 0:  # a recognised word's box is no measure of its line
@@ -91,6 +93,7 @@ def _place_marked(
 ) -> list[Placed]:
     if not marks:
         return place(assembly, lines, walls)
+    assembly.edition = EditionKind.PAGE
     for one in marks:
         if code := _WARNINGS.get(one.name, "marks-on-pages"):
             assembly.warn(code)
@@ -99,10 +102,6 @@ def _place_marked(
     for one in marks:
         secret += mark.find_words_under(one.box, words) if one.name == mark.REDACTION else []
     written = _name_marks(lines, words, marks, scanned=scanned)
-    if any(
-        word.note and word.text in {"[partly", "[an"} for new in written.values() for word in new
-    ):
-        assembly.edition = EditionKind.PAGE
     lines = [
         line.rewritten(lambda w: [one for new in written.get(id(w), [w]) for one in _split(new)])
         for line in lines
@@ -170,8 +169,8 @@ def _name_marks(
             whole = name in _BESIDE or (id(last) in ids and id(last) not in partly)
             said = name if whole else f"partly {name}"
             ending = written.setdefault(id(last), [last])
-            enclosed = len(stretch) > 1 or (name == mark.HIGHLIGHT and is_option(first))
-            if enclosed and not scanned and name in {mark.RING, mark.HIGHLIGHT}:
+            enclosed = len(stretch) > 1 or (name != mark.RING and is_option(first))
+            if enclosed and not scanned and name in {mark.RING, mark.HIGHLIGHT, mark.UNDERLINE}:
                 ending[-1] = ending[-1].close_note()
                 opening = [first.make_note(text) for text in f"[{said}:".split()]
                 written.setdefault(id(first), [first])[:0] = opening

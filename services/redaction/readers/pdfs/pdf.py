@@ -1,15 +1,15 @@
 """PDF: words page by page, a second opinion on each page, and all that hides beside the pages.
 
 A page is trusted as text only when two extractors agree, nothing on it is hidden, and pictures on
-it are either read or negligible; otherwise the page edition is recommended, whose words come from
-the pixels.
+it are either read or negligible; otherwise its words come from the pixels. Only a file whose pages
+are all trusted and plain prose is typeset again. For any other the page edition is recommended.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
@@ -36,7 +36,7 @@ from services.redaction.readers.pdfs import font_sample, pdf_marks, word_visibil
 from services.redaction.readers.pdfs.drawn_regions import recognise_around
 from services.redaction.readers.pdfs.extraction_check import SecondOpinion
 from services.redaction.readers.pdfs.ligatures import Ligatures
-from services.redaction.readers.pdfs.pdf_annotations import ICON, TYPED
+from services.redaction.readers.pdfs.pdf_annotations import ICON, LINK, TYPED
 from services.redaction.readers.pdfs.pdf_answers import Answer
 from services.redaction.readers.pdfs.pdf_extras import Extras
 from services.redaction.readers.pdfs.pdf_file import (
@@ -53,6 +53,7 @@ from services.redaction.readers.pdfs.pdf_file import (
 )
 from services.redaction.readers.pdfs.pdf_shapes import box_of
 from services.redaction.readers.pdfs.pdf_words import PageText, ViewMatrix, read_words
+from services.redaction.readers.pdfs.plain_prose import is_plain_prose
 from services.redaction.readers.pdfs.scanned_pages import (
     FINE_DPI,
     SCAN_SHARE,
@@ -62,6 +63,7 @@ from services.redaction.readers.pdfs.scanned_pages import (
 )
 from services.redaction.readers.pdfs.struck_lines import with_strikes
 from services.redaction.readers.pdfs.tick_boxes import with_ticks
+from services.redaction.readers.pdfs.underlines import Underline, find_underlines, select_answers
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
 from services.redaction.readers.recognition.codes import find_codes
@@ -79,7 +81,7 @@ _LEAST_WORDS = 20
 _LONG_WORD = 4
 _LEAST_READ = 0.35
 _FEW_WORDS = 4  # with one letter: fewer may all be misread
-_TALLEST_LETTER = 48.0  # points
+_BULLET, _TALLEST_LETTER = 9.0, 48.0  # points
 _LEAST_LETTERS = 6
 _BARS, _BARS_WIDE, _NEAR = 10, 60.0, 12.0  # so many edges within so many points may be a code
 _PAGE_EDITION = frozenset(
@@ -170,6 +172,8 @@ class _PageReader:
         self._marks: list[Mark] = []
         self._found: list[Found] = []
         self._codes: list[Box] = []
+        self._grounds: list[Box] = []
+        self._underlines: list[Underline] = []
 
     def read(self, notes: list[Mark]) -> set[str]:
         """Place the page's words and send the page; answers its warnings."""
@@ -191,6 +195,10 @@ class _PageReader:
             one for one in self._spots(words) if not mark.is_within(one[0], self._codes, _NEAR)
         ]
         found += [(box, SpotKind.CODE) for box in self._codes]
+        if self._assembly.edition is EditionKind.TEXT and (
+            found or not self._is_prose(lines, text)
+        ):
+            self._assembly.edition = EditionKind.PAGE
         if self._source is PageSource.OCR and self._marks:
             lines = lines_of(insert_marks(words, self._marks))
         if lacking:
@@ -215,6 +223,11 @@ class _PageReader:
         )
         self._assembly.spots(self._index + 1, size, found + self._find_unread_redactions(words))
         return self._warnings
+
+    def _is_prose(self, lines: list[Line], text: PageText) -> bool:
+        if any(y1 - y0 > _BULLET for _, y0, _, y1 in (*self._drawn.walls, *self._drawn.frames)):
+            return False
+        return is_plain_prose(lines, text.coloured, (words for _, words in self._underlines))
 
     def _upright(self, signs: set[str]) -> PageText:
         """The page's words; one whose text lies on its side or its head is turned first."""
@@ -248,7 +261,7 @@ class _PageReader:
         if self._source is PageSource.TEXT:
             named = self._find_explained()
             explained = [RawWord("", *box, 0.0) for box in named]
-            images = [box for box in images if not _is_same(box, named)]
+            images = [box for box in images if not _is_same(box, named + self._grounds)]
             found += unread_regions.find_spots(picture, words + explained, images) if images else []
         else:
             self._marks, spots = find_scanned_marks(picture, words, self._marks, images)
@@ -281,7 +294,7 @@ class _PageReader:
         self._marks += [
             one._replace(box=self._turn.box(one.box, size))
             for one in self._notes
-            if one.name not in {ICON, TYPED}
+            if one.name not in {ICON, LINK, TYPED}
         ]
 
     def _read_marks(self, text: PageText) -> list[RawWord]:
@@ -293,7 +306,6 @@ class _PageReader:
             free = (box for box in codes if not mark.find_words_under(box, text.words))
             self._codes = [box for box in free if not mark.is_within(box, drawn.curves, _NEAR)]
         if self._codes:
-            self._assembly.edition = EditionKind.PAGE
             drawn.outlines = [box for box in drawn.outlines if not mark.is_within(box, self._codes)]
         known = self._find_notes(ICON, mark.REDACTION) + self._codes
         if known:  # what these annotations draw is no tick, letter or line through words
@@ -312,10 +324,22 @@ class _PageReader:
             page = pdf_marks.TypedMarks(self._page, drawn, text, known + self._fields)
             recognised = self._shared.ocr and recognition.engine() is not None
             self._marks, self._found = page.find_marks(recognised=recognised)
+            links = self._find_notes(LINK)  # the ground of one is a button
+            self._marks = [
+                one
+                for one in self._marks
+                if one.name != mark.HIGHLIGHT or not mark.is_within(one.box, links, 4)
+            ]
+            self._grounds = page.grounds
+            self._warnings |= {"watermark"} if page.has_watermark else set()
+            if self._assembly.edition is EditionKind.TEXT and page.shows_design():
+                self._assembly.edition = EditionKind.PAGE
             named = self._find_explained()
             drawn.curves = [box for box in drawn.curves if not _is_same(box, named)]
             drawn.outlines = [box for box in drawn.outlines if not _is_same(box, named)]
         self._take_notes()
+        self._underlines = find_underlines(text.words, shapes.strokes)
+        self._marks += select_answers(self._underlines, text.words)
         words = ticked or text.words
         text.words = insert_marks(words, self._marks)
         return words
@@ -482,7 +506,15 @@ class _PageReader:
         if (found := recognise_around(images, outlines, written, *page)) is None:
             return None
         drawn = [word for word in found if _inside(word, images) or _touches(word, outlines)]
-        return [w for w in drawn if not _on_any(w, written) and not _inside(w, self._codes)]
+        logos = [box for box in images if mark.is_letterhead(box, written, self._view.height)]
+        return [
+            # The lettering of a logo is no handwriting, which two people would have to confirm.
+            replace(w, handwritten=False, doubtful=True)
+            if w.handwritten and _inside(w, logos)
+            else w
+            for w in drawn
+            if not _on_any(w, written) and not _inside(w, self._codes)
+        ]
 
     def _drawn_to_read(self, dpi: float = recognition.DPI) -> tuple[GreyImage, float]:
         dpi = usable_dpi(self._view.width, self._view.height, dpi)

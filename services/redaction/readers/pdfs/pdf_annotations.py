@@ -9,9 +9,9 @@ from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.pdfs.pdf_shapes import box_of
 
-ICON, TYPED = "icon", "typed"
-"""Not marks, but places: of a note's sign, and of words that an annotation shows."""
-_SILENT = frozenset(("/Link", "/Popup", "/Widget"))
+ICON, TYPED, LINK = "icon", "typed", "link"
+"""Not marks, but places: of a note's sign, of words that an annotation shows, and of a link."""
+_SILENT = frozenset(("/Popup", "/Widget"))
 _ICONS = frozenset(("/Text", "/FileAttachment"))
 _DRAWN_BY_PDFIUM = frozenset(
     ("/Circle", "/Highlight", "/Ink", "/Square", "/Squiggly", "/StrikeOut", "/Underline")
@@ -29,6 +29,8 @@ def describe_annotation(note: Any) -> Iterator[Mark]:
     boxes = [box_of(points[at : at + 4]) for at in range(0, len(points), 4)]
     if kind == "/Redact":
         yield from (Mark(mark.REDACTION, box, on_words=True) for box in boxes)
+    elif kind == "/Link":
+        yield from (Mark(LINK, box) for box in boxes)
     elif boxes and not (isinstance(flags, int) and flags & _HIDDEN):
         if kind in _ICONS:
             yield Mark(ICON, boxes[-1])

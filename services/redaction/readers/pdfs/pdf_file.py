@@ -26,7 +26,7 @@ _BENDS, _SEGMENTS = 18, 500
 _BOX, _ROUND_BOX = 5, 17  # points of a box, and of one with round corners; a disc has fewer
 _ELLIPSE = 14  # points at most
 _DETOUR, _FILLS = 1.01, 0.88  # of the way round a box, and of its area; a disc has 0.79
-_BULLET = 6.0  # points
+_BULLET, _HEADING = 6.0, 36.0  # points
 _LEAST_WALL, _MOST_WALLS = 6.0, 2_000
 _DEEPEST = 8  # forms in forms; what lies deeper counts as a picture, to be safe
 
@@ -174,7 +174,8 @@ class Drawn:
     other shapes that may be letters, ``walls`` those of upright lines as between cells.
     ``covering``: there is more than text and thin lines, so something may lie over the text.
     ``boxes`` are filled and ``frames`` hollow rectangles, ``figures`` all other shapes. ``texts``
-    and ``ruling`` are the objects that draw words, and level or upright lines.
+    and ``ruling`` are the objects that draw words, and level or upright lines. ``large`` are
+    the paths that are higher than any heading, each with its box.
     """
 
     images: list[Box] = field(default_factory=list)
@@ -189,6 +190,7 @@ class Drawn:
     figures: list[Box] = field(default_factory=list)
     texts: list[Any] = field(default_factory=list)
     ruling: list[Any] = field(default_factory=list)
+    large: list[tuple[Any, Box]] = field(default_factory=list)
 
 
 def drawn_on(page: Any, to_view: Any) -> Drawn:
@@ -221,6 +223,7 @@ def _look_at(items: Iterable[Any], drawn: Drawn, to_view: ToView, depth: int = 0
             _sort_path(item, box, drawn, thin=thin)
             if not thin:
                 _sort_shape(item, box, drawn)
+                drawn.large += [(item, box)] * (box[3] - box[1] > _HEADING)
             elif box[3] - box[1] > _LEAST_WALL and len(drawn.walls) < _MOST_WALLS:
                 drawn.walls.append(box)
 

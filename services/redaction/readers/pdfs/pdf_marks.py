@@ -1,13 +1,15 @@
 """The marks on a typed page: all that shows when it is drawn without its text and its ruling.
 
 Pixels decide, so it is all one whether a path, a picture, a pattern or an annotation made them.
-What is no fill, ring, bullet or letterhead is a drawing. A drawing that could hold words which
-nothing has read is also a region for a person to cover.
+What is no fill, ring, bullet, watermark or letterhead is a drawing. A drawing that could hold words
+which nothing has read is also a region for a person to cover.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import cached_property
+from itertools import filterfalse
 from typing import Any
 
 from PIL import Image, ImageChops, ImageDraw
@@ -21,13 +23,20 @@ from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.fills import Fills
 from services.redaction.readers.marks.mark import Mark, get_box, is_within, pad_box
 from services.redaction.readers.pdfs.pdf_file import Drawn, draw, draw_grey, leave_out
+from services.redaction.readers.pdfs.pdf_shapes import find_pale_fill
 from services.redaction.readers.pdfs.pdf_words import PageText
 from services.redaction.readers.recognition.rings import is_ring
 
 DPI = 72
-_EDGE, _WHITE = 10, 245  # shades
+_EVEN, _EDGE, _WHITE = 3, 10, 245  # shades
 _STRAIGHT, _JOINED, _SPECK, _BULLET = 12, 4, 4, 12  # points
 _LINE, _RING = 30, 70  # points of height
+_WORD, _STRIP = (
+    20,
+    9,
+)  # points: how long a word is at least, and how thin a picture that is no region
+_MANY_LINES = 3
+_STEPS = (1, 0), (0, 1)
 _STROKES = 4  # side by side: as many as a short name has
 _MOST = 400  # shapes that are judged one by one; more are one drawing
 
@@ -38,12 +47,31 @@ class TypedMarks:
     def __init__(self, page: Any, drawn: Drawn, text: PageText, known: Sequence[Box]) -> None:
         self._drawn, self._hidden, self._known = drawn, text.hidden, known
         self._words = [word for word in text.words if word.group < 0]
-        with leave_out(drawn.ruling):
+        watermark = _find_watermark(drawn, self._words)
+        self.has_watermark = bool(watermark)
+        with leave_out(drawn.ruling + watermark):
             self._shown = draw_grey(page, DPI, translucent=True).picture()
             with leave_out(drawn.texts):
                 width, height, pixels = draw(page, DPI, grey=False)
         self._bare = Image.frombytes("RGB", (width, height), pixels)
         self._grey = self._bare.convert("L")
+
+    def shows_design(self) -> bool:
+        """Whether anything larger than a bullet can be seen besides words and ruling."""
+        drawn = self._drawn
+        shapes = dict.fromkeys([*drawn.images, *drawn.figures, *drawn.boxes])
+        large = [box for box in shapes if max(box[2] - box[0], box[3] - box[1]) > _BULLET]
+        cuts = (self._grey.crop(self._clip(pad_box(box, 1))) for box in large)
+        return self.has_watermark or any(_find_edges(cut).getbbox() for cut in cuts)
+
+    @cached_property
+    def grounds(self) -> list[Box]:
+        """The pictures behind typed words that show only one colour or a gradient."""
+        return [
+            box
+            for box in self._drawn.images[:_MOST]
+            if mark.find_words_under(box, self._words) and _is_even(self._grey, self._clip(box))
+        ]
 
     def find_marks(self, *, recognised: bool) -> tuple[list[Mark], list[Found]]:
         """The marks and the regions; ``recognised`` if outlines will be searched for words."""
@@ -54,7 +82,8 @@ class TypedMarks:
         marks = [m for m in marks if m.name == mark.REDACTION or not is_within(m.box, self._known)]
         named = [one.box for one in marks]
         pictures = [box for box in drawn.images if not is_within(box, named, _JOINED)]
-        marks += [Mark(mark.PICTURE, box) for box in pictures[:_MOST] if self._is_content(box)]
+        shown = (box for box in pictures[:_MOST] if box not in self.grounds)
+        marks += [Mark(mark.PICTURE, box) for box in shown if self._is_content(box)]
         spots: list[Found] = []
         offered = drawn.curves + (drawn.outlines if recognised else [])
         for box, strokes in self._find_drawings(edges, marks):
@@ -63,7 +92,7 @@ class TypedMarks:
             shaped = any(is_within(one, [box], _BULLET) for one in offered)
             if strokes >= _STROKES and not shaped and not is_within(box, offered):
                 spots.append((pad_box(box, _JOINED), SpotKind.PICTURE))
-            if self._is_content(box) and not is_within(box, named, _JOINED):
+            if self._is_content(box) and not is_within(box, named + pictures, _JOINED):
                 marks.append(Mark(mark.DRAWING, box))
         return marks, spots
 
@@ -139,7 +168,7 @@ class TypedMarks:
             pen.rectangle(pad_box(self._clip(box), 2), outline=0, width=_JOINED + 1)
         for ring in (one for one in marks if one.name == mark.RING):
             pen.ellipse(pad_box(self._clip(ring.box), 2), outline=0, width=2 * _JOINED)
-        for box in self._drawn.images:
+        for box in filterfalse(_is_strip, self._drawn.images):
             pen.rectangle(pad_box(self._clip(box), 2), fill=0)
         found = [one.box for one in find_components(grown(ink, (_JOINED, _JOINED)))]
         for outer in found if len(found) <= _MOST else [around(found)]:
@@ -155,8 +184,39 @@ class TypedMarks:
         return x0, y0, x1, y1
 
 
+def _is_even(grey: Image.Image, box: Box) -> bool:
+    """Whether the shades within a box change only little by little."""
+    left, top, right, bottom = pad_box(box, -2)
+    if min(right - left, bottom - top) <= _SPECK:
+        return False
+    cut = grey.crop((left, top, right - 1, bottom - 1))
+    moved = (grey.crop((left + x, top + y, right - 1 + x, bottom - 1 + y)) for x, y in _STEPS)
+    return not any(above(ImageChops.difference(cut, one), _EVEN).getbbox() for one in moved)
+
+
+def _is_strip(box: Box) -> bool:
+    """Whether a picture is too thin to be offered as one, and may hold a word or a slice of one."""
+    wide, high = box[2] - box[0], box[3] - box[1]
+    return (high < _STRIP and wide >= _WORD) or (wide < _WORD <= high)
+
+
+def _find_watermark(drawn: Drawn, words: Sequence[RawWord]) -> list[Any]:
+    """The large paths of a pale colour in which the outlines of letters lie behind many lines."""
+    letters = set(drawn.outlines)
+    alike: dict[tuple[int, ...], list[tuple[Any, Box]]] = {}
+    for path, box in drawn.large[:_MOST] if letters else ():
+        if colour := find_pale_fill(path):
+            alike.setdefault(colour, []).append((path, box))
+    found = []
+    for shapes in alike.values():
+        over = (mark.find_words_under(box, words) for _, box in shapes if box in letters)
+        if len({round(word.y1) for some in over for word in some}) >= _MANY_LINES:
+            found += [path for path, _ in shapes]
+    return found
+
+
 def _find_edges(grey: Image.Image) -> Image.Image:
-    steps = [ImageChops.difference(grey, ImageChops.offset(grey, *way)) for way in ((1, 0), (0, 1))]
+    steps = [ImageChops.difference(grey, ImageChops.offset(grey, *way)) for way in _STEPS]
     return above(ImageChops.lighter(*steps), _EDGE)
 
 

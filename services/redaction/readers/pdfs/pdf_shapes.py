@@ -19,7 +19,7 @@ _THICKEST = 4.0  # points of a line through a heading
 _LEAST, _ASKEW = 2.0, 0.05
 _SEGMENTS = 500
 _RECTANGLE = 5  # points, of which the last is the first
-_TINT = 55  # shades below white
+_TINT, _PALE = 55, 128  # shades below white
 
 Point = tuple[float, float]
 Stroke = tuple[Point, Point]
@@ -105,6 +105,17 @@ def is_hollow(path: Any) -> bool:
     pdfium.FPDFPath_GetDrawMode(path, ctypes.byref(fill), ctypes.byref(stroke))
     pdfium.FPDFPageObj_GetStrokeWidth(path, ctypes.byref(width))
     return not fill.value and width.value <= _THICKEST
+
+
+def find_pale_fill(path: Any) -> tuple[int, ...] | None:
+    """The colour and opacity of a path's fill, if black print can be read over it."""
+    fill, stroke = ctypes.c_int(), ctypes.c_int()
+    pdfium.FPDFPath_GetDrawMode(path, ctypes.byref(fill), ctypes.byref(stroke))
+    shades = [ctypes.c_uint() for _ in range(4)]
+    pdfium.FPDFPageObj_GetFillColor(path, *map(ctypes.byref, shades))
+    red, green, blue, alpha = colour = tuple(shade.value for shade in shades)
+    depth = (255 - 0.3 * red - 0.59 * green - 0.11 * blue) * alpha / 255
+    return colour if fill.value and 0 < depth <= _PALE else None
 
 
 def _is_broad(box: Box, parts: list[list[Point]]) -> bool:

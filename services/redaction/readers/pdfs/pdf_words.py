@@ -37,6 +37,7 @@ from shared.office.symbol_fonts import JOINED, settled
 _INVISIBLE_MODES = frozenset((3, 7))
 _FILLED = frozenset((0, 2))
 _DARK = 160
+_CHROMA = 48  # levels between red, green and blue from which print is seen to have a colour
 _NEARLY_WHITE = 245
 _FAINT, _OPAQUE = 10, 255  # a watermark of a twentieth can be read
 _TINY = 2.5
@@ -75,6 +76,7 @@ class PageText:
     ``askew``: the quarter turns that would set most of it upright. ``translucent``: the paper shows
     through some of it. ``walls`` stand between cells that cut their text off. ``font_of`` gives
     the font of each text object. ``suspects`` are glyphs among which some may be ligatures.
+    ``coloured`` are the text objects that are neither black, grey nor white.
     """
 
     words: list[RawWord] = field(default_factory=list)
@@ -87,6 +89,7 @@ class PageText:
     walls: list[Box] = field(default_factory=list)
     font_of: dict[int, int] = field(default_factory=dict)
     suspects: list[Drawn] = field(default_factory=list)
+    coloured: set[int] = field(default_factory=set)
 
 
 class _Style(NamedTuple):
@@ -597,6 +600,8 @@ class _Reader:
         red, green, blue, alpha = _four_shades(self._shades)
         if mode not in _FILLED or red > _DARK or green > _DARK or blue > _DARK:
             self._found.plain = False
+        if max(red, green, blue) - min(red, green, blue) > _CHROMA:
+            self._found.coloured.add(item.value or 0)
         self._found.translucent |= alpha < _OPAQUE
         if alpha < _FAINT:
             self._found.warnings.add("invisible-text")

@@ -1,0 +1,213 @@
+"""Only plain prose is typeset again, and design is shown without being put into words."""
+
+from __future__ import annotations
+
+import io
+import re
+
+import pikepdf
+import pypdfium2
+import pytest
+from PIL import Image, ImageDraw
+from reportlab.lib.utils import ImageReader
+from reportlab.pdfgen.canvas import Canvas
+
+from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.spans import Replacement
+from services.redaction.editions.page_edition import build_page_edition
+from services.redaction.readers.host.client import render_pages
+from shared.ports.source import BytesSource
+from shared.reader.released import released_pages
+from tests.builders import files
+from tests.builders.marked_pages import make_marked_pdf
+from tests.builders.typeset import typeset
+
+pytestmark = pytest.mark.slow
+
+PROSE = {
+    "headings and lists": "= Visit\n#lorem(40)\n- one\n- two\n+ first\n+ second",
+    "justified": "#set par(justify: true)\n#lorem(200)",
+    "numbered paragraphs": "1.1 #h(20pt) She came.\n\n1.2 #h(20pt) She left.\n\n1.3 #h(20pt) End.",
+    "running lines": "#set page(header: [Report #h(1fr) May], footer: [Draft #h(1fr) 1])\n#lorem(90)",
+    "rule": "Report #line(length: 100%) Summary",
+    "link": 'See #underline(text(blue, "www.example.org/help")) for more.',
+    "white ground": "#block(fill: white, inset: 9pt, lorem(30))",
+}
+LAID_OUT = {
+    "table": "#table(columns: 2)[Day][Seen][Monday][no]",
+    "table without lines": "#grid(columns: (99pt, 99pt), gutter: 9pt)[Day][Seen][Monday][no]",
+    "columns": "#columns(2)[#lorem(50) #colbreak() #lorem(50)]",
+    "letterhead": "#place(top, dy: -40pt, rect(width: 100%, height: 20pt, fill: navy))Dear all",
+    "frame": "#block(stroke: black, inset: 12pt, lorem(40))",
+    "highlight": "He #highlight[was not] there.",
+    "colour": "Was he seen? #text(green)[He was not.]",
+    "underline": "He was #underline[not] there.",
+    "slanted words": "#place(dy: 200pt, rotate(-45deg, text(60pt, silver)[DRAFT]))#lorem(40)",
+    "on a later page": "#lorem(40) #pagebreak() #table(columns: 2)[Day][Seen][Monday][no]",
+}
+LETTER = (
+    "polygon(fill: {}, (0pt, 0pt), (60pt, 0pt), (60pt, 14pt), (16pt, 14pt), (16pt, 40pt), "
+    "(50pt, 40pt), (50pt, 54pt), (16pt, 54pt), (16pt, 110pt), (0pt, 110pt))"
+)
+FORM = (
+    "#table(columns: (90pt, 90pt), fill: (x, y) => if {} {{ {} }})[Day][Hours][Mon][][Tue][][Wed][]"
+)
+
+
+@pytest.mark.parametrize("name", [*PROSE, *LAID_OUT])
+def test_only_plain_prose_is_typeset_again(read, name):
+    """Anything else keeps its pages."""
+    reading = read(typeset((PROSE | LAID_OUT)[name])).reading
+    assert reading.edition is (EditionKind.TEXT if name in PROSE else EditionKind.PAGE)
+
+
+@pytest.mark.parametrize("colour", ["luma(205)", "rgb(255, 190, 190)"])
+def test_a_watermark_gets_no_note_and_hides_no_mark(read, colour):
+    """The officer is told of it once."""
+    letters = "".join(
+        f"#place(dx: {x}pt, dy: 9pt, {LETTER.format(colour)})" for x in (40, 150, 260)
+    )
+    bar = f"#place(dx: 370pt, dy: 9pt, rect(width: 16pt, height: 110pt, fill: {colour}))"
+    reading = read(
+        typeset(f"{letters}{bar}#lorem(40) was #highlight[late] again. #lorem(120)")
+    ).reading
+    assert [reading.text[start:end] for start, end in reading.notes] == ["[highlighted]"]
+    assert "watermark" in reading.warnings
+    assert not reading.spots
+
+
+@pytest.mark.parametrize(
+    ("where", "colour", "notes"),
+    [
+        ("x == 1 and y > 0", "rgb(120, 170, 230)", 0),
+        ("x == 1 and y > 0", "yellow", 0),
+        ("x == 1 and y > 0", "red", 3),
+        ("x == 1 and y > 1", "rgb(120, 170, 230)", 2),
+    ],
+)
+def test_a_fill_of_every_box_in_a_column_is_design_unless_it_is_a_status(
+    read, where, colour, notes
+):
+    """A fill of only some of them picks those."""
+    reading = read(typeset("#v(150pt)" + FORM.format(where, colour))).reading
+    assert len(reading.notes) == notes, reading.text
+
+
+def test_an_empty_panel_and_a_button_get_no_note(read):
+    """Neither picks anything."""
+    panel = "#v(150pt) Notes #rect(width: 200pt, height: 90pt, fill: rgb(120, 170, 230)) End"
+    assert read(typeset(panel)).reading.notes == ()
+    with pikepdf.open(io.BytesIO(make_marked_pdf([("", "Next page", "", "yellow")]))) as pdf:
+        link = pikepdf.Dictionary(Subtype=pikepdf.Name.Link, Rect=[58, 685, 114, 702])
+        pdf.pages[0].Annots = [pdf.make_indirect(link)]
+        pdf.save(out := io.BytesIO())
+    assert read(out.getvalue()).reading.text == "Next page"
+
+
+@pytest.mark.parametrize(
+    ("markup", "told"),
+    [
+        ("Seen? Yes / #underline[No]", "Seen? Yes / [underlined: No]"),
+        ("Seen? #underline[Yes]/No", "Seen? Yes/No [underlined: Yes]"),
+        ("Seen? #underline[Yes / No]", "Seen? Yes / No"),
+        ("There was #underline[no] answer", "There was no answer"),
+    ],
+)
+def test_an_underline_is_named_where_it_picks_an_answer(read, markup, told):
+    """A line that is set afresh would lose it."""
+    assert read(typeset(markup)).reading.text == told
+
+
+def test_writing_in_a_low_picture_is_a_region(read):
+    """Without recognition nothing has read it, and the page shows it."""
+    strip = Image.new("L", (90, 11), 255)
+    ImageDraw.Draw(strip).text((1, -1), "Hilda Kelmarsh", 0)
+    page = Canvas(out := io.BytesIO())
+    page.drawString(60, 600, "The visit was made by")
+    page.drawImage(ImageReader(strip), 60, 500, 70, 7.5)
+    page.save()
+    (spot,) = read(out.getvalue()).reading.spots
+    assert spot.x0 < 62
+    assert spot.x1 > 110
+
+
+def test_a_copy_of_pages_has_its_headings_lists_and_tables_tagged(read, sandbox):
+    """So the reviewer's screen and a screen reader have each cell in its column."""
+    table = "#table(columns: (90pt,) * 3)[*Day*][*Who*][*What*][Mon][][rang][Tue][Amelia][came]"
+    data = typeset(f"= Visits\nShe was seen twice at home.\n- by day\n- by night\n\n{table}")
+    reading, out = read(data).reading, io.BytesIO()
+    name = Replacement(at := reading.text.index("Amelia"), at + 6, "[Child A]")
+    pages = render_pages(sandbox, BytesSource(data), 100)
+    build_page_edition(reading, [name], pages, out, title="Document 1")
+    (page,) = released_pages(sandbox, BytesSource(out.getvalue()), "pdf", 1)
+    assert [(one.kind, *one.cells) for one in page.section.passages] == [
+        ("heading", "Visits"),
+        ("paragraph", "She was seen twice at home."),
+        ("list-item", "by day"),
+        ("list-item", "by night"),
+        ("head-row", "Day", "Who", "What"),
+        ("row", "Mon", "", "rang"),
+        ("row", "Tue", "[Child A]", "came"),
+    ]
+
+
+def test_a_logo_keeps_the_pages_and_is_a_region(read):
+    """It holds no page up."""
+    reading = read(files.pdf_with_logo(["She was seen at home."], side=40)).reading
+    assert (reading.edition, len(reading.spots)) == (EditionKind.PAGE, 1)
+    assert "pages-not-read" not in reading.warnings
+
+
+def find_in_copy(sandbox, read, data: bytes, names: list[str]) -> dict[str, tuple]:
+    """The boxes of the words of a copy in which each name is "[P0]", "[P1]" and so on."""
+    reading, out = read(data).reading, io.BytesIO()
+    places = [(reading.text.index(name), len(name)) for name in names]
+    made = [Replacement(at, at + size, f"[P{n}]") for n, (at, size) in enumerate(places)]
+    pages = render_pages(sandbox, BytesSource(data), 150)
+    build_page_edition(reading, made, pages, out, title="Document 1")
+    page = pypdfium2.PdfDocument(out.getvalue())[0].get_textpage()
+    text = page.get_text_range()
+    return {
+        word[0]: (
+            page.get_charbox(word.start(), True)[0],
+            page.get_charbox(word.end() - 1, True)[2],
+        )
+        for word in re.finditer(r"\S+", text)
+    }
+
+
+def test_labels_keep_their_columns_whatever_letter_a_value_begins_with(read, sandbox):
+    """A word's box begins at its ink, which is up to a point from where the word does."""
+    page = Canvas(out := io.BytesIO())
+    page.drawString(60, 760, "Before the court")
+    for y, row in ((700, ("The child", "Date")), (680, ("Lilly Anderson", "April"))):
+        page.drawString(150, y, row[0])
+        page.drawString(350, y, row[1])
+    page.save()
+    boxes = find_in_copy(sandbox, read, out.getvalue(), ["Lilly Anderson", "April"])
+    assert boxes["[P0]"][0] == pytest.approx(150, abs=3)
+    assert boxes["[P1]"][0] == pytest.approx(350, abs=3)
+
+
+@pytest.mark.parametrize("day", ["6 May 2016", "16 September 2016"])
+def test_a_value_that_is_set_to_the_right_stays_there(read, sandbox, day):
+    """It ends where the line below it does, however long it was."""
+    page = Canvas(out := io.BytesIO())
+    for y, left, right in ((700, "Board", day), (686, "Agenda", "at noon")):
+        page.drawString(60, y, left)
+        page.drawRightString(480, y, right)
+    page.drawString(60, 600, "Welcome " * 9 + "to it")
+    page.save()
+    boxes = find_in_copy(sandbox, read, out.getvalue(), [day])
+    assert boxes["[P0]"][1] == pytest.approx(480, abs=3)
+
+
+def test_an_even_picture_behind_typed_words_is_their_ground(read):
+    """Covering it as a picture would take the words with it."""
+    page = Canvas(out := io.BytesIO())
+    ramp = Image.linear_gradient("L").rotate(90).point(lambda shade: 190 + shade // 8)
+    page.drawImage(ImageReader(ramp), 55, 594, 300, 22)
+    page.drawString(60, 600, "Summary of the visit")
+    page.save()
+    reading = read(out.getvalue()).reading
+    assert (reading.text, reading.spots) == ("Summary of the visit", ())
