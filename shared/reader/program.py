@@ -106,12 +106,13 @@ def _of_pdf(source: ProgramSource, asked: int) -> Screen:
 
 
 def _section(page: Any, number: int, source: ProgramSource) -> Section:
-    picture = any(page.get_objects(filter=[pdfium.FPDF_PAGEOBJ_IMAGE]))
-    marked = _marked_text(page, keep_breaks=not picture)
+    corners = [one.get_bounds()[:2] for one in page.get_objects([pdfium.FPDF_PAGEOBJ_IMAGE])]
+    typeset = (0, 0) not in corners  # a page edition's picture fills its page
+    marked = _marked_text(page, keep_breaks=typeset)
     if re.search(f"[{ARABIC}]", "".join(marked.values())):
         from shared.reader.drawing_order import read_marked_text  # noqa: PLC0415 - slow to load
 
-        marked = read_marked_text(source.file(), number - 1, typeset=not picture)
+        marked = read_marked_text(source.file(), number - 1, typeset=typeset)
     tags = _Tags(marked)
     tree = pdfium.FPDF_StructTree_GetForPage(page)
     tops = [
@@ -120,7 +121,7 @@ def _section(page: Any, number: int, source: ProgramSource) -> Section:
     ]
     found = [one for top in tops if top for one in tags.passages(top) if any(one.cells)]
     pdfium.FPDF_StructTree_Close(tree)
-    return Section(number, tuple(found), picture)
+    return Section(number, tuple(found), bool(corners))
 
 
 def _marked_text(page: Any, *, keep_breaks: bool) -> dict[int, str]:

@@ -13,7 +13,7 @@ from __future__ import annotations
 import json
 import os
 import threading
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing
 from copy import deepcopy
 from dataclasses import asdict, dataclass, field, replace
@@ -30,7 +30,12 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import EditionKind, PageSource, Reading
-from services.redaction.domain.recognised import list_handwritten_pages, list_mostly_unread
+from services.redaction.domain.recognised import (
+    list_guesses,
+    list_handwritten_pages,
+    list_mostly_unread,
+    overlaps,
+)
 from services.redaction.domain.register import Register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import Detect, Span
@@ -39,6 +44,7 @@ from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.past_notes import detect_past_notes
+from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.shown_pages import list_scanned_pages
 from services.redaction.engine.verifier_finds import find_missed
 from services.redaction.engine.verifier_matches import DETECT
@@ -58,6 +64,7 @@ from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid, LockgateError
+from shared.domain.filetypes import PICTURES
 from shared.domain.refusals import REFUSALS
 from shared.durable import write_whole
 from shared.ports.sandbox import Sandbox
@@ -95,9 +102,13 @@ _NOT_CHECKED = (
     "Handwriting was not checked: no person has read it, and a machine can miss a name in it "
     "(page {}). Read the copy before you pass it on, or send the file through a review."
 )
+_NO_WORDS = (
+    "It is a picture without words that a machine can read, so a person must look at it. Send "
+    "the file through a review."
+)
 _NOT_READ = (
-    "No machine has read a page of it: it is a picture without words, or text recognition is "
-    "off. Send the file through a review, where a person looks at it."
+    "No machine has read a page of it, because text recognition is off. Run the command with it, "
+    "or send the file through a review, where a person looks at it."
 )
 
 
@@ -266,8 +277,15 @@ def _one(run: Run, job: _Job) -> _Outcome:
             parts = [_add_missed(run, *one) for one in zip(parts, witnesses, strict=True)]
             row["warnings"] = [one for part in parts for one in _warnings(part)]
             row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
-            made, lines = _made(run, job, parts, witnesses, held)
-            certificates = _proved(run, parts, made, witnesses, lines)
+            wishes = _plan_editions(run, job, parts, held)
+            pictures = {
+                at: stack.enter_context(ProvedPictures())
+                for at, (part, wanted) in enumerate(zip(parts, wishes, strict=True))
+                if pipeline.list_picture_parts(part.reading, wanted)
+            }
+            made, lines = _made(run, job, parts, wishes, witnesses, pictures)
+            evidence = [pictures.get(at) or one for at, one in enumerate(witnesses)]
+            certificates = _proved(run, parts, made, evidence, lines)
     except LockgateError as refusal:
         return {**row, "reason": refusal.code}, refusal.message, ()
     finally:
@@ -365,13 +383,21 @@ def _read_unlocked(
 
 def _part(run: Run, path: str, source: Source, reading: Reading) -> Part:
     if path and any(page.source is PageSource.NONE for page in reading.pages):
-        raise Invalid("page-not-read", _NOT_READ)
+        raise Invalid("page-not-read", _NO_WORDS if run.ocr else _NOT_READ)
     if unread := list_mostly_unread(reading):
+        if path and not _has_sure_words(reading):  # a drawing's strokes pass for writing
+            raise Invalid("page-not-read", _NO_WORDS, page=unread[0])
         raise Invalid("page-not-read", _MOSTLY_UNREAD.format(unread[0]), page=unread[0])
     spans = detect_past_notes(run.find, reading, run.register)
     if marked := find_sender_marks(reading):
         spans = resolve([*spans, *marked], reading.text, threshold=0.0)
     return Part(path, source, reading, spans)
+
+
+def _has_sure_words(reading: Reading) -> bool:
+    guesses = list_guesses(reading)
+    words = (word for page in reading.pages for word in page.words)
+    return any(not overlaps(guesses, word.start, word.end) for word in words)
 
 
 def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
@@ -394,14 +420,9 @@ def _ending(untrusted_name: str) -> str:
     return ending if "." in untrusted_name and ending in _ENDINGS else ""
 
 
-def _made(
-    run: Run,
-    job: _Job,
-    parts: Sequence[Part],
-    witnesses: Sequence[pipeline.Witness],
-    held: Sequence[HeldPart],
-) -> tuple[list[tuple[str, bytes]], list[Lines]]:
-    """Each part's edition with its name, and what became of its recognised lines."""
+def _plan_editions(
+    run: Run, job: _Job, parts: Sequence[Part], held: Sequence[HeldPart]
+) -> list[pipeline.Wanted]:
     gone = [".".join(step.lstrip("0") for step in one.part.split("-")) for one in held]
     wishes = []
     for part in parts:
@@ -410,17 +431,49 @@ def _made(
         wishes.append(
             pipeline.Wanted(run.audience, run.register, part.spans, title, unseen, held_back=gone)
         )
+    return wishes
+
+
+def _made(
+    run: Run,
+    job: _Job,
+    parts: Sequence[Part],
+    wishes: Sequence[pipeline.Wanted],
+    witnesses: Sequence[pipeline.Witness],
+    pictures: Mapping[int, ProvedPictures],
+) -> tuple[list[tuple[str, bytes]], list[Lines]]:
+    """Each part's edition with its name, and what became of its recognised lines.
+
+    A part that has ``pictures`` is built after them. All are proved together, or none is written.
+    """
     job.after.wait()
     labeller = deepcopy(run.labeller)  # builds from where the file before left off
     for part, wanted in zip(parts, wishes, strict=True):
         pipeline.written(part.reading, wanted, run.labeller)
     job.labelled.set()
+    built: dict[str, bytes] = {}
+
+    def build(at: int) -> None:
+        part, render = parts[at], partial(render_pages, run.sandbox, parts[at].source, run.dpi)
+        built[part.path] = pipeline.build(
+            part.reading, wishes[at], labeller, render, witnesses[at], pictures=pictures.get(at)
+        )
+
+    for at, part in enumerate(parts):
+        if at in pictures:
+            pipeline.written(part.reading, wishes[at], labeller)  # takes its labels in its turn
+        else:
+            build(at)
+    for at, proved in pictures.items():
+        for one in parts:
+            holder, _, number = one.path.rpartition("-")
+            if number and holder == parts[at].path and one.reading.file_type in PICTURES:
+                proved.add(int(number), built[one.path])
+        build(at)
     made, lines = [], []
-    for part, wanted, witness in zip(parts, wishes, witnesses, strict=True):
-        render = partial(render_pages, run.sandbox, part.source, run.dpi)
-        content = pipeline.build(part.reading, wanted, labeller, render, witness)
+    for part, wanted in zip(parts, wishes, strict=True):
         file_type = pipeline.edition_type(part.reading, wanted)
-        made.append((f"document-{job.number:03}{part.path}.{file_type}", content))
+        made.append((f"document-{job.number:03}{part.path}.{file_type}", built[part.path]))
         lines.append(count_lines(part.reading, wanted, labeller))
     return made, lines
 
@@ -437,7 +490,7 @@ def _proved(
     run: Run,
     parts: Sequence[Part],
     made: Sequence[tuple[str, bytes]],
-    witnesses: Sequence[pipeline.Witness],
+    witnesses: Sequence[pipeline.Evidence],
     lines: Sequence[Lines],
 ) -> list[tuple[str, bytes]]:
     """A signed certificate for each output; raises Invalid ``verifier-found``."""

@@ -321,6 +321,8 @@ class Edition:
     """The passage of its own document whose withholding withdrew it."""
     sealed_title: bytes | None = None
     """The typed title that it went out with, to be checked again when the case changes."""
+    pictures: tuple[str, ...] | None = None
+    """The editions whose pixels it shows. It is withdrawn with any of them."""
 
 
 RECORDS = (

@@ -16,6 +16,7 @@ from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEA
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay
+from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
@@ -33,6 +34,7 @@ from services.redaction.editions.withheld import (
     without_blocks,
 )
 from services.redaction.engine.page_cache import PageCache
+from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.shown_pages import ShownPages, show_page
 from services.redaction.engine.verifier_requests import SECONDS, ask_verifier
 from services.redaction.engine.witness import WITNESS_BYTES as WITNESS_BYTES  # noqa: PLC0414
@@ -55,6 +57,8 @@ _LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand 
 
 Render = Callable[[], Iterator[RenderedPage]]
 """Draws the pages of the source, in the sandbox, one at a time."""
+Evidence = Witness | ProvedPictures
+"""What the verifier compares a page edition's pages with, or a typeset edition's pictures."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,6 +98,14 @@ def is_paged(reading: Reading, wanted: Wanted) -> bool:
     return drawn and not is_everything(wanted.withheld)
 
 
+def list_picture_parts(reading: Reading, wanted: Wanted) -> list[int]:
+    """The parts that stand as pictures in a typeset edition's text. Theirs are built first."""
+    if is_paged(reading, wanted) or is_everything(wanted.withheld):
+        return []
+    pictures = list_pictures(reading) if edition_type(reading, wanted) == "pdf" else ()
+    return sorted({part for part, _ in pictures})
+
+
 def build(
     reading: Reading,
     wanted: Wanted,
@@ -101,11 +113,14 @@ def build(
     render: Render,
     witness: Witness | None = None,
     cache: PageCache | None = None,
+    *,
+    pictures: ProvedPictures | None = None,
 ) -> bytes:
     """The edition of one reading, as a file of its ``edition_type``.
 
     ``witness`` sees every page of the source, and those that it holds are not drawn again.
-    ``cache`` is of this reading alone.
+    ``cache`` is of this reading alone. ``pictures`` are this audience's copies of the
+    ``list_picture_parts``; a picture without one has only its note.
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
@@ -122,7 +137,10 @@ def build(
         case "csv":
             return build_csv(reading, made)
     if not is_paged(reading, wanted):
-        return build_text_edition(reading, made, title=wanted.title, notes=_notes(wanted))
+        figures = pictures.make_figures(reading, made) if pictures else ()
+        return build_text_edition(
+            reading, made, title=wanted.title, notes=_notes(wanted), figures=figures
+        )
     if witness is not None:
         witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
     # A buffer that grows moves through the heap and leaves half its size behind there.
@@ -254,13 +272,14 @@ def prove(
     register: Register,
     audience: Audience,
     kept: Sequence[KeptMention] = (),
-    witness: Witness | None = None,
+    witness: Evidence | None = None,
     withheld: Withheld | None = None,
 ) -> Report:
     """What the verifier finds in an edition, in a process of its own.
 
     ``kept`` are mentions that people decided to leave in this very edition; ``witness`` saw the
-    pages of its source; ``withheld`` has the words of passages that it must not hold.
+    pages of its source, or has its pictures; ``withheld`` has the words of passages that it must
+    not hold.
 
     Raises Corrupt ``verifier-failed`` when it cannot answer (its positive control failed, say), and
     Unavailable ``verifier-timeout`` or, when it or its OCR engine could not start or was ended from
@@ -274,12 +293,16 @@ def prove_all(
     register: Register,
     audience: Audience,
     kept: Sequence[KeptMention] = (),
-    witnesses: Sequence[Witness | None] = (),
+    witnesses: Sequence[Evidence | None] = (),
     withheld: Withheld | None = None,
 ) -> Report:
     """The same for several files in one run; findings name files by their position."""
     handles = [_in_memory(content) for _, content in files]
-    seen = {at: one for at, one in enumerate(witnesses) if one is not None and one.pages}
+    paged = {at: one for at, one in enumerate(witnesses) if isinstance(one, Witness) and one.pages}
+    seen: dict[int, Evidence] = {
+        at: one for at, one in enumerate(witnesses) if isinstance(one, ProvedPictures)
+    }
+    seen |= paged
     try:
         given = [*handles, *(one.handle() for one in seen.values())]
         request = {
@@ -294,17 +317,17 @@ def prove_all(
             ],
         }
         typeset = any(
-            content.startswith(b"%PDF") and at not in seen for at, (_, content) in enumerate(files)
+            content.startswith(b"%PDF") and at not in paged for at, (_, content) in enumerate(files)
         )
         return _report(
-            ask_verifier(request, given, PROOF_SECONDS, typeset=typeset, pages=bool(seen))
+            ask_verifier(request, given, PROOF_SECONDS, typeset=typeset, pages=bool(paged))
         )
     finally:
         for handle in handles:
             os.close(handle)
 
 
-def _evidence(witness: Witness | None, given: list[int]) -> dict[str, Any]:
+def _evidence(witness: Evidence | None, given: list[int]) -> dict[str, Any]:
     if witness is None:
         return {}
     return {"evidence": {"fd": given.index(witness.handle()), **witness.describe()}}

@@ -30,6 +30,7 @@ from services.redaction.handlers.checked_pages import keep_relied_on, require_st
 from services.redaction.handlers.clearance import Clearance, require_clear
 from services.redaction.handlers.decision_hashes import item_decisions
 from services.redaction.handlers.outdated_copies import withdraw_showing_more
+from services.redaction.handlers.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.reviews import (
     current_items,
     current_proposals,
@@ -173,15 +174,16 @@ def approve(
     require_still_checked(review, uow)
     answers = require_clear(clearance, audiences, uow)
     _remember(review, audiences, uow, clock)
-    made: list[str] = []
+    approved: list[Edition] = []
     for item in current_items(review, uow):
         if item.state != "read":
             continue
         for audience in audiences:
             decisions = item_decisions(item, review, policy_version, uow, str(audience))
             edition = _edition(review, item, audience, decisions, person, clock)
-            edition = replace(edition, answers=answers[str(audience)])
-            made += _order(edition, uow, vault)
+            approved.append(replace(edition, answers=answers[str(audience)]))
+    withdraw_for_new_pictures(approved, uow)
+    made = [key for edition in approved for key in _order(edition, uow, vault)]
     if made:
         _tell_stage(review, "approved", uow)
     return made

@@ -2,12 +2,15 @@
 
 An edition that the verifier stops is not kept and nobody outside redaction hears of it; the
 document is opened again for decisions, with the places but not the values.
+
+A typeset edition is made together with those of its pictures, so nothing waits for anything.
 """
 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
@@ -33,6 +36,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.kept import KeptMention
 from services.redaction.engine import pipeline
 from services.redaction.engine.line_states import count_lines
+from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.approvals import retire_earlier
 from services.redaction.handlers.case_secrets import get_version
@@ -41,6 +45,7 @@ from services.redaction.handlers.edition_plans import wanted_for
 from services.redaction.handlers.edition_summaries import summarise_edition
 from services.redaction.handlers.file_titles import CheckTitle, choose_title
 from services.redaction.handlers.labels import open_labels, reserving
+from services.redaction.handlers.picture_editions import find_picture_editions, list_waiting_holders
 from services.redaction.handlers.registers import linked_part
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
@@ -51,7 +56,7 @@ from services.redaction.handlers.verifier_readings import (
     add_missed,
     list_kept_as_read,
 )
-from services.redaction.handlers.withdrawals import announce_end
+from services.redaction.handlers.withdrawals import LIVE, announce_end
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Lines, Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
@@ -59,7 +64,7 @@ from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience
-from shared.domain.errors import Invalid
+from shared.domain.errors import Corrupt, Invalid
 from shared.edition_titles import seal_title
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
@@ -76,6 +81,7 @@ _FOUND_AS = {
     "ink-lost": "ink of the original that is missing",
     "ink-added": "ink that the original does not have",
     "hidden-ink-as-label": "a label that shows covered ink",
+    "picture-not-proved": "a picture that was not proved",
 }
 _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
 
@@ -93,7 +99,7 @@ class Prove(Protocol):
         register: Register,
         audience: Audience,
         kept: Sequence[KeptMention] = (),
-        witness: pipeline.Witness | None = None,
+        witness: pipeline.Evidence | None = None,
         withheld: Withheld | None = None,
         /,
     ) -> Report:
@@ -130,62 +136,139 @@ class _Job:
     reading: Reading
     linked: Register | None = None
     summary: EditionSummary | None = None
+    pictures: Sequence[Edition] = ()
 
     @property
     def file_type(self) -> str:
         return pipeline.edition_type(self.reading, self.wanted)
 
 
+@dataclass(frozen=True, slots=True)
+class _Outcome:
+    """What became of an edition: ``store`` makes it so. If it is proved, it has its object."""
+
+    edition: Edition
+    store: Callable[[UnitOfWork], None]
+
+
 def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) -> None:
-    """Build and prove one approved edition; blocked or proved, the outcome is announced."""
+    """Build and prove one approved edition; blocked or proved, the outcome is announced.
+
+    A picture's edition is announced after that of its file, which is therefore built too.
+    """
     with workshop.units() as early:
-        known = early.find(Edition, id=event.body["edition"])
-        if not known or known[0].state is not EditionState.APPROVED:
+        known = early.find(Edition, id=event.body["edition"], state=EditionState.APPROVED)
+        if not known:
             return
-        edition, stale = known[0], _stale_reason(known[0], early)
-        secrets_version = get_version(edition.case, early)
+        holders = list_waiting_holders(known[0], early)
+    outcomes: list[_Outcome] = []
+    for edition in (*holders, *known):
+        if all(one.edition.id != edition.id for one in outcomes):
+            outcomes += _make(edition, workshop)
+
+    def store() -> None:
+        for one in outcomes:
+            one.store(uow)
+
+    if any(one.edition.object for one in outcomes):
+        commit_with_retry(store, uow)  # a lost race is not worth building it all again
+    else:
+        store()
+
+
+def _make(edition: Edition, workshop: Workshop) -> list[_Outcome]:
+    """The outcome of an edition, and then those of its pictures that were still to be built."""
+    with workshop.units() as early:
+        stale, secrets_version = _stale_reason(edition, early), get_version(edition.case, early)
     if stale:
-        _block(edition, stale, (), uow, workshop)
-        return
+        return [_refuse(edition, stale, workshop)]
     job = _job(edition, workshop)
     labeller = reserved_labels(
         edition.case, job.reading, job.wanted, workshop.units, workshop.vault
     )
-    lines = count_lines(job.reading, job.wanted, labeller)
+    parts = pipeline.list_picture_parts(job.reading, job.wanted)
+    proved, outcomes = _make_pictures(job, parts, workshop) if parts else ({}, [])
+    with ExitStack() as stack:
+        pictures = stack.enter_context(ProvedPictures()) if parts else None
+        if pictures:
+            for part, one in proved.items():
+                pictures.add(part, workshop.vault.read(one.object, edition_context(one), _BUILDER))
+        own = _make_file(job, labeller, pictures, proved, secrets_version, workshop)
+    return [own, *outcomes]
+
+
+def _make_pictures(
+    job: _Job, parts: Sequence[int], workshop: Workshop
+) -> tuple[dict[int, Edition], list[_Outcome]]:
+    """By part, the recipient's proved editions of a file's pictures; and those made just now."""
+    with workshop.units() as uow:
+        found = find_picture_editions(job.item, job.edition.audience, parts, uow)
+        found = {part: one for part, one in found.items() if not _stale_reason(one, uow)}
+    outcomes: list[_Outcome] = []
+    for part, edition in found.items():
+        if edition.state is EditionState.APPROVED:
+            try:
+                outcomes += _make(edition, workshop)
+            except Corrupt:
+                continue  # its own event meets this again, and raises the alarm
+            found[part] = outcomes[-1].edition
+    return {part: one for part, one in found.items() if one.object}, outcomes
+
+
+def _make_file(
+    job: _Job,
+    labeller: Labeller,
+    pictures: ProvedPictures | None,
+    by_part: Mapping[int, Edition],
+    secrets_version: int,
+    workshop: Workshop,
+) -> _Outcome:
+    """Build, sign, prove, seal and certify one file. Nothing is written to the database."""
+    edition, lines = job.edition, count_lines(job.reading, job.wanted, labeller)
     if lines.unchecked:
-        _block(edition, "lines-not-checked", (), uow, workshop)
-        return
+        return _refuse(edition, "lines-not-checked", workshop)
     with pipeline.Witness() as witness, measured("build") as built_pages_of:
         try:
-            made = _build(job, labeller, witness, workshop)
+            made = _build(job, labeller, witness, pictures, workshop)
         except Invalid as refusal:
-            _block(edition, refusal.code, (), uow, workshop)
-            return
+            return _refuse(edition, refusal.code, workshop)
         if job.file_type == "pdf":
             made = workshop.sign_pdf(made, workshop.clock.now())
-        report = _proved(made, labeller, job, workshop, witness)
+        report = _proved(made, labeller, job, workshop, pictures or witness)
         if report.clean:
             sealed, content = _sealed(edition, made, workshop.vault)
             if content is not made:
-                report = _proved(content, labeller, job, workshop, witness)
+                report = _proved(content, labeller, job, workshop, pictures or witness)
             built_pages_of(job.reading)
         if not report.clean:
-            _stop(job, report, witness.shown.list_readings(), uow, workshop)
-            return
+            readings = witness.shown.list_readings()
+            return _Outcome(edition, partial(_stop, job, report, readings, workshop))
     title, typed = _choose_title(job, workshop)
     if not seal_title(edition.case, sealed.object, title, workshop.vault, _BUILDER):
-        _block(edition, "decisions-changed", (), uow, workshop)
-        return
+        return _refuse(edition, "decisions-changed", workshop)
     keep_searchable_guesses(
         sealed.object, job.item, job.reading, job.wanted, workshop.prove, workshop.units,
         workshop.vault,
     )  # fmt: skip
     certificate = _certify(job, report, lines, workshop)
-    store = partial(_store, job, sealed, certificate, typed, secrets_version, uow, workshop)
-    commit_with_retry(store, uow)
+    job = replace(job, pictures=[by_part[part] for part in pictures.shown] if pictures else ())
+    return _Outcome(
+        replace(edition, object=sealed.object, sha256=sealed.sha256),
+        partial(_store, job, sealed, certificate, typed, secrets_version, workshop),
+    )
 
 
-def _build(job: _Job, labeller: Labeller, witness: pipeline.Witness, workshop: Workshop) -> bytes:
+def _refuse(edition: Edition, reason: str, workshop: Workshop) -> _Outcome:
+    return _Outcome(edition, partial(_block, edition, reason, (), workshop=workshop))
+
+
+def _build(
+    job: _Job,
+    labeller: Labeller,
+    witness: pipeline.Witness,
+    pictures: ProvedPictures | None,
+    workshop: Workshop,
+) -> bytes:
     """The edition, its scanned pages made from the pixels that the verifier has read.
 
     The witness hears of no word that one person alone kept: a value read there is a finding.
@@ -202,11 +285,11 @@ def _build(job: _Job, labeller: Labeller, witness: pipeline.Witness, workshop: W
         if workshop.verifier:
             witness.shown = workshop.verifier.open_pages(job.item, job.reading, _BUILDER)
     render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
-    return pipeline.build(job.reading, wanted, labeller, render, witness)
+    return pipeline.build(job.reading, wanted, labeller, render, witness, pictures=pictures)
 
 
 def _stop(
-    job: _Job, report: Report, readings: Mapping[int, str], uow: UnitOfWork, workshop: Workshop
+    job: _Job, report: Report, readings: Mapping[int, str], workshop: Workshop, uow: UnitOfWork
 ) -> None:
     """Block an edition for what the verifier found, and propose that if it never was."""
     _block(job.edition, "verifier-found", _places(report), uow, workshop)
@@ -221,8 +304,8 @@ def _store(
     certificate: SealedObject,
     typed: bytes | None,
     secrets_version: int,
-    uow: UnitOfWork,
     workshop: Workshop,
+    uow: UnitOfWork,
 ) -> None:
     _announce(job, sealed, certificate, typed, uow, workshop)
     if typed and get_version(job.edition.case, uow) != secrets_version:
@@ -358,7 +441,7 @@ def _proved(
     labeller: Labeller,
     job: _Job,
     workshop: Workshop,
-    witness: pipeline.Witness,
+    witness: pipeline.Evidence,
 ) -> Report:
     name, wanted = f"edition.{job.file_type}", job.wanted
     kept = pipeline.kept(job.reading, wanted, labeller)
@@ -453,6 +536,8 @@ def _announce(
     if current is None:
         return  # withdrawn while it was being built
     stale = _stale_reason(current, uow)
+    if not stale and not all(_hold_picture(one, uow) for one in job.pictures):
+        stale = "decisions-changed"
     if stale:
         _block(edition, stale, (), uow, workshop)
         return
@@ -466,6 +551,7 @@ def _announce(
         sha256=sealed.sha256,
         file_type=job.file_type,
         sealed_title=sealed_title,
+        pictures=tuple(one.id for one in job.pictures) or None,
     )
     uow.save(proved)
     if job.summary:
@@ -492,6 +578,19 @@ def _announce(
         body = {"document": proved.document, "request": ""}
         uow.emit("chronology.requested", case=proved.case, aggregate=f"{proved.id}.rows", body=body)
     _log(edition, "edition-proved", {"sha256": sealed.sha256}, workshop)
+
+
+def _hold_picture(shown: Edition, uow: UnitOfWork) -> bool:
+    """Whether a picture's edition is proved with these bytes, or about to be in this transaction.
+
+    Its row is written, so a withdrawal at the same moment is run again and sees what shows it.
+    """
+    for current in uow.find(Edition, id=shown.id, state=LIVE):
+        uow.save(current)
+        if current.state is EditionState.PROVED:
+            return current.sha256 == shown.sha256 and not _stale_reason(current, uow)
+        return not _stale_reason(current, uow)
+    return False
 
 
 def _announce_document(proved: Edition, uow: UnitOfWork) -> None:

@@ -34,9 +34,16 @@ def withdraw_editions(document: str, reason: str, uow: UnitOfWork) -> None:
 
 
 def withdraw_edition(edition: Edition, reason: str, uow: UnitOfWork) -> None:
-    """Withdraw one edition for good and tell everybody."""
+    """Withdraw one edition for good, with any that shows it as a picture, and tell everybody."""
+    if edition.pictures and uow.count(Edition, id=edition.id, state=EditionState.WITHDRAWN):
+        return  # it went with one of its pictures
     uow.save(replace(edition, state=EditionState.WITHDRAWN, reason=reason))
     announce_end("edition.withdrawn", edition, reason, uow)
+    for other in uow.find(
+        Edition, document=edition.document, audience=edition.audience, state=EditionState.PROVED
+    ):
+        if edition.id in (other.pictures or ()):
+            withdraw_edition(replace(other, withdrawn_for=edition.withdrawn_for), reason, uow)
 
 
 def announce_end(event: str, edition: Edition, reason: str, uow: UnitOfWork) -> None:

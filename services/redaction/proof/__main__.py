@@ -1,8 +1,9 @@
 """The verifier as a process: a JSON request on standard input, a JSON report on standard output.
 
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
-perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, see the module of
-that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``, ``withheld``.
+perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, or ``pictures``: see
+the module of that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``,
+``withheld``.
 Exit status: 0 clean, 1 something was found, 2 the request or the register cannot be used, 3 the
 positive control failed.
 
@@ -21,7 +22,7 @@ from pathlib import Path
 from typing import Any, BinaryIO, TextIO
 
 from services.redaction.proof.case_secrets import Secrets
-from services.redaction.proof.evidence import Evidence, read_evidence
+from services.redaction.proof.evidence import Evidence, read_evidence, read_pictures
 from services.redaction.proof.kept import read_kept
 from services.redaction.proof.verify import verify_files
 from services.redaction.proof.withheld import Withheld
@@ -126,6 +127,7 @@ def _evidence(given: Any) -> Evidence:
         held = mmap.mmap(stream.fileno(), size, access=mmap.ACCESS_READ) if size else b""
     evidence = read_evidence(given.get("pages"), held, given.get("changes"))
     evidence.models = given.get("models") is not False
+    evidence.pictures = read_pictures(given["pictures"]) if "pictures" in given else None
     return evidence
 
 

@@ -71,12 +71,15 @@ class Evidence:
     """The pages of one source by number; ``held`` are their pixels, each page packed by itself.
 
     Without ``models``, text recognition is switched off, and only tesseract may read its pages.
+    For a typeset edition, ``held`` are the proved editions of its ``pictures``: of each its place,
+    its length, and the width and height to which it was reduced.
     """
 
     pages: Mapping[int, SourcePage] = field(default_factory=dict)
     held: bytes | mmap.mmap = b""
     changes: Mapping[int, Changes] = field(default_factory=dict)
     models: bool = True
+    pictures: tuple[Box, ...] | None = None
 
     def hash_page(self, number: int) -> str:
         """The digest of a page's packed pixels, which ties a reading to them."""
@@ -116,6 +119,14 @@ def read_evidence(given: object, held: bytes | mmap.mmap, changes: object = None
         with suppress(TypeError, KeyError, ValueError):  # then its page is read
             claimed[int(one["number"])] = _read_changes(one)
     return Evidence(pages, held, claimed)
+
+
+def read_pictures(given: object) -> tuple[Box, ...]:
+    """``Evidence.pictures`` as a request has them; in any other form, no picture is proved."""
+    try:
+        return tuple(map(_read_box, given)) if isinstance(given, list) else ()
+    except (TypeError, ValueError):
+        return ()
 
 
 def _read_changes(given: Any) -> Changes:

@@ -19,10 +19,11 @@ import signal
 import subprocess
 from bisect import bisect_right
 from collections import deque
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
 from functools import partial
+from hashlib import sha256
 from itertools import accumulate, islice
 from typing import Any
 
@@ -170,7 +171,7 @@ def name_engine(engine: str) -> str:
     return MODELS if engine == MODELS else TESSERACT
 
 
-def how_to_read(data: bytes, kind: str) -> str:
+def how_to_read(data: bytes, kind: str, *, pictures_proved: bool = False) -> str:
     """``by-specimen`` for a file already looked at that shows letters of fonts only, else ``done``.
 
     Asked after the file's other views were taken: these collect the specimen.
@@ -182,7 +183,8 @@ def how_to_read(data: bytes, kind: str) -> str:
     signature = signature_of(data, file.objects)  # in its one form it draws nothing
     bodies = (signature.apart(item) if signature else item.body for item in file.bodies)
     used: set[bytes] = set().union(*map(names, bodies))
-    return BY_SPECIMEN if found.enough and found.lines() and not used & _OTHER_INK else DONE
+    enough = found.enough and (pictures_proved or not found.has_pictures)
+    return BY_SPECIMEN if enough and found.lines() and not used & _OTHER_INK else DONE
 
 
 def is_typeset(data: bytes, kind: str) -> bool:
@@ -190,12 +192,16 @@ def is_typeset(data: bytes, kind: str) -> bool:
     return kind == "pdf" and not any(b"Image" in names(one.body) for one in pdf_bytes(data).objects)
 
 
-def ocr_views(data: bytes, kind: str, engine: str) -> Iterator[Found]:
+def ocr_views(
+    data: bytes, kind: str, engine: str, proved: Collection[bytes] = ()
+) -> Iterator[Found]:
     """What the engine reads on every page of a PDF, or in a picture.
+
+    Pictures whose digests are ``proved`` were read as editions of their own, and are not drawn.
 
     Raises Unavailable ``engine-stopped`` when it could not start or something outside ended it.
     """
-    pages = _pdf_pages(data) if kind == "pdf" else _frames(data)
+    pages = _pdf_pages(data, proved) if kind == "pdf" else _frames(data)
     try:
         yield from _views(read_all(pages, engine, DPI, whole=True))
     except Unavailable:
@@ -213,7 +219,10 @@ def unread_typefaces(data: bytes, known: frozenset[Hashable]) -> list[list[Line]
 
 
 def specimen_views(
-    data: bytes, engine: str, known: frozenset[Hashable] = frozenset()
+    data: bytes,
+    engine: str,
+    known: frozenset[Hashable] = frozenset(),
+    proved: Collection[bytes] = (),
 ) -> Iterator[Found]:
     """What the engine reads of a specimen, or of every page when it is not what the text says."""
     file = pdf_bytes(data)
@@ -230,7 +239,7 @@ def specimen_views(
     except Exception:  # noqa: BLE001 - see above
         alike = False
     if not alike:
-        yield from ocr_views(data, "pdf", engine)
+        yield from ocr_views(data, "pdf", engine, proved)
         return
     yield from _views(iter(found), SPECIMEN)
 
@@ -275,10 +284,13 @@ def read_all(
             yield from waiting.popleft().result()
 
 
-def _pdf_pages(data: bytes) -> Iterator[Image.Image]:
+def _pdf_pages(data: bytes, proved: Collection[bytes] = ()) -> Iterator[Image.Image]:
     document = pypdfium2.PdfDocument(data)
     try:
         for page in document:
+            for one in page.get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE]) if proved else ():
+                if sha256(one.get_data()).digest() in proved:
+                    pypdfium2.raw.FPDFPageObj_SetIsActive(one, False)  # noqa: FBT003
             yield drawn(page)
             page.close()
     finally:

@@ -108,7 +108,7 @@ class OwnReader:
         """Views of one page; returns whether its letters are not those the other reads."""
         shown = self.read(page)
         turned = bool(self._file.value(page.get(b"Rotate")))
-        self.specimen.add(number, shown, turned=turned)
+        self.specimen.add(number, shown, turned=turned, inset=self._has_insets(page, shown))
         if shown is None:
             yield Unreadable(f"{place}/pdf-text-2", "undecodable-stream", number)
             return True
@@ -123,6 +123,17 @@ class OwnReader:
             yield View(f"{place}/pdf-text-2:run", run, number, glued=True)
         yield from _rest(shown, f"{place}/pdf-stream", number)
         return disputed
+
+    def _has_insets(self, page: dict[bytes, Any], shown: Shown | None) -> bool:
+        """Whether a page draws pictures and no forms. A page's own picture begins at its corner."""
+        if shown is None or not shown.drawn:
+            return False
+        holder = self._file.entry(page.get(b"Resources"), b"XObject")
+        return all(
+            any(matrix[4:])
+            and self._file.entry(self._file.entry(holder, name), b"Subtype") == b"Image"
+            for name, matrix in shown.drawn
+        )
 
     def read(self, page: dict[bytes, Any]) -> Shown | None:
         """What a page and the forms it draws show; None when a stream cannot be decoded."""

@@ -3,7 +3,8 @@
 A page that draws nothing but letters of embedded fonts and plain boxes and rules shows exactly
 what its text says, if each glyph looks like the letter it is said to be. That is checked by
 reading, as an eye would, lines that together hold every glyph of every font in the file. A page
-that draws anything else, a picture or a shape that could be a letter, is read whole.
+that draws anything else, a picture or a shape that could be a letter, is read whole; but
+not for pictures that are proved by themselves (``pictures``).
 """
 
 from __future__ import annotations
@@ -60,13 +61,23 @@ class Specimen:
     def __init__(self) -> None:
         self._lines: list[Line] = []
         self.enough = True
+        self.has_pictures = False
         self._covered: set[Hashable] = set()
 
-    def add(self, number: int, shown: Shown | None, *, turned: bool) -> None:
-        """Looks at one page; ``enough`` is lost for good when the page must be read whole."""
+    def add(self, number: int, shown: Shown | None, *, turned: bool, inset: bool = False) -> None:
+        """Looks at one page; ``enough`` is lost for good when the page must be read whole.
+
+        ``inset``: it draws pictures among its text and no forms, which ``has_pictures`` records.
+        """
         if not self.enough:
             return
-        if shown is None or turned or shown.drawn or not letters_and_boxes(shown.paths):
+        self.has_pictures |= inset
+        if (
+            shown is None
+            or turned
+            or (shown.drawn and not inset)
+            or not letters_and_boxes(shown.paths)
+        ):
             self.enough = False
             return
         for piece in shown.pieces:

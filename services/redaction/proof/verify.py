@@ -27,6 +27,7 @@ from services.redaction.proof.kept import Kept
 from services.redaction.proof.looking import look
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.needles import derive
+from services.redaction.proof.pictures import NOT_PROVED, prove_pictures
 from services.redaction.proof.register import read_values
 from services.redaction.proof.report import FileReport, Finding, Report, ranges
 from services.redaction.proof.seams import SeamSearch
@@ -100,6 +101,7 @@ def verify_files(
     more = {
         "structure": edition, "kept": bool(kept), "ocr": seen_by_eye,
         "same-pixels": shared or looked.compared, "covers": looked.compared,
+        "proved-pictures": looked.pictured,
         "withheld": withheld is not None and bool(withheld.source.strip()),
     }  # fmt: skip
     astray = shared or any(report.pages_read for report in reports)
@@ -133,10 +135,29 @@ def views(
 ) -> Iterator[Found | Finding]:
     """Every view of one file, what an eye would read included, and findings in its pixels."""
     yield from look(name, data)
-    if engine is None or kind not in {"pdf", "image"}:
-        return
-    by_specimen = eyes.how_to_read(data, kind) == eyes.BY_SPECIMEN
-    if engine == eyes.MODELS and (by_specimen or (looked.edition and eyes.is_typeset(data, kind))):
+    proved: frozenset[bytes] | None = frozenset()
+    if kind == "pdf" and evidence is not None and evidence.pictures is not None:
+        proved = prove_pictures(data, evidence)
+        looked.pictured |= bool(proved)
+    if proved is None:
+        yield Finding(0, "file/pdf-image", NOT_PROVED)
+    elif engine is not None and kind in {"pdf", "image"}:
+        yield from _view_by_eye(data, kind, engine, evidence, proved, looked)
+
+
+def _view_by_eye(
+    data: bytes,
+    kind: str,
+    engine: str,
+    evidence: Evidence | None,
+    proved: frozenset[bytes],
+    looked: _Looked,
+) -> Iterator[Found | Finding]:
+    """What an eye would read. If there are ``proved`` digests, they are of all its pictures."""
+    by_specimen = eyes.how_to_read(data, kind, pictures_proved=bool(proved)) == eyes.BY_SPECIMEN
+    if engine == eyes.MODELS and (
+        by_specimen or (looked.edition and (proved or eyes.is_typeset(data, kind)))
+    ):
         return  # loading them would cost a typed letter ten times all the rest
     if by_specimen and not eyes.unread_typefaces(data, looked.known):
         looked.specimen = True
@@ -146,9 +167,9 @@ def views(
         return
     looked.note_use(engine)
     if by_specimen:
-        yield from looked.reading(eyes.specimen_views(data, engine, looked.known))
+        yield from looked.reading(eyes.specimen_views(data, engine, looked.known, proved))
     else:
-        yield from looked.reading(eyes.ocr_views(data, kind, engine))
+        yield from looked.reading(eyes.ocr_views(data, kind, engine, proved))
 
 
 def _view_page_edition(
@@ -189,6 +210,7 @@ class _Looked:
     needles: Matcher | None = None
     edition: bool = False
     compared: bool = False
+    pictured: bool = False
     proved: set[int] = field(default_factory=set)
     engines: set[str] = field(default_factory=set)
 

@@ -47,6 +47,7 @@ def _decisions(name: str, columns: str) -> Table:
     return Table("redaction", name, tuple(columns.split()), optional=True)
 
 
+SHOWN_PICTURES = _decisions("edition", "id pictures")
 ITEM = _decisions("item", "id document version path object")
 SUBMISSION = _decisions("review", "id agency state submitted_at")
 PASSAGE = _decisions(
@@ -60,7 +61,10 @@ HEALTH_HOLD = Table(
     "storage", "health_hold", ("id", "case", "audience", "waiting", "harmful"), optional=True
 )
 TITLE = Table("storage", "document_title", ("id", "reference"), optional=True)
-DECISIONS = (ITEM, SUBMISSION, PASSAGE, RISK_ANSWER, SECRET_SEARCH, PAGE_COPY, HEALTH_HOLD, TITLE)
+DECISIONS = (
+    ITEM, SUBMISSION, PASSAGE, RISK_ANSWER, SECRET_SEARCH, PAGE_COPY, HEALTH_HOLD, TITLE,
+    SHOWN_PICTURES,
+)  # fmt: skip
 """Read after ``TABLES``; of ``PROPOSAL``, only the accepted marks of files that have a twin."""
 CASE_KEY = Table("storage", "case_key", ("id", "state"))
 OBJECT = Table(

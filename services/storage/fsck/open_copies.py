@@ -13,13 +13,14 @@ from services.storage.fsck.tables import Row
 OPEN_COPY = frozenset({
     "item-of-no-edition", "item-of-another-audience", "item-not-proved",
     "item-of-withdrawn-document", "copy-of-withheld-file", "copy-shows-more-than-twin",
+    "copy-shows-withdrawn-picture",
 })  # fmt: skip
 """The reasons which say that a recipient can open what they should not."""
 _TO_THE_END = 2**31 - 1
 
 
 def check_open_copies(books: Books) -> None:
-    """No proved copy shows a file that is withheld, or what was since taken out of its twin.
+    """No proved copy shows a file that is withheld, a withdrawn picture, or more than its twin.
 
     Such a finding is only waiting while an event of its case is, so the messages are checked first.
     """
@@ -29,7 +30,12 @@ def check_open_copies(books: Books) -> None:
         for row in books.tables[layout.EDITION]
         if row["state"] == "proved" and row["item"] in items and row["case"] not in books.destroyed
     ]
-    for row, reason in (*_find_withheld(books, proved, items), *_find_twins(books, proved)):
+    wrong = (
+        *_find_withheld(books, proved, items),
+        *_find_twins(books, proved),
+        *_find_pictures(books, proved),
+    )
+    for row, reason in wrong:
         found = books.early if reason in OPEN_COPY else Class.WAITING
         books.of(found, "edition", row, reason, row["document"])
     pending = {one.case for one in books.findings if one.what == "event"}
@@ -100,6 +106,15 @@ def _find_withheld(
                 and item["id"] not in searched
             ):
                 yield row, "copy-not-checked"
+
+
+def _find_pictures(books: Books, proved: Sequence[Row]) -> Iterator[tuple[Row, str]]:
+    shown = {row["id"]: row["pictures"] for row in books.tables[layout.SHOWN_PICTURES]}
+    still_open = {(row["id"], row["audience"]) for row in proved}
+    for row in proved:
+        pictures = json.loads(shown.get(row["id"]) or "[]")
+        if any((one, row["audience"]) not in still_open for one in pictures):
+            yield row, "copy-shows-withdrawn-picture"
 
 
 def _find_twins(books: Books, proved: Sequence[Row]) -> Iterator[tuple[Row, str]]:

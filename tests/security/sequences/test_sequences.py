@@ -87,6 +87,17 @@ KNOWN = {
     "a covered photograph and its twin": (
         f"upload A photo red; read A; submit A; twin B A; read B; {share('B')}; send-back A; cover A"
     ),
+    "a picture in a Word file that is covered after the copy left": (
+        f"upload A word red; read A; {share('A')}; send-back A; cover A; {share('A')}"
+    ),
+    "a picture in an email whose twin is covered": (
+        f"upload A photo red; read A; submit A; upload B email red; read B; {share('B')}; "
+        "send-back A; cover A"
+    ),
+    "a picture in a Word file that is withheld elsewhere during the build": (
+        "upload A word red; read A; submit A; approve A father; build A father; approve A mother; "
+        "begin-building A mother; upload B photo red; read B; withhold B whole mother"
+    ),
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
         f"send-back A; {share('A')}"

@@ -13,7 +13,7 @@ def decided(world: World):  # noqa: F811
     """The two released documents, with redaction's tables of decisions."""
     for column in ("agency", "submitted_at"):
         world.sql("redaction", f"ALTER TABLE review ADD COLUMN {column} DEFAULT '2026-03-02'")
-    for table in {*layout.DECISIONS, layout.PROPOSAL} - {layout.SUBMISSION}:
+    for table in {*layout.DECISIONS, layout.PROPOSAL} - {layout.SUBMISSION, layout.SHOWN_PICTURES}:
         columns = ", ".join(f'"{one}"' for one in table.columns)
         world.sql("redaction", f'CREATE TABLE "{table.name}" ({columns})')
     for name in ("doc-1", "doc-2"):
@@ -42,6 +42,16 @@ def test_a_copy_of_a_file_that_is_withheld_elsewhere_is_found(decided: World):
     assert not decided.account().whole
     decided.put(layout.RISK_ANSWER, "answer-1", "doc-2", "REVIEWER", "secret-shown")
     assert decided.found() == set()
+
+
+def test_a_copy_that_shows_a_picture_whose_copy_is_gone_is_found(decided: World):
+    """A picture's copy is open while it is proved for the same recipient."""
+    decided.sql("redaction", "ALTER TABLE edition ADD COLUMN pictures")
+    shows = "UPDATE edition SET pictures=? WHERE id='ed-doc-1'"
+    decided.sql("redaction", shows, '["ed-doc-2"]')
+    assert decided.found() == set()
+    decided.sql("redaction", shows, '["ed-doc-2", "ed-gone"]')
+    assert decided.found() == {("unexpected", "copy-shows-withdrawn-picture")}
 
 
 def test_a_copy_that_shows_what_was_since_taken_out_of_its_twin_is_found(decided: World):

@@ -40,7 +40,7 @@ class Placement(NamedTuple):
     """How a picture is shown: its ``size`` in points, or noughts where that is not known.
 
     ``crop`` are the shares cut off at the left, top, right and bottom. One in the ``margin`` is in
-    a header, a footer or the design of slides.
+    a header, a footer or the design of slides. A copy shows it ``scale`` times that size.
     """
 
     size: tuple[float, float] = (0, 0)
@@ -48,6 +48,7 @@ class Placement(NamedTuple):
     oval: bool = False
     covered: bool = False
     margin: bool = False
+    scale: float = 1
 
 
 def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
@@ -78,7 +79,7 @@ def place_picture(assembly: Assembly, data: bytes, placed: Placement) -> str:
 def _record_size(assembly: Assembly, note: str, placed: Placement) -> None:
     """Keep the largest size at which a part is shown. A margin has little room in a copy."""
     if note in assembly.picture_sizes and min(placed.size) > 0:
-        share = min(1, (_LETTERHEAD if placed.margin else _LARGEST) / max(placed.size))
+        share = min(placed.scale, (_LETTERHEAD if placed.margin else _LARGEST) / max(placed.size))
         wide, high = (round(side * share) for side in placed.size)
         known = assembly.picture_sizes[note]
         assembly.picture_sizes[note] = max(known, (known[0], wide, high))

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import io
 import json
 import shutil
 from dataclasses import replace
 from pathlib import Path
 
+import pypdfium2
 import pytest
-from PIL import Image
+from PIL import Image, ImageDraw
 
 from services.commands.demo.cast import REGISTER
 from services.redaction.commands import redact
@@ -17,7 +19,8 @@ from services.redaction.domain.spans import Span
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from tests.build_once import SANDBOX
-from tests.builders.files import pdf_scanned, picture, zip_of
+from tests.builders.files import pdf_scanned, picture, picture_file, zip_of
+from tests.builders.marked_files import docx_showing
 from tests.builders.vector_scan import drawn, scan_pixels
 from tests.platform_kit import START
 
@@ -184,3 +187,42 @@ def test_colour_codes_do_not_hide_a_name(tmp_path: Path, run: redact.Run):
     table = b"Name,Note\n\x1b[1;32mTilly Doyle\x1b[0m,Seen\nKofi,Seen\n"
     (row,) = redact.redact(run, [given(tmp_path, "log.csv", table)], lambda _: None)
     assert "\n[Child A],Seen\n" in (run.out / row["output"][0]).read_text()
+
+
+@pytest.mark.skipif(not shutil.which("tesseract"), reason="needs tesseract")
+def test_a_picture_stands_in_its_files_copy_as_its_own_copy_shows_it(
+    tmp_path: Path, run: redact.Run
+):
+    """With a label for the name. One without words is held back, with advice that can be followed."""
+    body, drawing = Image.new("L", (500, 800), 255), io.BytesIO()
+    pen = ImageDraw.Draw(body)
+    pen.ellipse((200, 30, 300, 150), outline=0, width=3)
+    pen.rectangle((170, 160, 330, 450), outline=0, width=3)
+    for limb in (
+        (170, 170, 70, 400),
+        (330, 170, 430, 400),
+        (200, 450, 180, 770),
+        (300, 450, 320, 770),
+    ):
+        pen.line(limb, fill=0, width=3)
+    body.save(drawing, "PNG")
+    files = [
+        given(
+            tmp_path,
+            "a.docx",
+            docx_showing(picture_file(["Tilly Doyle was seen at home."]), (400, 290)),
+        ),
+        given(tmp_path, "b.docx", docx_showing(drawing.getvalue(), (300, 400))),
+    ]
+    told: list[str] = []
+    rows = redact.redact(replace(run, ocr=True), files, told.append)
+
+    assert rows[0]["output"] == ["document-001.pdf", "document-001-01.pdf"]
+    seen = scan_pixels(
+        (run.out / "document-001.pdf").read_bytes(), {"Tilly", "Doyle", "seen at home"}
+    )
+    assert seen == {"seen at home"}
+    assert "a picture without words" in told[1]
+    assert "text recognition" not in told[1]
+    with pypdfium2.PdfDocument(run.out / "document-002.pdf") as copy:
+        assert not list(copy[0].get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE]))
