@@ -39,7 +39,11 @@ from services.redaction.handlers.reviews import (
     unreadable,
 )
 from services.redaction.handlers.second_reading import copies_of
-from services.redaction.handlers.withdrawals import announce_submitted, withdraw_edition
+from services.redaction.handlers.withdrawals import (
+    announce_approved,
+    announce_submitted,
+    withdraw_edition,
+)
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -237,18 +241,7 @@ def _order(edition: Edition, uow: UnitOfWork, vault: Vault) -> list[str]:
     retire_earlier(edition, uow)
     if not wanted:
         return []
-    uow.emit(
-        "edition.approved",
-        case=edition.case,
-        aggregate=edition.document,
-        body={
-            "edition": edition.id,
-            "document": edition.document,
-            "version": edition.version,
-            "audience": edition.audience,
-            "approver": edition.approver,
-        },
-    )
+    announce_approved(edition, uow)
     facts: dict[str, str | int] = {
         "edition": edition.id,
         "document": edition.document,

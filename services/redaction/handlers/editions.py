@@ -3,7 +3,7 @@
 An edition that the verifier stops is not kept and nobody outside redaction hears of it; the
 document is opened again for decisions, with the places but not the values.
 
-A typeset edition is made together with those of its pictures, so nothing waits for anything.
+A typeset edition is made together with those of its pictures, and all are stored at once.
 """
 
 from __future__ import annotations
@@ -45,7 +45,11 @@ from services.redaction.handlers.edition_plans import wanted_for
 from services.redaction.handlers.edition_summaries import summarise_edition
 from services.redaction.handlers.file_titles import CheckTitle, choose_title
 from services.redaction.handlers.labels import open_labels, reserving
-from services.redaction.handlers.picture_editions import find_picture_editions, list_waiting_holders
+from services.redaction.handlers.picture_editions import (
+    announce_left_pictures,
+    find_picture_editions,
+    is_left_to_holder,
+)
 from services.redaction.handlers.registers import linked_part
 from services.redaction.handlers.reviews import current_items, open_reading, source_context
 from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
@@ -154,21 +158,19 @@ class _Outcome:
 def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) -> None:
     """Build and prove one approved edition; blocked or proved, the outcome is announced.
 
-    A picture's edition is announced after that of its file, which is therefore built too.
+    A picture's edition is left to the event of its file's, if that is still to be built.
     """
     with workshop.units() as early:
-        known = early.find(Edition, id=event.body["edition"], state=EditionState.APPROVED)
-        if not known:
+        known = early.find(Edition, id=event.body["edition"])
+        if not known or is_left_to_holder(known[0], early):
             return
-        holders = list_waiting_holders(known[0], early)
-    outcomes: list[_Outcome] = []
-    for edition in (*holders, *known):
-        if all(one.edition.id != edition.id for one in outcomes):
-            outcomes += _make(edition, workshop)
+    edition = known[0]
+    outcomes = _make(edition, workshop) if edition.state is EditionState.APPROVED else []
 
     def store() -> None:
         for one in outcomes:
             one.store(uow)
+        announce_left_pictures(edition, uow)
 
     if any(one.edition.object for one in outcomes):
         commit_with_retry(store, uow)  # a lost race is not worth building it all again
@@ -210,7 +212,7 @@ def _make_pictures(
             try:
                 outcomes += _make(edition, workshop)
             except Corrupt:
-                continue  # its own event meets this again, and raises the alarm
+                continue  # it is announced again, and raises the alarm by itself
             found[part] = outcomes[-1].edition
     return {part: one for part, one in found.items() if one.object}, outcomes
 

@@ -6,9 +6,11 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from services.redaction.domain.records import Edition, EditionState, Item
-from services.redaction.handlers.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.withdrawals import LIVE, announce_approved, withdraw_edition
 from shared.domain.filetypes import PICTURES
 from shared.ports.unit_of_work import UnitOfWork
+
+_HAS_PICTURES = "pictures-apart"
 
 
 def find_holder(item: Item, uow: UnitOfWork) -> Item | None:
@@ -17,15 +19,31 @@ def find_holder(item: Item, uow: UnitOfWork) -> Item | None:
         return None
     path = item.path.rpartition(".")[0]
     found = uow.find(Item, document=item.document, version=item.version, path=path)
-    return next((one for one in found if "pictures-apart" in one.warnings), None)
+    return next((one for one in found if _HAS_PICTURES in one.warnings), None)
 
 
-def list_waiting_holders(edition: Edition, uow: UnitOfWork) -> list[Edition]:
-    """The same recipient's edition of that file, if it is still to be built."""
-    holder = find_holder(uow.get(Item, edition.item), uow)
+def is_left_to_holder(edition: Edition, uow: UnitOfWork) -> bool:
+    """Whether the same recipient's edition of that file is still to be built, and this with it."""
+    holder, waiting = find_holder(uow.get(Item, edition.item), uow), EditionState.APPROVED
     if holder is None:
-        return []
-    return uow.find(Edition, item=holder.id, audience=edition.audience, state=EditionState.APPROVED)
+        return False
+    return bool(uow.count(Edition, item=holder.id, audience=edition.audience, state=waiting))
+
+
+def announce_left_pictures(holder: Edition, uow: UnitOfWork) -> None:
+    """Have the pictures built that were left to an edition which has ended without them."""
+    item = uow.get(Item, holder.item)
+    if _HAS_PICTURES not in item.warnings:
+        return
+    for one in uow.find(
+        Edition,
+        document=holder.document,
+        audience=holder.audience,
+        state=EditionState.APPROVED,
+        order_by="item",
+    ):
+        if find_holder(uow.get(Item, one.item), uow) == item:
+            announce_approved(one, uow)
 
 
 def find_picture_editions(
@@ -43,7 +61,7 @@ def withdraw_for_new_pictures(approved: Sequence[Edition], uow: UnitOfWork) -> N
     """Withdraw a recipient's copies of a document if one of its pictures is to be made anew.
 
     All its files are then made again, in order, so the picture gets its place and they keep their
-    citations.
+    citations. So no picture is left to an edition whose building began before it was approved.
     """
     renewed = {
         (one.document, one.audience)
@@ -54,6 +72,5 @@ def withdraw_for_new_pictures(approved: Sequence[Edition], uow: UnitOfWork) -> N
         )
     }
     for document, audience in sorted(renewed):
-        proved = uow.find(Edition, document=document, audience=audience, state=EditionState.PROVED)
-        for edition in proved:
+        for edition in uow.find(Edition, document=document, audience=audience, state=LIVE):
             withdraw_edition(edition, "replaced", uow)

@@ -46,6 +46,22 @@ def withdraw_edition(edition: Edition, reason: str, uow: UnitOfWork) -> None:
             withdraw_edition(replace(other, withdrawn_for=edition.withdrawn_for), reason, uow)
 
 
+def announce_approved(edition: Edition, uow: UnitOfWork) -> None:
+    """Have a worker build an edition."""
+    uow.emit(
+        "edition.approved",
+        case=edition.case,
+        aggregate=edition.document,
+        body={
+            "edition": edition.id,
+            "document": edition.document,
+            "version": edition.version,
+            "audience": edition.audience,
+            "approver": edition.approver,
+        },
+    )
+
+
 def announce_end(event: str, edition: Edition, reason: str, uow: UnitOfWork) -> None:
     """Tell of an edition that was stopped or withdrawn, and why."""
     uow.emit(

@@ -83,6 +83,19 @@ HOLDERS = {
 }
 
 
+def test_the_logo_of_a_letterhead_gets_no_note(read):
+    """The copy's remark says that a picture is left out."""
+    with zipfile.ZipFile(io.BytesIO(made.docx_showing(draw_small("NHS"), (170, 49)))) as word:
+        body = word.read("word/document.xml").decode().replace("w:document", "w:hdr")
+        header = body.replace("<w:body>", "").replace("</w:body>", "")
+        links = {"word/_rels/header1.xml.rels": word.read("word/_rels/document.xml.rels")}
+    parts = {"header1.xml": ("header", header)}
+    extra = {**links, "word/media/image1.png": draw_small("NHS")}
+    reading = read(files.docx(files.paragraph("Dear Sir"), parts, extra)).reading
+    assert ("Before." in reading.text, "picture" in reading.text) == (True, False)
+    assert "images-left-out" in reading.warnings
+
+
 @pytest.mark.parametrize("holder", HOLDERS)
 def test_a_small_picture_is_handed_out_if_it_holds_words(read, holder):
     """A logo with a name is still left out."""

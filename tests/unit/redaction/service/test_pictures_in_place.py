@@ -1,5 +1,6 @@
 """A typeset copy shows its recipient's proved copies of its pictures, for as long as they have them."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import pypdfium2
@@ -8,8 +9,8 @@ from docx import Document
 from docx.shared import Cm
 from PIL import Image
 
-from services.redaction.domain.records import EditionState, Region
-from services.redaction.handlers import approvals, editions, proposals
+from services.redaction.domain.records import Edition, EditionState, Region
+from services.redaction.handlers import approvals, editions, proposals, withdrawals
 from shared.domain.errors import Corrupt
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
@@ -215,12 +216,35 @@ def test_a_picture_that_cannot_be_proved_holds_up_no_other_file(site):
 
 
 def test_the_files_keep_their_order_whichever_is_heard_of_first(site):
-    """Citations count a document's files in that order."""
-    for edition in reversed(approve(site, MOTHER)):
+    """Citations count a document's files in that order. No second worker does the same work."""
+    main, *pictures = approve(site, MOTHER)
+    for edition in pictures:
         build(site, edition)
+    assert site.prove.seen == []
+    build(site, main)
     assert list_proved(site) == ["0", "0.1", "0.2"]
     assert list_colours(site, MOTHER) == ["red", "green"]
     assert len(site.sent("document.proved")) == 1
+
+
+@pytest.mark.parametrize("end", ["withdrawn", "blocked"])
+def test_pictures_are_built_although_their_files_copy_is_not(site, end):
+    """Their own events have come and gone by then."""
+    main, *pictures = approve(site, MOTHER)
+    for edition in pictures:
+        build(site, edition)
+    with site.units() as uow:
+        site.handled |= {
+            one["id"] for one in site._outbox() if one["body"].get("edition") in pictures
+        }
+        edition = uow.get(Edition, main)
+        if end == "withdrawn":
+            withdrawals.withdraw_edition(edition, "replaced", uow)
+        else:
+            uow.save(replace(edition, decisions="earlier"))
+        uow.commit()
+    site.work()
+    assert list_proved(site) == ["0.1", "0.2"]
 
 
 def test_a_picture_that_is_covered_during_the_build_stops_the_copy(site, monkeypatch):
