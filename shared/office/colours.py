@@ -12,6 +12,7 @@ WHITE: Colour = (255, 255, 255)
 
 _HEX = re.compile(r"(?:[0-9a-f]{2})?([0-9a-f]{6})")
 _RGB = re.compile(r"rgba?\(\s*(\d{1,3})[\s,]+(\d{1,3})[\s,]+(\d{1,3})(?:[\s,/]+(\d?\.?\d+))?\s*\)")
+_PAPER = 250  # of 255
 _OFFICE = {"windowtext": "black", "window": "white", "darkyellow": "olive"}
 HUES = (
     (16, "red"), (47, "amber"), (70, "yellow"), (170, "green"), (255, "blue"), (295, "purple"),
@@ -36,6 +37,16 @@ def parse_colour(written: str) -> Colour | None:
             return None
     red, green, blue, alpha = (min(value, 255) for value in values[:4])
     return mix_colours(WHITE, (red, green, blue), alpha / 255) if alpha else None
+
+
+def write_colour(colour: Colour) -> str:
+    """Six hexadecimal digits."""
+    return bytes(colour).hex()
+
+
+def write_fill(colour: Colour | None) -> str:
+    """The same; empty for no colour, and for one that is the paper's."""
+    return "" if colour is None or min(colour) >= _PAPER else write_colour(colour)
 
 
 def mix_colours(under: Colour, over: Colour, share: float) -> Colour:

@@ -7,16 +7,19 @@ twice and whole: as it stands, and as it was before.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import groupby
 
 from shared.office.notes import unsign_notes, write_note
+from shared.office.text_styles import LOOK_SIGNS, strike_letter, strip_styles
 
 _ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a program's own use
 _STRUCK = re.compile(f"{_ON}([^{_ON}{_OFF}]*){_OFF}")
 WHOLLY, BEFORE = "[crossed out: ", "[before crossing out: "
 PARTLY_DRAWN = "[partly crossed out: "
 """For a word that is written once: on a page, where each has its place, or cut in two."""
+_LETTER = re.compile(f".[{LOOK_SIGNS}]*", re.DOTALL)
+_VISIBLE = re.compile(r"[^\s\ufdd0-\ufdef]")
 _VALUE = re.compile(r"\w(?:\S*\w)?")
 _PLAIN_WORD = re.compile(r"[a-z'\u2019-]+")
 _WORD = re.compile(r"\S+")
@@ -48,15 +51,20 @@ def replace_struck(text: str, write: Callable[[str], str]) -> str:
 
 def said(text: str) -> str:
     """The text with what is crossed out in square brackets that say so."""
-    return unsign_notes(note_struck(text)) if _ON in text else text
+    return strip_styles(unsign_notes(note_struck(text))) if _ON in text else text
 
 
 def note_struck(text: str) -> str:
-    """The same with the signs of ``notes``."""
+    """The same with the signs of ``notes``, and of ``text_styles`` for the line through it."""
     if _ON not in text:
         return text
-    pieces = _STRUCK.split(text)
-    plain = "".join(pieces)
+    pieces = list(map(_LETTER.findall, _STRUCK.split(text)))
+    letters = [  # each with its signs
+        strike_letter(letter) if at % 2 and _VISIBLE.match(letter) else letter
+        for at, piece in enumerate(pieces)
+        for letter in piece
+    ]
+    plain = "".join([letter[0] for letter in letters])
     gone = b"".join(bytes([at % 2]) * len(piece) for at, piece in enumerate(pieces))
     written, done = [], 0
 
@@ -68,9 +76,9 @@ def note_struck(text: str) -> str:
         if touched:
             spans = list(group)
             start, end = spans[0][0], spans[-1][1]
-            written += [plain[done:start], _marked(plain[start:end], gone[start:end])]
+            written += [*letters[done:start], _marked(letters[start:end], gone[start:end])]
             done = end
-    return "".join([*written, plain[done:]])
+    return "".join([*written, *letters[done:]])
 
 
 def is_marked(text: str) -> bool:
@@ -97,7 +105,7 @@ def _phrases(text: str) -> list[tuple[int, int]]:
     return spans
 
 
-def _standing(text: str, gone: bytes) -> str:
+def _standing(text: Sequence[str], gone: bytes) -> str:
     """What is not crossed out, if that is more than punctuation."""
     stands = " ".join("".join(c for c, out in zip(text, gone, strict=True) if not out).split())
     return stands if stands.strip(_PUNCTUATION) else ""
@@ -109,14 +117,15 @@ def _cuts_a_value(text: str, gone: bytes) -> bool:
     return any(len(set(gone[slice(*value.span())])) > 1 for value in values)
 
 
-def _marked(text: str, gone: bytes) -> str:
-    if _cuts_a_value(text, gone):
-        return _enclose(PARTLY_DRAWN, text)
-    if stands := _standing(text, gone):
-        return f"{stands} {_enclose(BEFORE, text)}"
+def _marked(letters: Sequence[str], gone: bytes) -> str:
+    plain = "".join([letter[0] for letter in letters])
+    if _cuts_a_value(plain, gone):
+        return _enclose(PARTLY_DRAWN, letters)
+    if _standing(plain, gone):
+        return f"{_standing(letters, gone)} {_enclose(BEFORE, letters)}"
     start, end = gone.index(1), gone.rindex(1) + 1
-    return text[:start] + _enclose(WHOLLY, text[start:end]) + text[end:]
+    return "".join([*letters[:start], _enclose(WHOLLY, letters[start:end]), *letters[end:]])
 
 
-def _enclose(opening: str, words: str) -> str:
-    return write_note(opening) + words + write_note("]")
+def _enclose(opening: str, letters: Sequence[str]) -> str:
+    return write_note(opening) + "".join(letters) + write_note("]")

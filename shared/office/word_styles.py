@@ -13,6 +13,7 @@ _LIST = re.compile(r"list\s?(?:bullet|number|paragraph|continue|\d?\Z)", re.IGNO
 _OFF = frozenset(("0", "false", "off", "none", "nil"))
 _STRIKES = frozenset(f"{WORD}{name}" for name in ("strike", "dstrike"))
 _DEEPEST_STYLE = 20
+_DEFAULT_SIZE = 20  # half points
 
 
 class Styles:
@@ -26,6 +27,9 @@ class Styles:
         self._struck: dict[str, bool] = {}
         self._bases: dict[str, str] = {}
         self._settings: dict[tuple[str, str], Element | None] = {}
+        self.usual = [] if styles is None else _find_usual(styles)
+        """What holds for text where no other style speaks, strongest first."""
+        self.usual_size = read_size(find_first(self.usual, "rPr", "sz")) or _DEFAULT_SIZE
         for style in () if styles is None else styles.iter(f"{WORD}style"):
             key = style.get(f"{WORD}styleId", "")
             name = value_of(style, "name")
@@ -95,6 +99,17 @@ def find_first(holders: Iterable[Element], group: str, name: str) -> Element | N
         if properties is not None and (found := properties.find(WORD + name)) is not None:
             return found
     return None
+
+
+def _find_usual(styles: Element) -> list[Element]:
+    default = styles.findall(f"{WORD}style[@{WORD}type='paragraph'][@{WORD}default='1']")
+    return [*default, *styles.findall(f"{WORD}docDefaults/{WORD}rPrDefault")]
+
+
+def read_size(size: Element | None) -> int:
+    """The size of letters in half points, or 0."""
+    written = "" if size is None else size.get(f"{WORD}val", "")[:3]
+    return int(written) if written.isdecimal() else 0
 
 
 def is_on(flag: Element | None) -> bool:

@@ -19,7 +19,7 @@ from shared.office.formatting import Format, describe_runs, tag_run
 from shared.office.superscripts import levelled, raised
 from shared.office.symbol_fonts import TICKED, UNTICKED, in_font, settled, signs_of
 from shared.office.word_colours import Palette, find_table_formats, read_colour, read_shading
-from shared.office.word_styles import Styles, find_first, find_strike, is_on
+from shared.office.word_styles import Styles, find_first, find_strike, is_on, read_size
 from shared.office.xml_tree import WORD, value_of
 
 DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
@@ -29,6 +29,7 @@ _COMPATIBILITY = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
 _PRIVATE_USE = range(0xE000, 0xF900)
 _PRIVATE = 0xF000
 _LIFTED = 6  # half points above the line
+_ABOUT_USUAL, _LARGEST = range(90, 111), 1_000  # percent
 _SURROGATES = 0xD800
 _MOST_COLUMNS = 63  # of a table in Word
 
@@ -57,6 +58,8 @@ _DEEPEST_FIELD = 20
 class TextReader:
     """The base of a reader of Word's blocks, which lays out what this one makes of paragraphs."""
 
+    _shows_formatting = False  # if not, every highlight and red word is put into words
+
     def __init__(self, styles: Styles, theme: Palette) -> None:
         self._styles, self._theme = styles, theme
         self._around = Format()  # what the page, cell and paragraph give to a run
@@ -83,7 +86,7 @@ class TextReader:
         outer = self._style, self._around
         self._style = value_of(paragraph.find(f"{WORD}pPr"), "pStyle")
         self._around = self._format_paragraph(paragraph, self._around)
-        text = _shown("".join(self._pieces(paragraph, hidden)))
+        text = _shown("".join(self._pieces(paragraph, hidden)), styled=self._shows_formatting)
         self._style, self._around = outer
         if unseen := _shown("".join(hidden)).strip():
             self._hidden.append(unseen)
@@ -129,7 +132,10 @@ class TextReader:
             return around
         setting = partial(self._setting, properties)
         own = read_colour(setting("highlight"), theme) or read_shading(setting("shd"), theme)
+        size = 100 * read_size(setting("sz")) // self._styles.usual_size
         return around._replace(
+            italic=is_on(setting("i")),
+            size=100 if not size or size in _ABOUT_USUAL else min(size, _LARGEST),
             ink=read_colour(setting("color"), theme) or (None if own else around.ink),
             highlight=own or around.highlight,
             bold=is_on(setting("b")),
@@ -216,14 +222,14 @@ def _read_letters(element: Element) -> str:
     return _chosen(element) if tag == f"{WORD}ddList" else _LETTERS.get(tag, "")
 
 
-def _shown(text: str) -> str:
+def _shown(text: str, *, styled: bool = False) -> str:
     """Text without what fields ask about: "M" in a field that writes "he" where M is merged in.
 
     Fields that go on in other paragraphs are left as they are, but for their signs.
     """
     for _ in range(min(text.count("\x15"), _DEEPEST_FIELD)):
         text = _FIELD.sub(r"\1", text)
-    return describe_runs(levelled(settled(clean(text))))
+    return describe_runs(levelled(settled(clean(text))), shown=styled)
 
 
 def list_children(element: Element) -> Iterator[Element]:

@@ -23,6 +23,7 @@ import pypdfium2.raw as pdfium
 
 from shared.fonts import ARABIC
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
+from shared.reader.merged_cells import Cell, align_rows, read_cell
 from shared.reader.screens import PAGES_AT_ONCE, Passage, Screen, Section, screen_of
 from shared.reader.watermark import watermarked
 
@@ -157,15 +158,24 @@ class _Tags:
     def passages(self, element: Any) -> Iterator[Passage]:
         """What stands under a tag, without the file's title: the web page has its own."""
         tag = _tag(element)
-        self._tables += tag == "Table"
-        if tag == "TR":
-            cells = _children(element)  # an empty cell is there without an element
-            kind = "head-row" if any(one and _tag(one) == "TH" for one in cells) else "row"
-            yield Passage(kind, tuple(self._text(one) for one in cells), self._tables)
+        if tag == "Table":
+            self._tables += 1
+            rows = list(self._rows(element))
+            for (kind, _), cells in zip(rows, align_rows([row for _, row in rows]), strict=True):
+                yield Passage(kind, cells, self._tables)
         elif tag in _KINDS:
             yield Passage(_KINDS[tag], (self._text(element),))
         elif tag not in {"H1", "Lbl"}:
             yield from self._within(element, "list-item" if tag == "LBody" else "paragraph")
+
+    def _rows(self, element: Any) -> Iterator[tuple[str, list[Cell]]]:
+        """The kind and the cells of each row of a table, or of its head or body."""
+        children = _children(element)  # an empty cell is there without an element
+        if _tag(element) == "TR":
+            kind = "head-row" if any(one and _tag(one) == "TH" for one in children) else "row"
+            yield kind, [read_cell(one, self._text(one)) for one in children]
+        else:
+            yield from (row for child in children if child for row in self._rows(child))
 
     def _within(self, element: Any, kind: str) -> Iterator[Passage]:
         """A container's blocks; text that stands in it directly is a passage of ``kind``."""

@@ -20,6 +20,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any, NamedTuple, Self, overload
 
+from services.redaction.domain.formatting import UNFORMATTED, Formatting
+
 
 class BlockKind(StrEnum):
     """What a stretch of text is, as far as the rebuilt edition needs to know."""
@@ -204,6 +206,7 @@ class Reading:
     ``notes`` are the words that the reader wrote, in order; up to version 0.3 none were recorded,
     so ask ``reader_notes.list_notes``. ``picture_sizes`` are the number of each part that is a
     picture in the text, and its width and height there in points, where the file says so.
+    ``formatting`` is how a file without pages looks.
     """
 
     file_type: str
@@ -224,3 +227,4 @@ class Reading:
     recognised: tuple[tuple[int, int], ...] = ()
     notes: tuple[tuple[int, int], ...] | None = None
     picture_sizes: tuple[tuple[int, int, int], ...] = ()
+    formatting: Formatting = UNFORMATTED

@@ -7,6 +7,7 @@ import re
 from dataclasses import asdict, replace
 from typing import Any
 
+from services.redaction.domain.formatting import UNFORMATTED, dump_formatting, load_formatting
 from services.redaction.domain.reading import (
     Block,
     BlockKind,
@@ -26,8 +27,11 @@ _OPTIONAL = (
 
 def to_bytes(reading: Reading) -> bytes:
     """The reading as canonical JSON; words as arrays, since a long scan holds many."""
-    bare = replace(reading, pages=tuple(replace(page, words=()) for page in reading.pages))
-    raw: dict[str, Any] = asdict(bare)
+    pages = tuple(replace(page, words=()) for page in reading.pages)
+    raw: dict[str, Any] = asdict(replace(reading, pages=pages, formatting=UNFORMATTED))
+    del raw["formatting"]
+    if reading.formatting != UNFORMATTED:
+        raw["formatting"] = dump_formatting(reading.formatting)
     for page, its_raw in zip(reading.pages, raw["pages"], strict=True):
         its_raw["words"] = list(page.words)
         if not page.tilt:  # the version before reads such a page; a levelled one it must not
@@ -62,6 +66,7 @@ def from_bytes(data: bytes) -> Reading:
         doubtful=tuple((start, end) for start, end in raw.get("doubtful", ())),
         recognised=tuple((start, end) for start, end in raw.get("recognised", ())),
         engine=raw.get("engine", ""),
+        formatting=load_formatting(raw["formatting"]) if "formatting" in raw else UNFORMATTED,
         picture_sizes=tuple(map(tuple, raw.get("picture_sizes", ()))),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
     )

@@ -6,7 +6,7 @@ room, and no column becomes narrower than its longest word (up to a limit, from 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any, TypeVar
 
 _Row = TypeVar("_Row")
@@ -17,6 +17,10 @@ _PADDING = 4.0
 _NARROWEST, _WORD_LIMIT = 9.0, 14
 _COMFORT = 60.0  # a column of sentences reads well from here on
 _PORTRAIT, _LANDSCAPE, _A3 = 166, 253, 376
+_SLIVER = (
+    3.6  # an empty column: narrower, its fill would look like part of a letter to the verifier
+)
+_SHRINKS = 0.75  # to this share of its width, before a table gets wider paper
 _SAMPLE = 400  # rows looked at
 
 PORTRAIT = 0
@@ -45,6 +49,43 @@ def sheet_of(rows: Sequence[Sequence[Any]], columns: int) -> tuple[int, list[flo
         for (narrow, _), more in zip(needs, wishes, strict=True)
     ]
     return (PORTRAIT if total == _PORTRAIT else total + 44), [round(w, 1) for w in weights]
+
+
+def fit_columns(
+    cells: Iterable[tuple[int, int, Any]], wanted: Sequence[float], paper: int
+) -> tuple[int, list[float]]:
+    """The same for a source's widths in millimetres: widened for words, and narrowed to the paper.
+
+    ``cells`` are each a column, a span and what is shown. ``paper`` is the usual page's text width.
+    """
+    spans: dict[tuple[int, int], list[Any]] = {}
+    for column, span, shown in cells:
+        spans.setdefault((span, column), []).extend([shown] if shown else [])
+    needs = [_SLIVER] * len(wanted)
+    for (span, column), shown in sorted(spans.items()):
+        lacking = _need_with_capitals(shown) - sum(needs[column : column + span]) if shown else 0
+        needs[max(range(column, column + span), key=wanted.__getitem__)] += max(lacking, 0)
+    total = sum(wanted)
+    papers = [w for w in (_PORTRAIT, _LANDSCAPE, _A3) if w >= paper]
+    fitting = (w for w in papers if sum(needs) <= w and (total * _SHRINKS <= w or w == _A3))
+    room = next(fitting, int(sum(needs)) + 1)
+    scale = room / total if total > room * _SHRINKS else 1.0
+    widths = [max(need, width * scale) for need, width in zip(needs, wanted, strict=True)]
+    if (over := sum(widths) - room) > 0:
+        share = over / max(sum(widths) - sum(needs), over)
+        widths = [w - share * (w - need) for need, w in zip(needs, widths, strict=True)]
+    return (PORTRAIT if room == paper else room + 44), [round(w, 1) for w in widths]
+
+
+def measure_text_width(*, landscape: bool) -> int:
+    """In millimetres, on A4."""
+    return _LANDSCAPE if landscape else _PORTRAIT
+
+
+def _need_with_capitals(cells: Sequence[Any]) -> float:
+    words = {word[:_WORD_LIMIT] for cell in cells for word in _plain(cell).split()}
+    capitals = (len(word) for word in words if word.isupper())
+    return max(_need(cells)[0], max(capitals, default=0) * _PER_CAPITAL + _PADDING)
 
 
 def _need(cells: Sequence[Any]) -> tuple[float, float]:

@@ -2,6 +2,7 @@
 
 * Heading levels never skip one: a tagged file must not, and screen readers rely on it.
 * Quoted lines of a message become quotations, as deep as they were quoted.
+* A header and a footer are set apart and have no heading; the names of other parts are quiet.
 * A section is small enough to be typeset in little memory, whatever the length of the document;
   where one ends depends on what is shown only, never on what was taken out.
 """
@@ -9,33 +10,52 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from itertools import groupby
-from typing import Any
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby, pairwise, takewhile, zip_longest
+from typing import Any, TypeVar
 
+from services.redaction.domain.formatting import ALL_SIDES, BOTTOM, LEVEL_FROM, TOP, ParagraphStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.editions.apply import EditedBlock, Piece
-from services.redaction.editions.columns import longest_word, sample_of, sheet_of
+from services.redaction.editions.columns import (
+    fit_columns,
+    longest_word,
+    measure_text_width,
+    sample_of,
+    sheet_of,
+)
+from services.redaction.editions.pieces import choose_size, describe_look, find_usual_size
+from services.redaction.editions.table_grid import Grid, Placed, count_lines, merge_down
 from shared.fonts import SHAPED
 from shared.glyphs import drawable
+from shared.office.text_styles import PLAIN
 
+_Item = TypeVar("_Item")
 Node = dict[str, Any]
 Cell = list[Any] | str
 
 SECTION = 200_000  # characters, about seventy pages of prose
 _READY = 0.75  # of a section: from here on a heading begins the next one
 _PER_CELL, _PER_BLOCK = 90, 40  # what a cell or block costs besides its text
+_PER_LOOK = 40
 _SHAPED, _PER_SHAPED = re.compile(f"[{SHAPED}]"), 40  # each such letter is placed by itself
 _LONGEST = 50_000  # characters of one paragraph
 _MOST_ENTRIES = 400
 _DEEPEST = 6
 _DEEPEST_QUOTE = 8
 _TEXT_BREAK = 60
+_FEW_LINES = 10  # of a row that is not broken over two pages
+_PROSE = 200  # characters of a cell whose lines are set as paragraphs
+_WIDEST_INDENT = 280  # points
+_INDENT_STEP = 18
 _SENTENCE = 24  # characters that stand badly in one of several columns
 _BULLET = re.compile(r"^\s*[•‣▪◦·*\-\u2013\u2014]\s+")
 _NUMBER = re.compile(
     r"^\s*(?:\(?(?:\d{1,3}|[a-z]{1,4})[.)]|\d{1,3}(?:\.\d{1,3})+[.)]?)\s", re.IGNORECASE
 )
+_TABS = re.compile(r"(?<![ \t]) *+\t[ \t]*+")
+_PAGES = re.compile(r"(?:Sheet|Slide) \d+")  # parts that are the file itself
 _SEVERAL = {
     "Annotation": "Comments", "Bookmark": "Bookmarks", "Comment": "Comments",
     "Endnote": "Endnotes", "Footnote": "Footnotes", "Link": "Links", "Form field": "Form fields",
@@ -45,7 +65,9 @@ _SEVERAL = {
 class Content:
     """Turns blocks into nodes; ``scripts`` collects what the fonts cannot draw."""
 
-    def __init__(self, widths: Sequence[float] = ()) -> None:
+    def __init__(self, widths: Sequence[float] = (), *, landscape: bool = False) -> None:
+        self._paper = measure_text_width(landscape=landscape)
+        self._size = PLAIN.size
         self._widths = list(widths)
         self._depth = 1
         self._labels: dict[tuple[str, int], list[str]] = {}
@@ -68,31 +90,50 @@ class Content:
 
     def nodes(self, blocks: Sequence[EditedBlock]) -> Iterator[Node]:
         """Every node with its cost; nodes of nothing visible are left out, rows excepted."""
+        self._size = find_usual_size(p for one in blocks for cell in one.cells for p in cell)
+        for margin, some in _split_margins(blocks):
+            nodes = self._nodes(some)
+            if not margin:
+                yield from nodes
+                continue
+            for items, cost in _bound_nodes(nodes):
+                yield {"k": margin, "cost": cost, "items": items}
+
+    def _nodes(self, blocks: Sequence[EditedBlock]) -> Iterator[Node]:
         for kind, group in groupby(blocks, key=_grouping):
             run = list(group)
             if kind[0] is BlockKind.ROW:
-                yield from self._tables(run)
+                styled = any(row.styles or row.widths for row in run)
+                yield from self._grids(run) if styled else self._tables(run)
             elif kind[0] is BlockKind.LIST_ITEM:
                 yield from self._lists([block for block in run if not block.empty])
             else:
-                for block in run:
-                    if not block.empty:
-                        yield from self._singles(block)
+                nodes = (node for one in run if not one.empty for node in self._singles(one))
+                if not any(kind[2:]):
+                    yield from nodes
+                    continue
+                for items, cost in _bound_nodes(nodes):
+                    yield {"k": "frame", "cost": cost, "items": items, "f": kind[2], "b": kind[3]}
 
     def _singles(self, block: EditedBlock) -> Iterator[Node]:
-        cell = block.cells[0]
+        cell, ground = block.cells[0], block.style.fill
+        placed = _describe_place(block.style)
         if block.kind in {BlockKind.PART, BlockKind.HEADING}:
             self._depth = _heading_depth(block, self._depth)
-            yield _node("heading", self._cell(_part_name(block)), level=self._depth)
+            if block.kind is BlockKind.PART and not _PAGES.fullmatch(cell[0].text):
+                placed["quiet"] = True
+            content = self._cell(_part_name(block), ground=ground, sizes=(100, 100))
+            yield _node("heading", content, level=self._depth, **placed)
         elif block.kind is BlockKind.NOTE:
-            yield _node("note", self._cell(cell))
+            yield _node("note", self._cell(cell, ground=ground, sizes=(100, 100)))
         else:
             level = min(block.level, _DEEPEST_QUOTE)
             for part in _bounded(cell):
-                content = self._cell(part)
-                yield (
-                    _node("quote", content, depth=level) if level else _node("paragraph", content)
-                )
+                content, size = self._sized(part, _TEXT_BREAK, ground, 0)
+                if level:
+                    yield _node("quote", content, depth=level, **size)
+                else:
+                    yield _node("paragraph", content, **placed, **size)
 
     def _tables(self, rows: list[EditedBlock]) -> Iterator[Node]:
         """One table, or several with the same heading rows where one would be too large.
@@ -110,11 +151,74 @@ class Content:
         breaks = [longest_word(column) for column in columns]
         shown = [list(map(self._cell, row.cells, breaks)) for row in rows]
         padded = [row if _stands_across(row) else row + [""] * (width - len(row)) for row in shown]
-        for batch, cost in _batches(padded[heads:], SECTION // 2):
+        costs = ((row, sum(_PER_CELL + _length(cell) for cell in row)) for row in padded[heads:])
+        for batch, cost in _batch(costs, SECTION // 2):
             yield {
                 "k": "table", "cost": cost, "columns": columns, "sheet": sheet,
                 "head": padded[:heads], "rows": batch,
             }  # fmt: skip
+
+    def _grids(self, blocks: list[EditedBlock]) -> Iterator[Node]:
+        """The same for a table whose source says how it looks."""
+        grid = Grid(
+            blocks, [len(b.cells) == 1 and _stands_across([self._cell(b.cells[0])]) for b in blocks]
+        )
+        heads = 0
+        while heads < len(blocks) - 1 and blocks[heads].header:
+            heads += 1
+        sample = [(one, self._cell(one.pieces)) for row in sample_of(grid.rows) for one in row]
+        wanted = grid.widths or _measure_columns(sample, grid.columns)
+        shown = ((one.column, one.span, content) for one, content in sample)
+        sheet, columns = fit_columns(shown, wanted, self._paper)
+        ruled = all(one.style.borders == ALL_SIDES for row in grid.rows for one in row)
+        ruled = ruled and not any(one.style.merged for row in grid.rows for one in row)
+
+        def describe(rows: Sequence[list[Placed]]) -> list[list[Any]]:
+            return [self._row(row, columns, ruled=ruled) for row in merge_down(rows, columns)]
+
+        head = describe(grid.rows[:heads])
+        costs = ((row, sum(map(_cost_placed, row))) for row in grid.rows[heads:])
+        for batch, cost in _batch(costs, SECTION // 2):
+            yield {
+                "k": "table", "cost": cost, "columns": columns, "sheet": sheet, "ruled": ruled,
+                "head": head, "rows": describe(batch),
+            }  # fmt: skip
+
+    def _row(self, row: list[Placed], columns: Sequence[float], *, ruled: bool) -> list[Any]:
+        """Each cell as its content, or with those of its properties that are not the table's."""
+        spans = any(one.span > 1 for one in row)
+        whole = spans and count_lines(row, columns) <= _FEW_LINES
+        counts = (1 + sum(piece.text.count("\n") for piece in one.pieces) for one in row)
+        level = sum(count >= LEVEL_FROM for count in counts) > 1
+        cells: list[Any] = []
+        for one in row:
+            longest = longest_word(sum(columns[one.column : one.column + one.span]))
+            content, size = self._sized(one.pieces, longest, one.style.fill, PLAIN.size)
+            lines = (
+                not level
+                and isinstance(content, list)
+                and 0 in content
+                and _length(content) > _PROSE
+            )
+            own = {
+                "x": one.span > 1 and one.span, "y": one.rows > 1 and one.rows,
+                "f": one.style.fill, "b": not ruled and one.style.borders, "a": one.style.align,
+                "whole": whole or one.rows > 1, "lines": lines, **size,
+            }  # fmt: skip
+            own = {name: value for name, value in own.items() if value}
+            cells.append({"c": content, **own} if own or len(row) == 1 else content)
+        return cells
+
+    def _sized(
+        self, pieces: Sequence[Piece], longest: int, ground: str, least: int
+    ) -> tuple[Cell, Node]:
+        """A cell, and the size that all its words share, which its labels get too."""
+        words = (one for one in pieces if not one.label and one.look in {"", "bold"})
+        sizes = {max(choose_size(one, self._size), least) for one in words if one.text.strip()}
+        if len(sizes) > 1:
+            return self._cell(pieces, longest, ground, (least, 1_000)), {}
+        content = self._cell(pieces, longest, ground, (100, 100))
+        return content, {"size": sizes.pop()} if sizes - {PLAIN.size} else {}
 
     def _lists(self, blocks: list[EditedBlock]) -> Iterator[Node]:
         for at in range(0, len(blocks), _MOST_ENTRIES):
@@ -125,24 +229,45 @@ class Content:
                 yield {"k": "list", "cost": sum(map(_entry_cost, items)), "items": items}
 
     def _entry(self, block: EditedBlock) -> Node:
-        first, *rest = block.cells[0]
-        numbered = not first.label and bool(_NUMBER.match(first.text))
-        if not first.label and not numbered:
-            first = Piece(_BULLET.sub("", first.text), look=first.look)
-        return {"c": self._cell((first, *rest)), "numbered": numbered, "items": []}
+        pieces = list(block.cells[0])
+        opening = "".join([one.text for one in takewhile(lambda one: not one.label, pieces)])
+        numbered = bool(_NUMBER.match(opening))
+        left = bullet.end() if not numbered and (bullet := _BULLET.match(opening)) else 0
+        for at, piece in enumerate(pieces if left else ()):
+            pieces[at], left = (
+                replace(piece, text=piece.text[left:]),
+                max(left - len(piece.text), 0),
+            )
+        return {"c": self._cell(pieces), "numbered": numbered, "items": []}
 
-    def _cell(self, pieces: Sequence[Piece], longest: int = _TEXT_BREAK) -> Cell:
-        """Text alone, or strings, ``[label]``, ``[text, look]`` and 0 for a line break."""
+    def _cell(
+        self,
+        pieces: Sequence[Piece],
+        longest: int = _TEXT_BREAK,
+        ground: str = "",
+        sizes: tuple[int, int] = (100, 100),
+    ) -> Cell:
+        """Text alone, or strings, ``[label]``, ``[text, look]`` and 0 for a line break.
+
+        ``sizes`` are the least and the most that its words may have.
+        """
         made: list[Any] = []
-        for piece in pieces:
+        for piece in _part_at_tabs(pieces):
             if piece.label:
                 made.append(self._label(piece.text, longest))
                 continue
+            if piece.look == "tab":
+                made.append([" ", "tab"])
+                continue
             text, missing = drawable(piece.text, longest)
             self.scripts |= missing
+            look: Any = piece.look
+            if ground or piece.style is not PLAIN or look == "note" or sizes[0] != sizes[1]:
+                size = min(max(choose_size(piece, self._size), sizes[0]), sizes[1])
+                look = describe_look(piece, ground, PLAIN.size if look == "note" else size)
             for number, line in enumerate(text.split("\n")):
                 made += [0] if number else []
-                made += [[line, piece.look] if piece.look else line] if line else []
+                made += [[line, look] if look and line.strip() else line] if line else []
         return made[0] if len(made) == 1 and isinstance(made[0], str) else made
 
     def _label(self, label: str, longest: int) -> list[str]:
@@ -159,7 +284,7 @@ def bracketed(label: str) -> str:
     return label if label.startswith("[") and label.endswith("]") else f"[{label}]"
 
 
-def _node(kind: str, content: Cell, **more: int) -> Node:
+def _node(kind: str, content: Cell, **more: object) -> Node:
     return {"k": kind, "c": content, "cost": _PER_BLOCK + _length(content), **more}
 
 
@@ -172,7 +297,70 @@ def _length(content: Cell) -> int:
     if isinstance(content, str):
         return weigh_text(content)
     texts = (one[0] if isinstance(one, list) and len(one) > 1 else one for one in content)
-    return sum(weigh_text(one) if isinstance(one, str) else 20 for one in texts)
+    looks = sum(isinstance(one, list) and isinstance(one[-1], dict) for one in content)
+    return _PER_LOOK * looks + sum(weigh_text(one) if isinstance(one, str) else 20 for one in texts)
+
+
+def _part_at_tabs(pieces: Sequence[Piece]) -> Iterator[Piece]:
+    """Any number of tabs is one gap: their number may tell the length of what they follow."""
+    in_gap = False
+    for piece in pieces:
+        if "\t" not in piece.text or piece.label:
+            in_gap = False
+            yield piece
+            continue
+        for at, text in enumerate(_TABS.split(piece.text)):
+            if at and not in_gap:
+                yield Piece(" ", look="tab")
+            in_gap = not text and (in_gap or bool(at))
+            if text:
+                yield replace(piece, text=text)
+
+
+def _cost_placed(cell: Placed) -> int:
+    return _PER_CELL + sum(_PER_LOOK + weigh_text(piece.text) for piece in cell.pieces)
+
+
+def _measure_columns(cells: Sequence[tuple[Placed, Cell]], count: int) -> list[float]:
+    """The widths that the cells of single columns ask for."""
+    columns: list[list[Cell]] = [[] for _ in range(count)]
+    for cell, content in cells:
+        columns[cell.column] += [content] * (cell.span == 1)
+    return sheet_of(list(zip_longest(*columns, fillvalue="")), count)[1]
+
+
+def _describe_place(style: ParagraphStyle) -> Node:
+    if style.align:
+        return {"a": style.align}
+    indent = min(round(style.indent / _INDENT_STEP) * _INDENT_STEP, _WIDEST_INDENT)
+    return {"indent": indent} if indent else {}
+
+
+def _split_margins(blocks: Sequence[EditedBlock]) -> Iterator[tuple[str, Sequence[EditedBlock]]]:
+    """The blocks in runs, each "header", "footer" or neither, without the names of those parts.
+
+    A paragraph that several headers or footers have comes once.
+    """
+    starts = [at for at, block in enumerate(blocks) if block.kind is BlockKind.PART]
+    names = {at: "".join(piece.text for piece in blocks[at].cells[0]) for at in starts}
+    main = next((at for at in starts if names[at] == "Main text"), 0)
+    margin, seen = "", set[object]()
+    for start, end in pairwise(sorted({0, *starts, len(blocks)})):
+        name = names.get(start, "")
+        footer = name == "Footer" or (margin == "footer" and name == "Text box")
+        margin = "header" if start < main else "footer" if footer else ""
+        unnamed = name == "Main text" or (margin and name in {"Header", "Footer", "Text box"})
+        some = blocks[start + bool(unnamed) : end]
+        if margin:
+            some = [b for b in some if b.kind is BlockKind.ROW or (margin, b.cells) not in seen]
+            seen |= {(margin, block.cells) for block in some}
+        yield margin, some
+
+
+def _bound_nodes(nodes: Iterable[Node]) -> Iterator[tuple[list[Node], int]]:
+    """Nodes that are set inside another, in batches with their costs; none is empty."""
+    batches = _batch(((node, node.pop("cost")) for node in nodes), SECTION // 2)
+    return (batch for batch in batches if batch[0])
 
 
 def _stands_across(row: list[Cell]) -> bool:
@@ -182,8 +370,13 @@ def _stands_across(row: list[Cell]) -> bool:
     return marks_a_page or _length(row[0]) > _SENTENCE
 
 
-def _grouping(block: EditedBlock) -> tuple[BlockKind, int]:
-    return block.kind, block.table if block.kind is BlockKind.ROW else 0
+def _grouping(block: EditedBlock) -> tuple[BlockKind, int, str, int]:
+    """Blocks that are set together: rows of a table, entries of a list, paragraphs in one frame."""
+    if block.kind in {BlockKind.ROW, BlockKind.LIST_ITEM}:
+        return block.kind, block.table, "", 0
+    borders = block.style.borders
+    kept = borders if borders == ALL_SIDES else borders & BOTTOM or borders & TOP
+    return BlockKind.PARAGRAPH, 0, block.style.fill, kept
 
 
 def _heading_depth(block: EditedBlock, before: int) -> int:
@@ -212,7 +405,7 @@ def _bounded(pieces: Sequence[Piece]) -> Iterator[Sequence[Piece]]:
             if part and size + len(text) > _LONGEST:
                 yield part
                 part, size = [], 0
-            part.append(Piece(text, label=piece.label))
+            part.append(replace(piece, text=text))
             size += len(text)
     if part:
         yield part
@@ -224,11 +417,10 @@ def _cuts(text: str) -> list[str]:
     return re.findall(rf"(?s).{{1,{half}}}(?:\s|$)|.{{1,{half}}}", text)
 
 
-def _batches(rows: list[list[Cell]], budget: int) -> Iterator[tuple[list[list[Cell]], int]]:
-    batch: list[list[Cell]] = []
+def _batch(rows: Iterable[tuple[_Item, int]], budget: int) -> Iterator[tuple[list[_Item], int]]:
+    batch: list[_Item] = []
     size = 0
-    for row in rows:
-        cost = sum(_PER_CELL + _length(cell) for cell in row)
+    for row, cost in rows:
         if batch and size + cost > budget:
             yield batch, size
             batch, size = [], 0

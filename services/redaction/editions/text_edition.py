@@ -5,6 +5,7 @@ Guarantees:
 * Content reaches the typesetter as data, never as markup, so no text can act as code.
 * The width of a label depends on the label only; nothing of a source file's bytes is carried over.
 * PDF/UA-1 and PDF/A-2a in one file; the same input gives the same bytes; no clock is read.
+* The source's formatting is shown, in colours that can be read, but never that of what is replaced.
 * A character that no font has is replaced by a visible remark, and a note says so.
 * Where the original has several pages, a mark says where each began.
 * A long document is typeset in sections, so that memory stays within bounds.
@@ -16,13 +17,15 @@ import json
 import re
 from collections.abc import Iterator, Sequence
 
+from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.apply import apply_replacements
+from services.redaction.editions.apply import apply_replacements, check_replacements
 from services.redaction.editions.content import Content, weigh_text
 from services.redaction.editions.figures import Figure, describe_figures, insert_figures
 from services.redaction.editions.joining import joined, page_count
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
+from services.redaction.editions.tabbed_lines import with_columns
 from services.redaction.editions.text_template import TEXT_TEMPLATE
 from shared.domain.document_names import LETTER_TITLE
 from shared.glyphs import drawable
@@ -38,6 +41,7 @@ _NOTICE = (
     f"{_COPY} Labels in grey boxes, such as [Child A], stand "
     "for names and details that were taken out. A label means the same everywhere in this review."
 )
+_NOTES = "Brackets in these letters are notes added by Lockgate, and not words of the sender."
 _UNDRAWN = "Some characters could not be shown and are marked in angle brackets."
 # What a text edition must put into words, and the picture of a page shows.
 _SHOWN_ON_PAGES = ("images-left-out", "crossed-out-text", "marks-on-pages", "drawings")
@@ -48,7 +52,8 @@ _REMARKS = {
     "images-left-out": "Some pictures in the original are not part of this copy.",
     "pictures-apart": "Pictures follow as parts of their own. Brackets mark their places.",
     "picture-covered": "A picture is left out because the sender covered it, or part of it.",
-    "formatting-in-words": "Highlights and colours of the original are named in brackets.",
+    "formatting-in-words": "Brackets name highlights and colours that may carry a meaning.",
+    "formatting-left-out": "Some colours, highlights and merged cells are not shown.",
     "drawn-shapes": "Shapes drawn on the original are not shown. Brackets mark roughly where they "
     "are, but not what they pick out.",
     "conditional-formats": "The original colours some cells by rules. Those colours are not shown.",
@@ -82,11 +87,15 @@ def build_text_edition(
     Raises:
         Invalid: ``replacements-invalid``, or ``text-not-typesettable`` when the typesetter refuses.
     """
-    content = Content(landscape_widths)
+    landscape = bool(landscape_widths) or reading.formatting.landscape
+    content = Content(landscape_widths, landscape=landscape)
     pictured = [note for figure in figures for note in figure.notes]
     written = sorted([*replacements, *pictured]) if pictured else replacements
+    check_replacements(len(reading.text), written)
+    reading = with_columns(reading, written)
     blocks = list(with_page_marks(reading, apply_replacements(reading, written)))
     sections = [_as_json(section) for section in content.sections(blocks)]
+    noted = any(p.look == "note" for block in blocks for cell in block.cells for p in cell)
     del blocks
     if sum(map(weigh_text, sections)) <= _WHOLE:
         sections = [f"[{','.join(section[1:-1] for section in sections)}]"]
@@ -97,7 +106,8 @@ def build_text_edition(
     head: dict[str, object] = {
         "title": drawable(title)[0],
         "notice": [drawable(note)[0] for note in notice],
-        "landscape": bool(landscape_widths),
+        "key": _NOTES * noted,
+        "landscape": landscape,
         "whole": len(sections) == 1,
         "letter": title == LETTER_TITLE and len(sections) == 1,
         "leftward": any(map(_LEFTWARD.search, sections)),
@@ -122,6 +132,7 @@ def notices(reading: Reading) -> list[str]:
     return [
         _NOTICE,
         *remarks(reading),
+        *[_NOTES] * bool(list_notes(reading)),
         _UNDRAWN,
         BEGAN.format(""),
         *[BREAK] * bool(reading.page_breaks),

@@ -28,7 +28,8 @@ TEXT_TEMPLATE = rb"""
 )
 
 #let label(words) = box(
-  fill: grey, inset: (x: 2pt), outset: (y: 2.5pt), text(weight: "bold", dir: ltr, words),
+  fill: grey, inset: (x: 2pt), outset: (y: 2.5pt),
+  text(weight: "bold", fill: black, dir: ltr, words),
 )
 #let pictures = d.at("pictures", default: (:))
 // A dot that `figures` exchanges for the picture, as large as there is room, and then its note.
@@ -45,20 +46,42 @@ TEXT_TEMPLATE = rb"""
   [ ]
   box(text(size: 8pt, weight: "regular", fill: luma(70), dir: ltr, words))
 }
-#let looks = (bold: strong, page: words => text(size: 9pt, fill: luma(70), words))
+#let looks = (
+  bold: strong, page: words => text(size: 9pt, fill: luma(70), words),
+  tab: space => space + h(1.2em),
+  note: words => text(font: "DejaVu Sans Mono", size: 0.8em, weight: 100, words),
+)
+#let styled(body, s) = {
+  let extent = s.at("extent", default: 0) * 1pt
+  if "look" in s { body = looks.at(s.look)(body) }
+  if "italic" in s { body = text(style: "italic", body) }
+  if "underlined" in s { body = underline(evade: false, offset: 0.17em, extent: extent, body) }
+  if "struck" in s { body = strike(extent: extent, body) }
+  if "highlight" in s or "boxed" in s {
+    body = highlight(
+      fill: if "highlight" in s { rgb(s.highlight) }, stroke: if "boxed" in s { 0.5pt + black },
+      extent: extent, body,
+    )
+  }
+  if "ink" in s { body = text(fill: rgb(s.ink), body) }
+  if "size" in s { body = text(size: s.size * 0.01em, body) }
+  body
+}
 #let piece(p) = {
   if type(p) == str { p }
   else if p == 0 { linebreak() }
   else if p.len() == 1 and p.first() in pictures { pictured(p.first()) }
   else if p.len() == 1 { label(p.first()) }
+  else if type(p.last()) == dictionary { styled(..p) }
   else { looks.at(p.last())(p.first()) }
 }
 #let marks-a-page(c) = type(c) == array and c.any(p => type(p) == array and p.slice(1) == ("page",))
 #let rlm = text(lang: "ar", "\u{200f}")
 #let leftward = regex("^\P{L}*[\p{Arabic}\p{Hebrew}]")
+#let words-of(p) = if type(p) == str { p } else if p != 0 and p.len() > 1 { p.first() } else { "" }
 // The first letter outside labels decides the direction.
 #let runs-left(c) = d.at("leftward", default: false) and {
-  let words = if type(c) == str { c } else { c.filter(p => type(p) == str).sum(default: "") }
+  let words = if type(c) == str { c } else { c.map(words-of).sum(default: "") }
   words.contains(leftward)
 }
 #let shown(c) = {
@@ -73,12 +96,39 @@ TEXT_TEMPLATE = rb"""
     if item.items.len() > 0 { entries(item.items) }
   })),
 )
+#let rule = 0.5pt + luma(120)
+#let sides(bits) = for (bit, side) in ((1, "left"), (2, "top"), (4, "right"), (8, "bottom")) {
+  if bits.bit-and(bit) > 0 { ((side): rule) } else { (:) }
+}
+#let aligned = (center: center, right: right)
+#let paragraphs(c) = {
+  set par(spacing: 0.95em)
+  for line in c.split(0) {
+    let words = line.map(words-of).sum(default: "")
+    let depth = ("\u{2022} ", "\u{2013} ").position(bullet => words.starts-with(bullet))
+    if depth == none { par(shown(line)) }
+    else { pad(left: (0.5 + depth) * 1em, par(hanging-indent: 0.65em, shown(line))) }
+  }
+}
+#let cell-of(c, look) = {
+  let body = look(if "lines" in c { paragraphs(c.c) } else { shown(c.c) })
+  table.cell(
+    colspan: c.at("x", default: 1), rowspan: c.at("y", default: 1),
+    ..if "f" in c { (fill: rgb(c.f)) }, ..if "b" in c { (stroke: sides(c.b)) },
+    ..if "a" in c { (align: aligned.at(c.a)) }, ..if "whole" in c { (breakable: false) },
+    if "size" in c { text(size: c.size * 0.01em, body) } else { body },
+  )
+}
 #let grid-of(t) = {
   set text(size: 9.5pt)
-  let cells(rows, look: c => c) = rows.map(row => if row.len() == 1 {
-    (table.cell(colspan: t.columns.len(), look(shown(row.first()))),)
-  } else { row.map(c => look(shown(c))) }).join()
-  let columns = t.columns.map(width => width * 1fr)
+  set table(stroke: none) if not t.at("ruled", default: true)
+  let cells(rows, look: c => c) = rows.map(row => row.map(c => {
+    if type(c) == dictionary { cell-of(c, look) }
+    else if row.len() == 1 { table.cell(colspan: t.columns.len(), look(shown(c))) }
+    else { look(shown(c)) }
+  })).join()
+  let unit = if "ruled" in t and "squeezed" not in t { 1mm } else { 1fr }
+  let columns = t.columns.map(width => width * unit)
   if t.head.len() > 0 {
     table(columns: columns, table.header(..cells(t.head, look: strong)), ..cells(t.rows))
   } else {
@@ -86,13 +136,16 @@ TEXT_TEMPLATE = rb"""
   }
 }
 #let tabled(t) = if t.sheet > 0 {
-  page(width: t.sheet * 1mm, height: calc.max(210, calc.min(297, t.sheet * 0.7)) * 1mm, grid-of(t))
+  let height = calc.max(210, calc.min(297, t.sheet * 0.7))
+  page(width: t.sheet * 1mm, height: height * 1mm, flipped: false, grid-of(t))
 } else { grid-of(t) }
 #let quoted(depth, body) = {
   if depth == 0 { body } else { quote(block: true, quoted(depth - 1, body)) }
 }
 
 #let draw(item) = {
+  set align(aligned.at(item.a)) if "a" in item
+  set text(size: item.size * 0.01em) if "size" in item
   set text(dir: rtl) if runs-left(item.at("c", default: ""))
   if item.k == "paragraph" and marks-a-page(item.c) {
     block(
@@ -100,7 +153,14 @@ TEXT_TEMPLATE = rb"""
       stroke: (top: 0.5pt + luma(150)), align(right, par(shown(item.c))),
     )
   }
+  else if item.k == "paragraph" and "indent" in item {
+    pad(left: item.indent * 1pt, par(shown(item.c)))
+  }
   else if item.k == "paragraph" { par(shown(item.c)) }
+  else if "quiet" in item {
+    show heading: set text(size: 9.5pt, fill: luma(70))
+    heading(level: item.level, shown(item.c))
+  }
   else if item.k == "heading" { heading(level: item.level, shown(item.c)) }
   else if item.k == "quote" { quoted(item.depth, par(shown(item.c))) }
   else if item.k == "note" {
@@ -110,11 +170,33 @@ TEXT_TEMPLATE = rb"""
   }
   else if item.k == "list" { entries(item.items) }
   else if item.k == "table" { tabled(item) }
+  else if item.k == "frame" {
+    let around = item.f != "" or item.b == 15
+    block(
+      width: 100%, inset: if around { 6pt } else { (y: 5pt) }, stroke: sides(item.b),
+      fill: if item.f != "" { rgb(item.f) }, item.items.map(draw).join(),
+    )
+  }
+  else {
+    // A header or a footer. A table in it cannot have paper of its own.
+    set text(size: 8.5pt, fill: luma(70))
+    set par(spacing: 0.8em)
+    show table: set text(size: 8.5pt)
+    show heading: set text(size: 9.5pt)
+    let edge = if item.k == "header" { "bottom" } else { "top" }
+    block(
+      width: 100%, above: 1.8em, below: 1.8em, inset: ((edge): 6pt), stroke: ((edge): rule),
+      item.items.map(one => draw(
+        if one.at("sheet", default: 0) > 0 { one + (sheet: 0, squeezed: true) } else { one },
+      )).join(),
+    )
+  }
 }
 
 #counter(page).update(d.page)
 #let notice = block(fill: luma(243), inset: 8pt, width: 100%, text(size: 9.5pt, {
   for note in d.notice { par(note) }
+  if d.at("key", default: "") != "" { par(text(11pt, (looks.note)(d.key))) }
 }))
 #if d.at("letter", default: false) {
   let navy = rgb("12355b")
@@ -132,6 +214,11 @@ TEXT_TEMPLATE = rb"""
   notice
 } else {
   if d.page == 1 { heading(level: 1, d.title); notice }
-  for item in d.items { draw(item) }
+  for (at, item) in d.items.enumerate() {
+    if item.k == "footer" and d.items.slice(at).all(one => one.k == "footer") and (
+      at == 0 or d.items.at(at - 1).k != "footer"
+    ) { v(1fr) }
+    draw(item)
+  }
 }
 """

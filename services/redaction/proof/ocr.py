@@ -337,7 +337,15 @@ def _cut(picture: Image.Image, line: Line, left: float, top: float) -> Image.Ima
         int((piece.end - left + 1) * scale) + 1,
         int((top - piece.across + 0.3 * piece.size) * scale) + 1,
     )
-    return picture.crop(box)
+    return _put_on_white(picture.crop(box))
+
+
+def _put_on_white(cut: Image.Image) -> Image.Image:
+    """A line on a fill, or white on dark, as dark on white. What cannot be seen stays unseen."""
+    counts = cut.histogram()
+    ground = counts.index(max(counts))
+    reach = max(ground, 255 - ground)
+    return cut.point([255 - 255 * abs(level - ground) // reach for level in range(256)])
 
 
 def stacked(lines: Sequence[Image.Image]) -> Image.Image:

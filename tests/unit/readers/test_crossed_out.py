@@ -90,7 +90,7 @@ def test_docx_paragraph_in_a_struck_style_says_so(read):
         ("<strike>not</strike>", MARKED),
         ('<i style="text-decoration: underline line-through">not</i>', MARKED),
         ('<span class="big gone">not</span>', MARKED),
-        ('<u class="big">not</u>', "He was [in red: not] there"),
+        ('<u class="big">not</u>', "He was not there"),
         ('<i style="text-decoration: underline">not</i>', PLAIN),
     ],
 )

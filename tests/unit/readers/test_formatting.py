@@ -117,7 +117,7 @@ def test_ordinary_design_gives_no_note_and_no_warning(read):
             YELLOW,
             "saw [highlighted, second word: Amy Holdcroft] there",
         ),
-        ("is *999 000* 0018.", YELLOW, "is [highlighted, in part: 999 000 0018]."),
+        ("is *999 000* 0018", YELLOW, "is [highlighted, in part: 999 000 0018]"),
     ],
 )
 def test_a_choice_is_put_into_words_that_cut_no_value(read, typed, look, said):

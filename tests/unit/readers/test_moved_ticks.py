@@ -22,8 +22,8 @@ from tests.unit.storage.builders import Room, sqlite_url
 pytestmark = pytest.mark.slow
 
 TITLE = "Redacted document"
-WITH_CELLS = ("docx", "xlsx", "pptx", "csv", "html", "eml", "pdf with a grid")
-"""A typeset copy of the other formats does not show a tick's column, so it has none to compare."""
+WITH_CELLS = (*(kind for kind in FORMATS if not kind.startswith("pdf")), "pdf with a grid")
+"""Other PDFs keep their pages."""
 
 
 @pytest.fixture

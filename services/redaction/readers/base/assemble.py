@@ -14,9 +14,11 @@ from itertools import chain, repeat
 from operator import mul
 from typing import Any
 
+from services.redaction.domain.formatting import UNFORMATTED, ParagraphStyle, dump_formatting
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
 from services.redaction.readers.base.completeness import LEFT_OUT, Completeness
+from services.redaction.readers.base.formatting_record import UNSTYLED, FormattingRecord
 from services.redaction.readers.base.lines import around
 from services.redaction.readers.base.portal_notices import LONGEST_NOTICE, is_portal_notice
 from services.redaction.readers.base.warnings import WARNINGS
@@ -26,6 +28,7 @@ from shared.office.formatting import (
     BLACKED,
     BOLD,
     find_signed,
+    keep_styles,
     names_a_look,
     note_bold_answers,
     strip_looks,
@@ -81,6 +84,7 @@ class Assembly:
         self._part = ""
         self.completeness = Completeness()
         self._bold: list[int] = []
+        self.formatting = FormattingRecord()
         self._blacked_out: list[tuple[int, int]] = []
         self.ranges: dict[str, list[tuple[int, int]]] = {}  # by their field of a reading
         self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
@@ -132,12 +136,17 @@ class Assembly:
         self._tables += 1
         return self._tables - 1
 
-    def add(self, kind: BlockKind, text: str, level: int = 0) -> tuple[int, int] | None:
+    def add(
+        self, kind: BlockKind, text: str, level: int = 0, style: ParagraphStyle = UNSTYLED
+    ) -> tuple[int, int] | None:
         """Append a block and answer its range; nothing is added for empty text."""
-        cleaned = clean(text).strip("\n \t")
+        text = clean(text)
+        cleaned = text.strip("\n \t")
         if not strip_signs(cleaned):
             return None
         self._flush_part()
+        if self._has_signs:
+            self.formatting.add_paragraph(self.next_start, style, text)
         if kind is BlockKind.HEADING:
             cleaned = cleaned.replace(BOLD, "")
         return self._append(kind, self._take_signs(cleaned), level=level)
@@ -177,6 +186,7 @@ class Assembly:
             for sign, record in ((BLACKED, self.black_out), (BOLD, self.bold)):
                 for start, end in find_signed(text, sign):
                     record(self.next_start + start, self.next_start + end)
+            self.formatting.add_styles(self.next_start, keep_styles(text))
             for start, end in find_written(strip_looks(text)) if NOTED in text else ():
                 self.notes.append((self.next_start + start, self.next_start + end))
                 if names_a_look(plain[start:end]):
@@ -285,6 +295,10 @@ class Assembly:
             self.warn("portal-notice")
         if "handwritten" in self.ranges:
             self.warn("handwriting")
+        if self.formatting.lost:
+            self.warn("formatting-left-out")
+        if (formatting := self.formatting.finish()) != UNFORMATTED:
+            self.emit({"formatting": dump_formatting(formatting)})
         self.emit(
             {
                 "end": {

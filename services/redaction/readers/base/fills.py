@@ -45,7 +45,8 @@ def name_fills(
         return
     width = max(len(texts) for texts, _ in table)
     rows = [_Row(texts, fills, width) for texts, fills in table]
-    heading = heading_row([texts for texts, _ in table[: 2 * MOST_TITLES]]) if headed else -1
+    first = [list(map(strip_signs, texts)) for texts, _ in table[: 2 * MOST_TITLES]]
+    heading = heading_row(first) if headed else -1
     meant = {*_find_row_colours(rows, heading), *_find_cell_colours(rows, heading)}
     if any(map(colours.is_signal, meant)):
         body = rows[heading + 1 :]

@@ -1,24 +1,28 @@
 """Paragraphs and tables of a file without pages, written as blocks with what is known of them.
 
 A table inside a cell is a table of its own, between what stands before and after it in that row.
-Lines that are wholly bold, and places where a page began, are noted beside the text.
+Styles, lines that are wholly bold, and places where a page began, are noted beside the text.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
 from types import MappingProxyType
 from typing import NamedTuple
 
+from services.redaction.domain.formatting import LEVEL_FROM, MOST_BLANKS, CellStyle, ParagraphStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.fills import name_fills
+from services.redaction.readers.base.formatting_record import UNSTYLED
 from shared.office.colours import Colour
 from shared.office.formatting import BOLD, add_sign
 
 BULLETS = ("\u2022", "\u2013")
 """What stands before an entry of a list in a cell, and before one of a list inside a list."""
+_FREE = CellStyle(0, span=0)
 
 
 class Line(NamedTuple):
@@ -28,40 +32,50 @@ class Line(NamedTuple):
     bold: bool = False
     before: int = 0
     within: int = 0
+    style: ParagraphStyle = UNSTYLED
 
 
 class Row(NamedTuple):
     """Cells, each with its place in the table's grid, of which merged cells take several.
 
     ``merged`` are the places where a cell above, which has words, goes on. ``fills`` are the
-    colours of cells, by their order in the row.
+    colours of cells that may carry meaning, and ``styles`` how they look, both by their order in
+    the row.
     """
 
     cells: Sequence[tuple[int, Sequence[Line | Table]]]
     header: bool = False
     merged: Sequence[int] = ()
     fills: Mapping[int, Colour] = MappingProxyType({})
+    styles: Sequence[CellStyle] = ()
 
 
 class Table(NamedTuple):
-    """Rows, from the top."""
+    """Rows from the top, and the widths of the grid in points, where they are known."""
 
     rows: Sequence[Row]
+    widths: Sequence[float] = ()
 
 
 def add_line(assembly: Assembly, kind: BlockKind, line: Line, level: int = 0) -> None:
     """Append a paragraph as a block."""
-    if span := assembly.add(kind, _sign_bold(line), level):
+    if span := assembly.add(kind, _sign_bold(line), level, line.style):
         assembly.page_starts += [span[0]] * line.before + [span[1]] * line.within
 
 
 def add_table(assembly: Assembly, table: Table) -> None:
     """Append a table and those inside it, in the order in which they are read."""
     number = assembly.new_table()
+    assembly.formatting.add_widths(number, table.widths)
     widest = max(([place for place, _ in row.cells] for row in table.rows), key=len, default=[])
     for row in note_fills(table.rows):
-        cells = _in_columns(row, widest)
+        order = _in_columns(row, widest)
+        cells = [() if at is None else row.cells[at][1] for at in order]
+        styles = [_FREE if at is None else row.styles[at] for at in order] if row.styles else []
         merged = [max(bisect_right(widest, place) - 1, 0) for place in row.merged]
+        write = partial(
+            add_row, assembly, table=number, header=row.header, merged=merged, styles=styles
+        )
         waiting: list[list[Line]] = [[] for _ in cells]
         for column, cell in enumerate(cells):
             for part in cell:
@@ -70,10 +84,10 @@ def add_table(assembly: Assembly, table: Table) -> None:
                 elif all(len(inner.cells) <= 1 for inner in part.rows):  # a frame around lines
                     waiting[column] += lines_of([part])
                 else:
-                    add_row(assembly, waiting, number, header=row.header, merged=merged)
+                    write(waiting)
                     add_table(assembly, part)
                     waiting = [[] for _ in cells]
-        add_row(assembly, waiting, number, header=row.header, merged=merged)
+        write(waiting)
 
 
 def add_row(
@@ -83,6 +97,7 @@ def add_row(
     *,
     header: bool = False,
     merged: Sequence[int] = (),
+    styles: Sequence[CellStyle] = (),
 ) -> None:
     """Append one row, each cell as its lines."""
     tidy = [[line for line in map(_tidy, cell) if line.text] for cell in cells]
@@ -90,6 +105,13 @@ def add_row(
     span = assembly.row(texts, table, header=header, merged=merged)
     if span is None:
         return
+    if styles:
+        styles = list(map(_style_cell, styles, tidy))
+        blanks = list(map(_count_blanks, cells))
+        if sum(len(one) + sum(one) >= LEVEL_FROM for one in blanks) > 1:
+            pairs = zip(styles, blanks, strict=True)
+            styles = [style._replace(blanks=one if any(one) else ()) for style, one in pairs]
+        assembly.formatting.add_row(span[0], styles)
     # Each cell that goes on overleaf says so.
     filled = [cell for cell in tidy if cell]
     turns = max(sum(line.before + line.within for line in cell) for cell in filled)
@@ -133,6 +155,25 @@ def note_fills(rows: Sequence[Row]) -> Sequence[Row]:
     return [row._replace(cells=noted) for row, noted in zip(rows, cells, strict=True)]
 
 
+def _style_cell(style: CellStyle, lines: Sequence[Line]) -> CellStyle:
+    """A cell's style with the alignment and the shading that all its paragraphs share."""
+    aligns, fills = {one.style.align for one in lines}, {one.style.fill for one in lines}
+    return style._replace(
+        align=aligns.pop() if len(aligns) == 1 else "",
+        fill=(len(fills) == 1 and fills.pop()) or style.fill,
+    )
+
+
+def _count_blanks(cell: Sequence[Line]) -> tuple[int, ...]:
+    """How many empty paragraphs stand before each of a cell's first lines."""
+    counts, blanks = [], 0
+    for line in cell:
+        if text := line.text.strip():
+            counts += [min(blanks, MOST_BLANKS), *[0] * text.count("\n")]
+        blanks = 0 if text else blanks + 1
+    return tuple(counts[:MOST_BLANKS])
+
+
 def _sign_bold(line: Line) -> str:
     return add_sign(clean(line.text), BOLD) if line.bold else line.text
 
@@ -141,14 +182,14 @@ def _tidy(line: Line) -> Line:
     return line._replace(text=clean(line.text).replace("\t", " ").strip())
 
 
-def _in_columns(row: Row, widest: Sequence[int]) -> list[Sequence[Line | Table]]:
-    """The cells of a row under those of the widest, where merged cells leave columns free.
+def _in_columns(row: Row, widest: Sequence[int]) -> list[int | None]:
+    """Which cell of a row stands under each of the widest; None where merged cells leave one free.
 
     A cell that is alone stands across the table.
     """
-    cells: list[Sequence[Line | Table]] = []
-    for place, cell in row.cells:
+    order: list[int | None] = []
+    for at, (place, _) in enumerate(row.cells):
         column = bisect_right(widest, place) - 1
-        free = column - len(cells) if 1 < len(row.cells) < len(widest) else 0
-        cells += [*[()] * free, cell]
-    return cells
+        free = column - len(order) if 1 < len(row.cells) < len(widest) else 0
+        order += [*[None] * free, at]
+    return order

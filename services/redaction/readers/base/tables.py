@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain, islice
 
+from services.redaction.domain.formatting import CellStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from shared.domain.delimited import MOST_TITLES, heading_row
@@ -26,12 +27,18 @@ def check_size(rows: int = 0, cells: int = 0, characters: int = 0) -> None:
 class Merged(list[str]):
     """The cells of a row, with the ``columns`` in which the cell above goes on.
 
-    ``number`` is the row's own on its sheet.
+    ``number`` is the row's own on its sheet. ``styles`` may be of more cells than it has.
     """
 
-    def __init__(self, cells: Iterable[str], columns: Sequence[int], number: int = 0) -> None:
+    def __init__(
+        self,
+        cells: Iterable[str],
+        columns: Sequence[int],
+        number: int = 0,
+        styles: Sequence[CellStyle] = (),
+    ) -> None:
         super().__init__(cells)
-        self.columns, self.number = columns, number
+        self.columns, self.number, self.styles = columns, number, styles
 
 
 class Tables:
@@ -47,8 +54,8 @@ class Tables:
         *,
         headed: bool = True,
         point_from: Callable[[int, str], str] | None = None,
-    ) -> None:
-        """One table. A cell alone in a row above the headings is a title, and becomes text.
+    ) -> int:
+        """Write one table and answer its number. A cell alone above the headings becomes a title.
 
         ``point_from`` is that of ``SheetComments``. Only rows below the headings get a pointer.
         """
@@ -79,7 +86,10 @@ class Tables:
                 self._assembly.add(BlockKind.PARAGRAPH, "".join(row))
             else:
                 merged = row.columns if isinstance(row, Merged) else ()
-                self._assembly.row(cells, table, header=at == heading, merged=merged)
+                span = self._assembly.row(cells, table, header=at == heading, merged=merged)
+                if span and isinstance(row, Merged) and row.styles:
+                    self._assembly.formatting.add_row(span[0], row.styles)
+        return table
 
 
 def _bound_rows(rows: Iterable[Sequence[str]]) -> Iterator[Sequence[str]]:

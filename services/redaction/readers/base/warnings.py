@@ -37,6 +37,8 @@ WARNINGS = MappingProxyType(
         "they matter, ask for a better scan.",
         "form-fields": "The document is a form; its answers are read together with its pages.",
         "formatting-in-words": "Highlights, colours or chosen options are named in brackets.",
+        "formatting-left-out": "The file has too much formatting to keep. Copies do not show all "
+        "of its colours, highlights and merged cells.",
         "formulas-without-values": "Some formulas have no stored result and show as empty cells.",
         "further-frames": "The file holds several pictures, or a moving one. Only the first is "
         "used; the others are left behind.",

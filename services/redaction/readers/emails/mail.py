@@ -1,9 +1,9 @@
 """E-mail (EML): headers people read, the text, and every attached file handed out.
 
 The plain part is the text; what only the HTML version says follows under its own part name, so
-that neither version can hold something the other hides. Where the HTML blacks out, highlights or
-shows pictures, it is the text. A signed message is read as what was signed. A part that cannot be
-read here is handed out, so that it holds back only itself.
+that neither version can hold something the other hides. Where the HTML blacks out, highlights,
+colours or shows pictures, it is the text. A signed message is read as what was signed. A part that
+cannot be read here is handed out, so that it holds back only itself.
 """
 
 from __future__ import annotations
@@ -35,6 +35,7 @@ from services.redaction.readers.text.plain import (
     decode_western,
 )
 from services.redaction.readers.text.web_page import add_html, decode_html, html_text
+from shared.office.colours import BLACK, name_colour, parse_colour
 from shared.office.crossed_out import is_marked
 from shared.office.formatting import BLACKED, add_sign
 from shared.ports.program import ProgramRefusal, ProgramSource
@@ -189,7 +190,7 @@ def add_body(
     trial.holds_words = assembly.holds_words
     if html and plain.strip():
         add_html(trial, html, pictures)
-    if not plain.strip() or trial.warnings & _ONLY_IN_HTML:
+    if not plain.strip() or trial.warnings & _ONLY_IN_HTML or _has_marks(trial):
         add_html(assembly, html, pictures)
         if plain.strip():
             _add_other_lines(assembly, plain, html, secret=bool(_UNSEEN & trial.warnings))
@@ -204,6 +205,16 @@ def add_body(
     elif "images-left-out" in trial.warnings:
         assembly.warn("images-left-out")
         assembly.pictures = trial.pictures | assembly.pictures
+
+
+def _has_marks(html: Assembly) -> bool:
+    """Whether cells are filled, or words that are no links highlighted, coloured or underlined."""
+    formatting = html.formatting.finish()
+    for style in {style for _, _, style in formatting.styles}:
+        ink = name_colour(parse_colour(style.ink) or BLACK)
+        if style.highlight or (ink != "blue" if style.underlined else ink != "grey"):
+            return True
+    return any(cell.fill for _, row in formatting.rows if len(row) > 1 for cell in row)
 
 
 def _add_other_lines(assembly: Assembly, plain: str, html: str, *, secret: bool) -> None:

@@ -9,6 +9,7 @@ from base64 import b64decode
 from operator import le, lt
 from typing import Any, cast
 
+from services.redaction.domain.formatting import UNFORMATTED, load_formatting
 from services.redaction.domain.reading import (
     MOST_TILT,
     Block,
@@ -23,6 +24,7 @@ from services.redaction.domain.reading import (
 )
 from services.redaction.readers.base.assemble import MAX_SPOTS, WHOLE
 from services.redaction.readers.base.warnings import WARNINGS
+from services.redaction.readers.host.formatting_check import is_formatting
 from services.redaction.readers.recognition.ocr import ENGINE
 from shared.domain.errors import Invalid
 from shared.domain.filetypes import READABLE
@@ -74,9 +76,10 @@ class ReadingCheck:
         self._blocks: list[Block] = []
         self._pages: list[Page] = []
         self._spots: list[Spot] = []
+        self._formatting = UNFORMATTED
 
     def take(self, name: str, untrusted_value: Any) -> None:
-        """Check and keep one piece (text, blocks, page, spots); Invalid for anything else."""
+        """Check and keep one piece (text, blocks, page, spots, formatting); else Invalid."""
         if name == "text":
             self._take_text(untrusted_value)
         elif name == "blocks":
@@ -86,6 +89,10 @@ class ReadingCheck:
             self._take_page(untrusted_value)
         elif name == "spots":
             self._take_spots(untrusted_value)
+        elif name == "formatting":
+            if not is_formatting(untrusted_value, self._length):
+                raise crash("formatting")
+            self._formatting = load_formatting(untrusted_value)
         else:
             raise crash("frame-name")
 
@@ -110,6 +117,7 @@ class ReadingCheck:
             warnings=_warnings(untrusted_end.get("warnings")),
             attachments=attachments,
             spots=tuple(self._spots),
+            formatting=self._formatting,
             bold=_ranges(untrusted_end.get("bold", []), len(text)),
             page_starts=_places(untrusted_end.get("page_starts", []), len(text)),
             page_breaks=_places(untrusted_end.get("page_breaks", []), len(text)),

@@ -120,6 +120,7 @@ class Theme:
             ground=around.ground if ink else None,  # an inherited colour is made to be read
             highlight=self.read_colour(style.find(f"{A}highlight")),
             bold=style.get("b") in {"1", "true"},
+            italic=style.get("i") in {"1", "true"},
             underlined=style.get("u", "none") != "none",
             styled=around.styled or style.find(f"{A}hlinkClick") is not None,
         )

@@ -39,7 +39,7 @@ class SheetColours:
             return cell
         on = {one.tag.rpartition("}")[2] for one in font if one.get("val") not in _OFF}
         ink = self._read_colour(find_child(font, "{*}color"))
-        return cell._replace(ink=ink, bold="b" in on, underlined="u" in on)
+        return cell._replace(ink=ink, bold="b" in on, italic="i" in on, underlined="u" in on)
 
     def _read_fill(self, fill: Element) -> Colour:
         if stops := [self._read_colour(one) or WHITE for one in fill.iterfind("*/{*}stop/*")]:

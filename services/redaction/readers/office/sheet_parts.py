@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from functools import reduce
 
+from services.redaction.readers.base.assemble import MERGED_COLUMNS
 from services.redaction.readers.base.package import MAX_XML, Package
 from services.redaction.readers.base.tables import check_size
 from shared.ports.program import ProgramRefusal
 
+Merges = dict[tuple[int, int], tuple[int, int]]
+"""The last row and column of each merged cell by its first: rows from 1, columns from 0."""
 _DATA = re.compile(rb"<((?:\w+:)?)sheetData>")
 _ROW_END = re.compile(rb"</(?:\w+:)?row>")
 _VALUE_END = re.compile(rb"[^>]</(?:\w+:)?v>|</(?:\w+:)?is>")
-_MERGED = re.compile(rb"mergeCell ref=.([A-F])(\d{1,7}):[A-Z]{1,3}(\d{1,7})\D")
+_MERGED = re.compile(rb"mergeCell ref=.([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})\D")
 _LONGEST_MERGE = 64
 _WORTH_COUNTING = 8 << 20
 
@@ -39,18 +43,26 @@ def batches(package: Package, part: str) -> Iterator[bytes]:
     yield head + waiting
 
 
-def merged_down(package: Package, part: str) -> dict[tuple[int, int], int]:
-    """The last row of each merged cell in the first columns, by its first row and its column.
-
-    A sheet lists them after its rows, so it is looked through for them first.
-    """
+def find_merges(package: Package, part: str) -> Merges:
+    """A sheet lists its merged cells after its rows, so it is looked through for them first."""
     found, rest = {}, b""
     for piece in package.pieces(part):
-        for column, first, last in _MERGED.findall(rest + piece):
-            found[int(first), ord(column) - ord("A")] = int(last)
+        for left, top, right, bottom in _MERGED.findall(rest + piece):
+            found[int(top), _count_columns(left)] = int(bottom), _count_columns(right)
         check_size(cells=len(found))
         rest = piece[-_LONGEST_MERGE:]
     return found
+
+
+def merged_down(package: Package, part: str) -> dict[tuple[int, int], int]:
+    """The last row of each merged cell in the first columns, by its first row and its column."""
+    merges = find_merges(package, part).items()
+    return {first: last[0] for first, last in merges if first[1] < MERGED_COLUMNS}
+
+
+def _count_columns(letters: bytes) -> int:
+    """How many columns lie before the one with these letters."""
+    return reduce(lambda count, letter: 26 * count + letter - ord("@"), letters, 0) - 1
 
 
 def check_sheets(package: Package, parts: Iterable[str]) -> None:

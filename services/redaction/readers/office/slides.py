@@ -13,14 +13,22 @@ from functools import cache
 from string import ascii_lowercase
 from xml.etree.ElementTree import Element
 
+from services.redaction.domain.formatting import CellStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.flowing import Line, Row, Table, add_table
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.office.charts import add_chart
-from services.redaction.readers.office.drawings import Drawings, Theme, find_child
+from services.redaction.readers.office.drawings import (
+    EMU,
+    Drawings,
+    Theme,
+    find_child,
+    parse_measure,
+)
 from services.redaction.readers.office.slide_drawings import find_layers
+from shared.office.colours import write_fill
 from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import Format, describe_runs, tag_run
 from shared.office.superscripts import levelled, raised
@@ -126,7 +134,7 @@ class _Deck:
     def _table(self, table: Element) -> None:
         rows: list[Row] = []
         for row in table.iter(f"{_A}tr"):
-            cells, fills = [], {}
+            cells, fills, styles = [], {}, list[CellStyle]()
             for at, cell in enumerate(row.iter(f"{_A}tc")):
                 if fill := self._theme.read_colour(cell.find(f"{_A}tcPr/{_A}solidFill")):
                     fills[at] = fill
@@ -134,9 +142,16 @@ class _Deck:
                     look = self._formats.get(paragraph, _UNKNOWN)
                     ink = look.ink if rows else None  # the table's style colours its headings
                     self._formats[paragraph] = look._replace(ink=ink, ground=fill)
-                cells.append((at, [Line(self._cell(cell))]))
-            rows.append(Row(cells, not rows, (), fills))
-        add_table(self._assembly, Table(rows))
+                cells.append((at, [Line(text := self._cell(cell))]))
+                style = CellStyle(at, fill=write_fill(fill), merged=cell.get("vMerge") in _ON)
+                if styles and not text and cell.get("hMerge") in _ON:
+                    first = max(place for place, one in enumerate(styles) if one.span)
+                    styles[first] = styles[first]._replace(span=at + 1 - first)
+                    style = style._replace(span=0)
+                styles.append(style)
+            rows.append(Row(cells, not rows, (), fills, styles))
+        widths = [parse_measure(one.get("w")) / EMU for one in table.iter(f"{_A}gridCol")]
+        add_table(self._assembly, Table(rows, widths))
 
     def _comments(self, part: str) -> None:
         assembly = self._assembly
@@ -229,16 +244,17 @@ class _Deck:
             yield mark, level, text
 
     def _text(self, paragraph: Element) -> str:
-        text = read_paragraph(paragraph, self._theme, self._formats.get(paragraph, _UNKNOWN))
+        around = self._formats.get(paragraph, _UNKNOWN)
+        text = read_paragraph(paragraph, self._theme, around, shown=True)
         if has_struck(text):
             self._assembly.warn("crossed-out-text")
         return note_struck(text)
 
 
-def read_paragraph(paragraph: Element, theme: Theme, around: Format) -> str:
+def read_paragraph(paragraph: Element, theme: Theme, around: Format, *, shown: bool = False) -> str:
     """The text of a paragraph in a shape, with what its formatting says; yet to be ``said``."""
     runs = (tag_run(_run(run), theme.read_format(run, around)) for run in paragraph)
-    return describe_runs(levelled(settled("".join(runs))))
+    return describe_runs(levelled(settled("".join(runs))), shown=shown)
 
 
 def _inside(group: Element | None) -> list[Element]:

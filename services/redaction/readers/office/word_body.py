@@ -26,10 +26,12 @@ from services.redaction.readers.base.flowing import (
     lines_of,
     text_of,
 )
+from services.redaction.readers.base.formatting_record import GAP
 from services.redaction.readers.base.numbering import Numbers
 from services.redaction.readers.base.pictures_inside import leave_behind
 from services.redaction.readers.office.drawings import Drawings, Theme
 from services.redaction.readers.office.word_drawings import Overlays
+from services.redaction.readers.office.word_layout import WordLayout, is_landscape, read_widths
 from shared.office.colours import WHITE
 from shared.office.crossed_out import has_struck, note_struck
 from shared.office.formatting import Format
@@ -75,11 +77,14 @@ class _Turns:
 class BodyReader(TextReader):
     """Writes the blocks of one part after another."""
 
+    _shows_formatting = True
+
     def __init__(
         self, assembly: Assembly, styles: Styles, numbers: Numbers, theme: Theme | None = None
     ) -> None:
         self._theme: Theme = theme or Theme()
         super().__init__(styles, self._theme)
+        self._layout = WordLayout(styles, self._theme)
         self._marks: list[str] = []  # of floating drawings, for the end of their paragraph
         self._in_margin = False
         self._page_ends: set[Element] = set()
@@ -109,6 +114,7 @@ class BodyReader(TextReader):
         """Write all block-level content below ``root`` under a part name."""
         self._part = part
         self._assembly.part(part)
+        self._assembly.formatting.landscape |= is_landscape(root)
         self._walk(root)
 
     def note(self, note: Element, part: str) -> None:
@@ -194,8 +200,12 @@ class BodyReader(TextReader):
             pairs = zip(cells, find_below(row, f"{WORD}tc"), strict=True)
             merged = [place for (place, _), cell in pairs if place in filled and is_merged(cell)]
             filled = {*merged, *(place for place, parts in cells if any(one[0] for one in parts))}
-            rows.append(Row(cells, header, merged, fills))
-        return Table(rows)
+            styles = [
+                style._replace(merged=style.column in merged)
+                for style in self._layout.read_cells(table, row, (at, len(all_rows)), looks)
+            ]
+            rows.append(Row(cells, header, merged, fills, styles))
+        return Table(rows, read_widths(table))
 
     def _cells(
         self, row: Element, place: int, looks: list[Format]
@@ -253,7 +263,9 @@ class BodyReader(TextReader):
             return Line(""), False
         bold = bool(self._seen) and all(bold for bold, _ in self._seen)
         turns = [count if self._part == "Main text" else 0 for _, count in self._seen] or [0]
-        return Line(f"{number} {text}" if number else text, bold, turns[0], sum(turns[1:])), bullet
+        layout = self._layout.read_paragraph(paragraph, has_gaps=bool(GAP.search(text)))
+        text = f"{number} {text}" if number else text
+        return Line(text, bold, turns[0], sum(turns[1:]), layout), bullet
 
     def _read_text(self, paragraph: Element) -> str:
         outer, self._marks = self._marks, []

@@ -15,17 +15,18 @@ from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
 from services.redaction.domain.reading import BlockKind
-from services.redaction.readers.base.assemble import MERGED_COLUMNS, Assembly
+from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.completeness import shown_in_package
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
-from services.redaction.readers.base.tables import Merged, Tables, check_size
+from services.redaction.readers.base.tables import Tables, check_size
 from services.redaction.readers.office.cell_values import CellFormats
 from services.redaction.readers.office.charts import add_chart
 from services.redaction.readers.office.drawings import A, Drawings, Theme
 from services.redaction.readers.office.sheet_comments import SheetComments
 from services.redaction.readers.office.sheet_drawings import SheetDrawings
-from services.redaction.readers.office.sheet_parts import batches, check_sheets, merged_down
+from services.redaction.readers.office.sheet_layout import SheetLayout, read_widths
+from services.redaction.readers.office.sheet_parts import batches, check_sheets, find_merges
 from services.redaction.readers.office.sheet_rows import (
     SHEET,
     Row,
@@ -81,12 +82,13 @@ class _Apart:
     rows: list[list[str]] = field(default_factory=list)
     columns: list[list[str]] = field(default_factory=list)
     margins: list[str] = field(default_factory=list)
+    widths: list[float] = field(default_factory=list)
     crossed_out: bool = False
     lacks_value: bool = False
 
-    def shown(self, rows: Iterable[Row], merged: dict[tuple[int, int], int]) -> Iterator[list[str]]:
+    def shown(self, rows: Iterable[Row], layout: SheetLayout) -> Iterator[list[str]]:
         """The cells that the sheet shows."""
-        kept, ends = 0, dict[int, int]()
+        kept = 0
         for row in rows:
             self.crossed_out |= row.crossed_out
             self.lacks_value |= row.lacks_value
@@ -97,11 +99,7 @@ class _Apart:
                 continue
             if any(row.hidden_cells):
                 self.columns.append(row.hidden_cells)
-            above = [column for column, end in ends.items() if row.number <= end]
-            for column, text in enumerate(row.cells[:MERGED_COLUMNS] if merged else ()):
-                if text and (row.number, column) in merged:
-                    ends[column] = merged[row.number, column]
-            yield Merged(row.cells, above, row.number)
+            yield layout.lay_out(row)
 
 
 class _Book:
@@ -150,14 +148,15 @@ class _Book:
         self._assembly.part("Hidden sheet" if hidden else "Sheet", number)
         self._assembly.add(BlockKind.HEADING, name, 1)
         apart = _Apart()
-        merged = merged_down(self._package, part)
+        layout = SheetLayout(find_merges(self._package, part))
         drawn = SheetDrawings(self._package, part, self._theme)
         for one in self._find_linked(part, "drawing"):
             drawings = Drawings(self._assembly, self._package, one)
             drawn.add(self._package.xml(one), drawings, hidden=hidden)
         comments = self._read_comments(part)
-        rows = apart.shown(note_fills(self._rows(part, apart.margins, drawn)), merged)
-        self._tables.add(rows, point_from=comments.point_from if comments else None)
+        rows = apart.shown(note_fills(self._rows(part, apart, drawn)), layout)
+        table = self._tables.add(rows, point_from=comments.point_from if comments else None)
+        self._assembly.formatting.add_widths(table, apart.widths)
         self._unseen("Hidden rows", apart.rows, "hidden-rows")
         self._unseen("Hidden columns", apart.columns, "hidden-columns")
         self._assembly.part("Sheet header or footer")
@@ -172,8 +171,8 @@ class _Book:
         if apart.lacks_value:
             self._assembly.warn("formulas-without-values")
 
-    def _rows(self, part: str, margins: list[str], drawn: SheetDrawings) -> Iterator[Row]:
-        """The sheet's rows; the texts of its page headers and footers are put in ``margins``."""
+    def _rows(self, part: str, apart: _Apart, drawn: SheetDrawings) -> Iterator[Row]:
+        """The sheet's rows; its widths, page headers and footers are kept ``apart``."""
         boxes = deque(sorted([*self._ticks(part), *set(drawn.marks)]))
         tables = map(self._package.xml, self._find_linked(part, "table"))
         styled = {
@@ -181,11 +180,12 @@ class _Book:
         }
         for batch in batches(self._package, part):
             root = parse_xml(batch)
+            apart.widths = read_widths(root)
             yield from read_rows(root, self._strings, self._formats, boxes, drawn.covers, styled)
             if b"cfRule " in batch:
                 self._assembly.warn("conditional-formats")
             for holder in root.iter(f"{SHEET}headerFooter"):
-                margins += [one.text or "" for one in holder]
+                apart.margins += [one.text or "" for one in holder]
         yield from rows_of_ticks(boxes)
 
     def _find_linked(self, part: str, kind: str) -> Iterator[str]:

@@ -10,6 +10,7 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
+from services.redaction.domain.formatting import ALIGNMENTS, ALL_SIDES, BOTTOM, LEFT, RIGHT, TOP
 from shared.office.colours import Colour, parse_colour
 from shared.office.formatting import Format
 
@@ -23,6 +24,9 @@ _EVERYWHERE = re.compile(r"@media\s+(?:only\s+)?(?:screen|all)")
 _VALUE = re.compile(r"[\w#]+(?:\([^()]*\))?")
 _VARIABLE = re.compile(r"var\(\s*(--[\w-]+)[^()]*\)")
 _BORDER = re.compile(r"(?!.*(?<![\w.])0(?:p[xt]|cm|in)?(?:\s|$)).*(?:solid|double|dashed|dotted)")
+_SIDES = {TOP: "top", RIGHT: "right", BOTTOM: "bottom", LEFT: "left"}
+_WIDTH = re.compile(r"(\d{1,5}(?:\.\d{1,9})?)(px|pt|cm|in|%|)")
+_POINTS = {"": 0.75, "px": 0.75, "pt": 1, "cm": 28.35, "in": 72, "%": 4.7}
 _SAME = {"background-color": "background", "mso-highlight": "background"}
 
 
@@ -85,6 +89,34 @@ def find_fill(style: Mapping[str, str], values: Mapping[str, str]) -> Colour | N
     return next(filter(None, map(parse_colour, written)), None)
 
 
+def find_borders(style: Mapping[str, str], *, ruled: bool = False) -> int:
+    """The sides on which an element has a line; a cell of a ``ruled`` table has all by default."""
+    around = style.get("border")
+    usual = ALL_SIDES * (ruled if around is None else bool(_BORDER.match(around)))
+    kinds = style.get("border-style", "").split()
+    borders = 0
+    for at, (side, name) in enumerate(_SIDES.items()):
+        own = style.get(f"border-{name}") or (kinds and kinds[at % len(kinds)])
+        borders |= side * bool(_BORDER.match(own)) if own else side & usual
+    return borders
+
+
+def find_alignment(
+    outer: str, tag: str, style: Mapping[str, str], values: Mapping[str, str]
+) -> str:
+    """How an element's lines are aligned; where a table stands says nothing of its cells."""
+    if tag == "table":
+        return ""
+    own = style.get("text-align") or values.get("align", "center" * (tag == "center")).casefold()
+    return (own if own in ALIGNMENTS else "") if own else outer
+
+
+def find_width(style: Mapping[str, str], values: Mapping[str, str]) -> float:
+    """The width that an element asks for in points, or 0."""
+    found = _WIDTH.fullmatch(style.get("width") or values.get("width", ""))
+    return float(found[1]) * _POINTS[found[2]] if found else 0.0
+
+
 def apply_style(
     outer: Format, tag: str, style: Mapping[str, str], values: Mapping[str, str], *, inline: bool
 ) -> Format:
@@ -96,8 +128,10 @@ def apply_style(
     if "currentcolor" in behind:
         fill = ink or (0, 0, 0)
     link = tag == "a" and "href" in values
+    slanted = outer.italic or tag in {"i", "em", "cite"}
     look = outer._replace(
         ink=ink,
+        italic=style["font-style"] != "normal" if "font-style" in style else slanted,
         underlined=outer.underlined
         or tag == "u"
         or "underline" in style.get("text-decoration", ""),

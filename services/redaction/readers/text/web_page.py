@@ -10,6 +10,7 @@ from html.parser import HTMLParser
 from typing import NamedTuple
 from urllib.parse import unquote
 
+from services.redaction.domain.formatting import ParagraphStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.completeness import shown_in_html
@@ -30,15 +31,17 @@ from services.redaction.readers.base.pictures_inside import (
     measure_picture,
     place_picture,
 )
+from services.redaction.readers.text.html_layout import Grid, Voice
 from services.redaction.readers.text.plain import decode_bytes, decode_declared
 from services.redaction.readers.text.style_sheets import (
     Names,
     StyleSheet,
     apply_style,
+    find_alignment,
     find_fill,
     list_names,
 )
-from shared.office.colours import Colour, is_black
+from shared.office.colours import Colour, is_black, write_fill
 from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import Format, describe_runs, strip_signs, tag_run
 from shared.office.superscripts import levelled, raised
@@ -88,6 +91,7 @@ _BLOCKS = frozenset(
 )  # fmt: skip
 _HEADINGS = {f"h{level}": level for level in range(1, 7)}
 _CELLS = frozenset(("td", "th"))
+_SHADED = frozenset(("p", "div", *_HEADINGS))
 _TABLE = frozenset(("table",))
 _BREAKS = frozenset((*_BLOCKS, *_HEADINGS, *_CELLS, "li", "table", "tr", "caption", "title"))
 _AROUND = frozenset(("caption", "dl", "ol", "table", "td", "th", "ul"))
@@ -165,12 +169,17 @@ class _Look(NamedTuple):
     format: Format = Format()
     fill: Colour | None = None  # of a row or a cell
     sizeless: bool = False  # layouts set a size of 0 around text that has its own
+    paragraph: ParagraphStyle = ParagraphStyle()
 
     def inside(self, tag: str, values: dict[str, str], said: Mapping[str, str]) -> _Look:
         """The look of an element within this one."""
         style = values.get("style", "")
         family, weight = _FONT.search(style), _WEIGHT.search(style)
         face = values.get("face", "").partition(",")[0] if tag == "font" else ""
+        paragraph = self.paragraph
+        if tag in _ENDS:  # the colour of a whole page or message is no paragraph's shading
+            fill = write_fill(find_fill(said, values)) if tag in _SHADED else ""
+            paragraph = ParagraphStyle(find_alignment(paragraph.align, tag, said, values), fill)
         return _Look(
             family[1] if family else face or self.font,
             bool(weight[1]) if weight else self.bold or tag in {"b", "strong", "th", *_HEADINGS},
@@ -178,6 +187,7 @@ class _Look(NamedTuple):
             apply_style(self.format, tag, said, values, inline=tag not in _ENDS),
             (find_fill(said, values) or self.fill) if tag in {"tr", *_CELLS} else None,
             bool(_NO_SIZE.match(said["font-size"])) if "font-size" in said else self.sizeless,
+            paragraph,
         )
 
 
@@ -228,6 +238,9 @@ class _Page(HTMLParser):
         self._rows: list[Row] = []  # of the open table: its fills are judged together
         self._fills: dict[int, Colour] = {}
         self._tables: list[int] = []
+        self._grids: list[Grid] = []
+        self._voice = Voice()
+        self._paragraph: ParagraphStyle | None = None  # of the first words of the text so far
         self._cells: list[list[list[Line]]] = []
         self._taken_below: list[dict[int, int]] = []
         self._kind = (BlockKind.PARAGRAPH, 0)
@@ -259,6 +272,9 @@ class _Page(HTMLParser):
             self._text.append(f"{TICKED if 'selected' in values else UNTICKED} ")
         elif tag in _CELLS and self._cells:
             self._begin_cell(values)
+            self._grids[-1].add_cell(len(self._cells[-1]), self._wider + 1, style, values)
+        elif tag == "table":
+            self._grids.append(Grid(ruled=values.get("border", "0") != "0"))
         elif tag in {"ul", "ol"}:
             self._begin_list(tag, values)
         elif tag == "li" and not hides and not self._hiding:
@@ -306,7 +322,9 @@ class _Page(HTMLParser):
         data = _inline_data(address) or self._pictures.get(unquote(address), b"")
         size = _measure(data, values)
         covered = bool(data) and (hidden or is_black(self._looks[-1].format.highlight))
-        note = place_picture(self._assembly, data, Placement(size, covered=covered))
+        note = place_picture(
+            self._assembly, data, Placement(size, covered=covered, scale=0.75 / _DOT)
+        )
         if note and not hidden:
             self._text.append(f" {note} ")
             self._plain = True
@@ -350,11 +368,13 @@ class _Page(HTMLParser):
             self._kind = (BlockKind.LIST_ITEM, max(len(self._lists), 1))
         elif tag == "blockquote":
             self._quotes += 1
+            self._voice = Voice(quoted=True)
         elif tag == "table":
             self._leave_row()
             self._tables.append(0 if self._assembly is None else self._assembly.new_table())
             self._taken_below.append({})
         elif tag == "tr" and self._tables:
+            self._grids[-1].begin_row()
             self._cells.append([])
             self._wider = 0
 
@@ -392,7 +412,9 @@ class _Page(HTMLParser):
             self._row(self._cells.pop())
         elif tag == "table" and self._tables:
             self._write_rows()
-            self._tables.pop()
+            table, grid = self._tables.pop(), self._grids.pop()
+            if self._assembly is not None:
+                self._assembly.formatting.add_widths(table, grid.list_widths())
             self._taken_below.pop()
         elif tag in {"ul", "ol"}:
             self._flush_unless_cell()
@@ -403,6 +425,7 @@ class _Page(HTMLParser):
         elif tag == "blockquote":
             self._flush_unless_cell()
             self._quotes = max(self._quotes - 1, 0)
+            self._voice = Voice(quoted=bool(self._quotes))
         elif tag in _BREAKS:
             self._flush_unless_cell()
 
@@ -417,17 +440,21 @@ class _Page(HTMLParser):
         if text.strip():
             self._put_mark()
             self._plain |= not look.bold
+            self._paragraph = self._paragraph or look.paragraph
+            self._voice.hear(text, look.format)
         text = raised(text) if look.raised else text
         text = tag_run(text, look.format._replace(bold=look.bold))
         self._text.append(struck(text) if self._striking else text)
 
     def _end_line(self) -> None:
         """Keep the text so far as a paragraph of the block or cell."""
-        text, self._text = describe_runs(levelled(settled("".join(self._text)))), []
+        text, self._text = levelled(settled("".join(self._text))), []
+        text = describe_runs(text, shown=True, voice=self._voice.end_paragraph())
+        style, self._paragraph = self._paragraph or ParagraphStyle(), None
         if self._assembly is not None and has_struck(text):
             self._assembly.warn("crossed-out-text")
         if taken := text_of(Line(line.strip()) for line in note_struck(text).split("\n")):
-            self._lines.append(Line(taken, bold=not self._plain))
+            self._lines.append(Line(taken, bold=not self._plain, style=style))
             self.seen.append(taken)
         self._plain = False
 
@@ -451,21 +478,24 @@ class _Page(HTMLParser):
             level = self._quotes
         if self._assembly is not None and lines:
             self._write_rows()
-            whole = Line(text_of(lines), all(line.bold for line in lines))
+            whole = Line(text_of(lines), all(line.bold for line in lines), style=lines[0].style)
             add_line(self._assembly, kind, whole, level)
 
     def _row(self, cells: list[list[Line]]) -> None:
         left = self._taken()
         self._kind = (BlockKind.PARAGRAPH, 0)
         fills, self._fills = self._fills, {}
-        self._rows.append(Row(list(enumerate([*cells, left] if left else cells)), fills=fills))
+        cells = [*cells, left] if left else cells
+        styles = self._grids[-1].end_row([bool(cell) for cell in cells], fills)
+        self._rows.append(Row(list(enumerate(cells)), fills=fills, styles=styles))
 
     def _write_rows(self) -> None:
         rows, self._rows = self._rows, []
         if self._assembly is not None:
             grid = sum(len(row.cells) > 1 for row in rows) > 1  # anything less is page layout
             for row in note_fills(rows) if grid else rows:
-                add_row(self._assembly, [lines_of(cell) for _, cell in row.cells], self._tables[-1])
+                cells = [lines_of(cell) for _, cell in row.cells]
+                add_row(self._assembly, cells, self._tables[-1], styles=row.styles)
 
     def _leave_row(self) -> None:
         """Write the row so far as text: one that holds a table is there for the layout."""
