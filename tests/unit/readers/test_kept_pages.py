@@ -169,8 +169,8 @@ def find_in_copy(sandbox, read, data: bytes, names: list[str]) -> dict[str, tupl
     text = page.get_text_range()
     return {
         word[0]: (
-            page.get_charbox(word.start(), True)[0],
-            page.get_charbox(word.end() - 1, True)[2],
+            page.get_charbox(word.start(), loose=True)[0],
+            page.get_charbox(word.end() - 1, loose=True)[2],
         )
         for word in re.finditer(r"\S+", text)
     }
