@@ -15,8 +15,8 @@ from PIL import Image, ImageDraw
 from services.redaction.domain.reading import Page, PageSource
 from services.redaction.editions import strips
 from services.redaction.editions.page_edition import build_page_edition
-from services.redaction.proof import ocr, verify_files
-from services.redaction.proof.evidence import Evidence, Seen, SourcePage, read_evidence
+from services.redaction.proof import ocr, sharing, verify_files
+from services.redaction.proof.evidence import Changes, Evidence, Seen, SourcePage, read_evidence
 from services.redaction.proof.report import Report
 from services.redaction.readers.host.client import RenderedPage
 from tests.unit.redaction.editions.making import line_pdf, read_pdf, render, replace_all
@@ -109,6 +109,26 @@ def test_a_sound_edition_is_proven_the_same_and_clean():
     assert "same-pixels" in report.checks
     file = report.files[0]
     assert (file.pages_read, file.pages_same, file.lines_sampled) == ("", "1-2", 2)
+
+
+@pytest.mark.parametrize("label", ["Child A", "Amelia"])
+def test_new_words_are_read_unless_they_are_drawn_as_claimed(label, monkeypatch):
+    """Honest ones cost no recognition, and a name that is claimed to be a label is met by eyes."""
+    reading, out, claims = read_pdf(source()), io.BytesIO(), []
+    found = replace_all(reading.text, {"Amelia Okafor": label})
+    build_page_edition(reading, found, iter(sheets()), out, title="x", on_page=claims.append)
+    known, cuts = evidence(), []
+    known.changes = {
+        one.number: Changes(
+            one.covers, one.shades, (),
+            tuple((box, text.replace("Amelia", "Child A")) for box, text in one.written),
+        )
+        for one in claims
+    }  # fmt: skip
+    pale = sharing.pale_letters
+    monkeypatch.setattr(sharing, "pale_letters", lambda *cut: cuts.append(cut) or pale(*cut))
+    report = proved(without_layer(out.getvalue()), known)
+    assert bool(cuts) == bool(seen(report)) == (label == "Amelia")
 
 
 def narrow(by: float) -> tuple[bytes, Evidence]:

@@ -26,7 +26,7 @@ from services.redaction.proof.staying_words import PLACE, StayingWords, paint_ma
 from services.redaction.proof.views import Found, Unreadable
 from services.redaction.proof.written_check import WrittenCheck, is_hidden_ink
 
-PIXELS, WRITTEN = "file/pixels", "file/written"
+PIXELS, WRITTEN = "file/pixels", sharing.WRITTEN
 HIDDEN_INK = "hidden-ink-as-label"
 
 

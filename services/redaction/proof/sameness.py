@@ -4,7 +4,7 @@ Every point of ink on the page is put to one of three uses:
 
 * It is the same as in the source, and lies in the box of a word that was read there: the same
   pixels give the same word, so the word is looked for instead of being read once more.
-* It is part of a straight rule, or too small for a letter.
+* It is part of a straight rule, too small for a letter, or new and proved by its drawing.
 * It is anything else: what was drawn over a mask, what is left beside one, ink that no word of the
   source accounts for. It is cut out and read.
 
@@ -56,8 +56,10 @@ class Compared:
     cuts: tuple[Box, ...] | None
 
 
-def compare(source: Image.Image, shown: Image.Image, words: Sequence[Seen]) -> Compared:
-    """What of a page is proven the same; both pictures grey."""
+def compare(
+    source: Image.Image, shown: Image.Image, words: Sequence[Seen], proved: Sequence[Box] = ()
+) -> Compared:
+    """What of a page is proven the same; both pictures grey. ``proved`` boxes need no reading."""
     paper = paper_of(shown)
     if source.size != shown.size or paper is None:
         return Compared((), None)
@@ -68,6 +70,8 @@ def compare(source: Image.Image, shown: Image.Image, words: Sequence[Seen]) -> C
     drawing = ImageDraw.Draw(ink)
     for word in same:
         drawing.rectangle(_around(word), fill=0)
+    for box in proved:
+        ink.paste(0, box)
     cuts = tuple(_cuts(ink))
     if sum((x1 - x0) * (y1 - y0) for x0, y0, x1, y1 in cuts) > _WHOLE * shown.width * shown.height:
         return Compared(same, None)

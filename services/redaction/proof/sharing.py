@@ -1,11 +1,12 @@
 """Reads the pages of a page edition that ``page_proof`` leaves, and of typed ones only a part.
 
 A page of which the source's pixels and words are known is compared with them (``sameness``): only
-what is not the source's is read, with a sample of what is. Every other page is read whole. A sample
-that does not read as the evidence says, or not surely, has its page read whole; one that plainly
-says something else has every page read. So has a page of a few words: the source may have been read
-upside down, and the sample would be too. Writing that is sideways, aslant or pale
-(``rotated_and_faint``) is read on every page, whatever the evidence says.
+what is neither the source's nor proved by its drawing (``written_check``) is read, with a sample of
+what is the source's. Every other page is read whole. A sample that does not read as the evidence
+says, or not surely, has its page read whole; one that plainly says something else has every page
+read. So has a page of a few words: the source may have been read upside down, and the sample would
+be too. Writing that is sideways, aslant or pale (``rotated_and_faint``) is read on every page,
+whatever the evidence says.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ import io
 from collections.abc import Collection, Generator, Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pypdfium2
 import pypdfium2.raw as pdfium
@@ -39,7 +40,10 @@ from services.redaction.proof.specimen import likeness
 from services.redaction.proof.views import Found, Unreadable
 from shared.domain.errors import Unavailable
 
-SAME = "file/ocr-same"
+if TYPE_CHECKING:
+    from services.redaction.proof.written_check import WrittenCheck
+
+SAME, WRITTEN = "file/ocr-same", "file/written"
 _ALIKE, _OTHER = 0.88, 0.5  # shares of letters: read as the evidence says, or something else
 _SMALL = 4  # how much smaller a page is drawn to see that its picture is what it shows
 _APART = 40  # levels by which two ways to shrink a picture may differ in a block
@@ -119,6 +123,7 @@ class _Sharing:
         self._account = account
         self._asked: list[_Asked] = []
         self._said: list[Found] = []
+        self._written: WrittenCheck | None = None
 
     def views(self) -> Iterator[Found]:
         try:
@@ -162,13 +167,27 @@ class _Sharing:
             if known is None or source is None or shown is None or _is_short(known.words):
                 self._account.whole.add(number)
                 continue
-            found = compare(source, shown, known.words)
+            written = self._list_proved(number, source, shown)
+            found = compare(source, shown, known.words, [box for box, _ in written])
             if found.cuts is None:
                 self._account.whole.add(number)
                 continue
             self._account.same.add(number)
+            self._said.append(View(WRITTEN, " ".join(text for _, text in written), number))
             self._astray(number, shown)
             yield from self._parts(number, shown, found.same, found.cuts)
+
+    def _list_proved(
+        self, number: int, source: Image.Image, shown: Image.Image
+    ) -> list[tuple[Box, str]]:
+        """The new words of a page that are known by their drawing."""
+        changes = self._evidence.changes.get(number)
+        if changes is None or source.size != shown.size:
+            return []
+        from services.redaction.proof import written_check  # noqa: PLC0415 - loads OpenCV
+
+        self._written = self._written or written_check.WrittenCheck()
+        return self._written.list_proved(shown, source, changes)
 
     def _astray(self, number: int, shown: Image.Image) -> None:
         """Reads what the source's reader may have passed over, or boxed with other words."""

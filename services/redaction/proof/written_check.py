@@ -14,6 +14,7 @@ import cv2
 import numpy as np
 from PIL import Image, ImageDraw, ImageFont
 
+from services.redaction.proof.evidence import Changes
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.pixel_check import ExpectedPage, Grey, cut_out
 
@@ -45,6 +46,22 @@ class WrittenCheck:
                 self._faces.insert(0, face)
                 return True
         return False
+
+    def list_proved(
+        self, shown: Image.Image, source: Image.Image, changes: Changes
+    ) -> list[tuple[Box, str]]:
+        """What was written on a blank ground and is as claimed: no engine need read it."""
+        try:
+            expected = ExpectedPage(source, changes)
+        except ValueError:  # the claims do not fit the page, so all of its new ink is read
+            return []
+        pixels = np.asarray(shown)
+        return [
+            (box, text)
+            for box, text in changes.written
+            if not np.ptp(cut_out(expected.pixels, box))
+            and self.is_as_claimed(pixels, expected, box, text)
+        ]
 
 
 def is_hidden_ink(shown: Grey, expected: ExpectedPage, box: Box) -> bool:
