@@ -400,11 +400,17 @@ def _down_the_page(lines: list[list[Word]]) -> list[list[Word]]:
     }
     across = []
     for line in lines:
-        if len(line) == 1 and (line[0].x0, line[0].x1) in sideways:
-            sideways[line[0].x0, line[0].x1] += line
-        else:
+        # A word's ink may reach a little beyond the height of its line.
+        near = (
+            words
+            for (x0, x1), words in (sideways.items() if len(line) == 1 else ())
+            if max(abs(x0 - line[0].x0), abs(x1 - line[0].x1)) <= _TOUCHING
+        )
+        if (words := next(near, None)) is None:
             across.append(line)
-    return [*across, *sideways.values()]
+        else:
+            words += line
+    return [*across, *filter(None, sideways.values())]
 
 
 def _going_on(lines: list[list[Word]]) -> Iterator[list[list[Word]]]:

@@ -299,7 +299,7 @@ def strips_of(
         if segment.items is None:
             reached = segment.x1 + line_at.size * SPACE
             continue
-        if _rotated(segment, usual) or climbs(segment.words, usual):
+        if is_turned(segment, usual) or climbs(segment.words, usual):
             continue
         stop = stops.at(segment.x0)
         before, after = segment.walls
@@ -342,7 +342,7 @@ def blanks_of(
         if segment.items is None or segment not in line:
             continue
         x0, x1, (y0, y1) = segment.x0, segment.x1, segment.height
-        if _rotated(segment, usual):
+        if is_turned(segment, usual):
             top, bottom = beside.down(segment, page.height)
             box = (x0 - usual * _BELOW, top, x1 + usual * _BELOW, bottom)
             blanks.append(Blank(box, (0.0, page.width)))
@@ -377,7 +377,8 @@ def gone(segment: Segment) -> list[Word]:
     return [word for word in segment.words if word not in kept]
 
 
-def _rotated(segment: Segment, usual: float) -> bool:
+def is_turned(segment: Segment, usual: float) -> bool:
+    """Whether a segment lies on its side, among lines of the ``usual`` height."""
     words, (top, bottom) = segment.words, segment.height
     if bottom - top <= _ROTATED * usual:  # no word is higher than all of them together
         return False

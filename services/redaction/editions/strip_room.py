@@ -63,7 +63,8 @@ def find_room(
         other |= ink.areas & ~ink.draw([span, *also], round(_HIGHLIGHT * scale))
     needed = grow_box(ink.bound(own & ~rings & ink.draw([blank])) or find_middle(span), 1, 1)
     foreign = other & ~ink.draw(rules) & ink.draw([blank])
-    if (foreign & ~ink.rules)[ink.at(grow_box(needed, ink.size, 0))].any():
+    on_its_side = span[3] - span[1] > 2 * max(span[2] - span[0], ink.size)
+    if (foreign & ~ink.rules)[ink.at(grow_box(needed, 0 if on_its_side else ink.size, 0))].any():
         return None
     box = _trim(ink, foreign, needed, blank)
     if box is None:

@@ -55,12 +55,14 @@ from services.redaction.editions.strip_places import (
     Strip,
     Surroundings,
     blanks_of,
+    is_turned,
     setting,
     strips_of,
     usual_size,
 )
 from services.redaction.editions.strip_room import Room, find_room
 from services.redaction.editions.styles import Colour, LineStyle, PageStyles, is_alike
+from services.redaction.editions.turned_strips import keep_in_cell, set_turned
 from services.redaction.imaging.pixels import above
 from services.redaction.imaging.ruled_lines import Box, Rule, Rules
 
@@ -98,6 +100,7 @@ class PagePainter:
         self._paper = (_WHITE,) * len(image.mode)
         self._placed: list[Placed] = []
         self._strips: list[tuple[Strip, list[ChipKey]]] = []
+        self._turned: list[tuple[Segment, PixelBox, float]] = []
         self._styles: dict[Word, LineStyle] = {}  # by the first word of a segment
         self._rooms: dict[Word, Room] = {}  # likewise
         self._ringed: set[Word] = set()
@@ -139,6 +142,8 @@ class PagePainter:
                 shown = self._keys(strip, form)
                 pictures = list(map(self.chips.draw(shown).__getitem__, shown))
             self._lay(strip, pictures, shown)
+        for segment, room, size in self._turned:
+            self._placed += set_turned(self.canvas, self.chips, segment, room, size)
         self._placed += self._kept.paint(self.canvas, self.chips)
         return sorted(self._placed, key=attrgetter("at"))
 
@@ -176,6 +181,8 @@ class PagePainter:
             touched = [s for s in row if s.items is not None and s in line]
             masks = blanks_of(line, row, beside, usual, self.page, line_at)
             blanks.update(zip(touched, masks, strict=True))
+        turned = [segment for segment in blanks if is_turned(segment, usual)]
+        blanks.update({one: keep_in_cell(self.canvas, one, blanks[one]) for one in turned})
         styles = PageStyles(self.page, self.image, self._scale, text, whole, matcher)
         for strip in strips:
             self._styles[strip.segment.words[0]] = styles.fit(strip.segment)
@@ -185,6 +192,7 @@ class PagePainter:
         for strip in (strip for strip in strips if strip.segment in rooms):
             fitted = self._fit_into_room(strip, blanks[strip.segment])
             self._strips.append((fitted, self._keys(fitted, 0)))
+        self._turned = [(one, rooms[one].box, em) for one in turned if one in rooms]
         grounds = {one: self._find_cell_ground(one, room.box) for one, room in rooms.items()}
         for segment, room in rooms.items():
             self._fill(room, grounds[segment], rules[segment])

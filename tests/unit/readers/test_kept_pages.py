@@ -211,3 +211,22 @@ def test_an_even_picture_behind_typed_words_is_their_ground(read):
     page.save()
     reading = read(out.getvalue()).reading
     assert (reading.text, reading.spots) == ("Summary of the visit", ())
+
+
+def test_a_heading_on_its_side_keeps_its_label_in_its_cell(read, sandbox):
+    """Without it nobody could tell whose marks the column holds."""
+    turned = "#rotate(-90deg, reflow: true)[{}]".format
+    data = typeset(
+        f"#table(columns: (90pt, 22pt, 22pt), rows: (110pt, auto), align: bottom)"
+        f"[Day][{turned('Amelia Okafor came')}][{turned('Nobody came')}][Monday][P][A]"
+    )
+    reading, out = read(data).reading, io.BytesIO()
+    name = Replacement(at := reading.text.index("Amelia"), at + 13, "[Child A]")
+    pages, changes = render_pages(sandbox, BytesSource(data), 150), []
+    build_page_edition(reading, [name], pages, out, title="Document 1", on_page=changes.append)
+    (page,) = released_pages(sandbox, BytesSource(out.getvalue()), "pdf", 1)
+    assert page.text == "Day\t[Child A] came\tNobody came\nMonday\tP\tA"
+    assert [text for _, text in changes[0].written] == ["[Child A]", "came"]
+    for (left, top, right, bottom), _ in changes[0].written:
+        assert 160 < left * 72 / 150 < right * 72 / 150 < 184
+        assert 70 < top * 72 / 150 < bottom * 72 / 150 < 181

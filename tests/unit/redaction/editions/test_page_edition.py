@@ -274,7 +274,9 @@ def test_sideways_text_is_covered_whole():
     page = RenderedPage(1, 595, 842, 72, b"\x00" * (595 * 842 * 3))
     out = io.BytesIO()
     build_page_edition(reading, [Replacement(0, 2, "X")], [page], out, title="x")
-    assert pixels(out.getvalue(), 72).crop((301, 10, 309, 830)).getextrema()[0] > 200
+    made = pixels(out.getvalue(), 72)
+    for top, bottom in ((10, 405), (437, 830)):  # its label stands between
+        assert made.crop((301, top, 309, bottom)).getextrema()[0] > 200
 
 
 def test_a_line_on_its_side_goes_whole_and_spares_the_lines_across_it():
