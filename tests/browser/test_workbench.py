@@ -24,7 +24,8 @@ from tests.browser.workbench_steps import (
     send_on,
     settle,
 )
-from tests.builders.files import pdf_text, zip_of
+from tests.builders.files import docx, pdf_text, zip_of
+from tests.builders.marked_files import line
 from tests.unit.redaction.service.room import CASE
 from tests.unit.redaction.service.site import OFFICER, make_site
 
@@ -303,3 +304,21 @@ def test_the_card_asks_who_is_meant_and_before_copies_are_withdrawn(site, opened
     saved(page)
     officer.reads("written as [Neighbour 1]")
     assert [one.state for one in site.editions("doc-0")] == ["withdrawn"]
+
+
+def test_the_senders_formatting_is_shown(opened):
+    """Colour, a highlight and a line through words, under the page's content security policy."""
+    body = (
+        line("Each child[*ren*] was met.", "<w:color w:val='C00000'/>")
+        + line("We saw that *bruising* was there.", "<w:highlight w:val='green'/>")
+        + line("It is *wrong* so.", "<w:strike/>")
+    )
+    page = opened(docx(body)).page
+
+    def find_style(words, name):
+        piece = page.locator("[data-start]").get_by_text(words, exact=True)
+        return piece.evaluate("(one, name) => getComputedStyle(one)[name]", name)
+
+    assert find_style("ren", "color") == "rgb(192, 0, 0)"
+    assert "rgb(0, 255, 0)" in find_style("bruising", "boxShadow")
+    assert find_style("wrong", "textDecorationLine") == "line-through"

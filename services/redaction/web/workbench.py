@@ -13,6 +13,7 @@ from PIL import Image
 
 from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import places_of
+from services.redaction.domain.formatting import Formatting
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.pagination import ShownPage
@@ -32,6 +33,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
+from services.redaction.editions.pieces import make_readable
 from services.redaction.handlers import case_places, changes
 from services.redaction.handlers.copies import CopiedPage, describe_copies
 from services.redaction.handlers.labels import open_labels
@@ -52,6 +54,7 @@ from services.redaction.web.pages.named import (
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
+from shared.office.text_styles import PLAIN
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor
 from shared.web.guard import identity, may
@@ -63,6 +66,7 @@ _MANY_MARKS = 2000
 _LAST_PAGE = 999_999
 _BOX = ("id", "item", "page", "x0", "y0", "x1", "y1")
 _PASSAGE = ("id", "item", "start", "end", "whole", "audiences", "reason", "lost", "implied")
+_STYLE = ("highlight", "italic", "underlined", "struck")
 _BLOCK = ("kind", "level", "start", "end", "cells", "table", "header")
 _READERS = {
     "the reviewer": Audience(AudienceKind.REVIEWER),
@@ -191,6 +195,7 @@ class Workbench:
             "picture": picture if page.printed else None,
             "words": [word[:6] for word in words],
             "bold": _clip_ranges(file.reading.bold, page),
+            "styles": _list_styles(file.reading.formatting, page),
             "handwritten": _clip_ranges(file.reading.handwritten, page),
             "paragraphs": _clip_ranges(paragraphs, page),
             "blocks": [_some(block, _BLOCK) for block in page.blocks],
@@ -296,6 +301,15 @@ def _some(thing: object, names: Sequence[str]) -> Json:
 def _clip_ranges(ranges: Iterable[tuple[int, int]], page: ShownPage) -> list[tuple[int, int]]:
     first, last = page.start, page.end
     return [(max(a, first), min(b, last)) for a, b in ranges if a < last and first < b]
+
+
+def _list_styles(formatting: Formatting, page: ShownPage) -> list[Json]:
+    """The styled stretches of a page, each in an ink that can be read on white."""
+    return [
+        {"start": start, "end": end, **_some(style, _STYLE), "ink": make_readable(style.ink, "")}
+        for start, end, style in formatting.styles
+        if start < page.end and page.start < end and style._replace(size=PLAIN.size) != PLAIN
+    ]
 
 
 def _list_readers(register: Register) -> list[Json]:

@@ -223,6 +223,7 @@ class PageSchema(Schema):
     picture = fields.String(allow_none=True)
     words = fields.List(fields.List(fields.Float()))
     bold = fields.List(fields.List(fields.Integer()))
+    styles = _shape("Style", "ink highlight", "start end", "italic underlined struck")
     handwritten = fields.List(fields.List(fields.Integer()))
     paragraphs = fields.List(fields.List(fields.Integer()))
     blocks = _shape(

@@ -197,21 +197,33 @@ export class TextPage extends Page {
       const shows = looks(here, current);
       if (element.shows === shows) continue;
       element.shows = shows;
-      const edges = [...here.flatMap((thing) => [thing.start, thing.end]), ...this.content.bold.flat()].filter((edge) => start < edge && edge < end);
+      const styles = this.content.styles.filter((style) => style.start < end && style.end > start);
+      const edges = [...[...here, ...styles].flatMap((one) => [one.start, one.end]), ...this.content.bold.flat()].filter((edge) => start < edge && edge < end);
       const cuts = [...new Set([start, end, ...edges])].sort((a, b) => a - b);
-      element.replaceChildren(...cuts.slice(1).map((to, at) => this.#piece(cuts[at], to, here, current, !at)));
+      element.replaceChildren(...cuts.slice(1).map((to, at) => this.#piece(cuts[at], to, here, current, !at, styles)));
     }
   }
 
   // A stretch of text inside one element for each thing that lies on it, the last of them innermost.
   // A long mark repeats its label at the start of each paragraph and cell.
-  #piece(start, end, things, current, first) {
+  #piece(start, end, things, current, first, styles) {
     const bold = this.content.bold.some(([from, to]) => from <= start && end <= to);
-    return things
-      .filter((thing) => thing.start < end && thing.end > start)
-      .reduceRight(
-        (inner, thing) => el(thing.type === "mark" ? "mark" : "span", { ...about(thing, current), "data-label": (first || thing.start === start) && thing.label }, inner),
-        el(bold ? "b" : "span", { "data-start": start }, this.text(start, end)),
-      );
+    const here = things.filter((thing) => thing.start < end && thing.end > start);
+    const words = el(bold ? "b" : "span", { "data-start": start }, this.text(start, end));
+    const style = styles.find((one) => one.start <= start && end <= one.end);
+    if (style) applyStyle(words, style, here.length > 0);
+    return here.reduceRight(
+      (inner, thing) => el(thing.type === "mark" ? "mark" : "span", { ...about(thing, current), "data-label": (first || thing.start === start) && thing.label }, inner),
+      words,
+    );
   }
+}
+
+/** Shows the sender's formatting. A highlight is a band under the words, so that it is not taken for a mark,
+ * and marked words keep the mark's colour. */
+function applyStyle({ style }, { ink, highlight, italic, underlined, struck }, marked) {
+  if (ink && !marked) style.color = `#${ink}`;
+  if (highlight) style.boxShadow = `0 0.25em 0 #${highlight}`;
+  if (italic) style.fontStyle = "italic";
+  style.textDecorationLine = [underlined && "underline", struck && "line-through"].filter(Boolean).join(" ");
 }
