@@ -28,7 +28,8 @@ def read_colour(
     """The colour in two attributes, of which the theme's counts; None where it is automatic."""
     if element is None:
         return None
-    stored = parse_colour(element.get(WORD + value, ""))
+    written = element.get(WORD + value, "")
+    stored = parse_colour("lime" if written == "green" else written)  # Word's marker pen is bright
     if stored and any(name.endswith(("Tint", "Shade")) for name in element.attrib):
         return stored  # Word has worked it out
     return theme.find_colour(element.get(WORD + themed, "")) or stored

@@ -67,7 +67,7 @@ class Content:
 
     def __init__(self, widths: Sequence[float] = (), *, landscape: bool = False) -> None:
         self._paper = measure_text_width(landscape=landscape)
-        self._size = PLAIN.size
+        self._size, self._least = PLAIN.size, 0
         self._widths = list(widths)
         self._depth = 1
         self._labels: dict[tuple[str, int], list[str]] = {}
@@ -92,6 +92,7 @@ class Content:
         """Every node with its cost; nodes of nothing visible are left out, rows excepted."""
         self._size = find_usual_size(p for one in blocks for cell in one.cells for p in cell)
         for margin, some in _split_margins(blocks):
+            self._least = PLAIN.size if margin else 0  # the margins' type is small as it is
             nodes = self._nodes(some)
             if not margin:
                 yield from nodes
@@ -129,7 +130,7 @@ class Content:
         else:
             level = min(block.level, _DEEPEST_QUOTE)
             for part in _bounded(cell):
-                content, size = self._sized(part, _TEXT_BREAK, ground, 0)
+                content, size = self._sized(part, _TEXT_BREAK, ground, self._least)
                 if level:
                     yield _node("quote", content, depth=level, **size)
                 else:

@@ -34,6 +34,7 @@ from shared.typesetting import typeset_pdf
 
 _WHOLE = 400_000  # characters of layout: up to here there is memory to typeset all at once
 _LEFTWARD = re.compile("[\u0590-\u06ff]")
+_BOXES = re.compile("[\u2610-\u2612]")
 _FIRST = ("ua-1", "a-2a")
 _LATER = ("a-2a",)  # a section by itself begins in the middle: the whole has the headings in order
 _COPY = "This copy was made from the original."
@@ -111,6 +112,7 @@ def build_text_edition(
         "whole": len(sections) == 1,
         "letter": title == LETTER_TITLE and len(sections) == 1,
         "leftward": any(map(_LEFTWARD.search, sections)),
+        "boxes": any(map(_BOXES.search, sections)),
         "pictures": describe_figures(figures),
     }
     made = [insert_figures(section, figures) for section in _typeset(head, sections)]

@@ -27,6 +27,13 @@ TEXT_TEMPLATE = rb"""
   above: 0.8em, below: 0.8em, it.body,
 )
 
+// A rule for a pattern slows all text down, so it is there only where it is needed.
+#let enlarge-boxes(body) = if d.at("boxes", default: false) {
+  show regex("[\u{2610}-\u{2612}]"): set text(size: 1.45em, top-edge: 0.45em, baseline: 0.06em)
+  body
+} else { body }
+#show: enlarge-boxes
+
 #let label(words) = box(
   fill: grey, inset: (x: 2pt), outset: (y: 2.5pt),
   text(weight: "bold", fill: black, dir: ltr, words),

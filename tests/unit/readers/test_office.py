@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 PLACES = {
     **dict.fromkeys(("body", "inserted", "control", "nested", "link", "field", "split"), "Main text"),
-    "box": "Text box", "header": "Header", "first-header": "Header", "footer": "Footer",
+    "box": "Main text", "header": "Header", "first-header": "Header", "footer": "Footer",
     "footnote": "Footnote", "endnote": "Endnote", "comment": "Comment", "chart": "Chart",
     "hidden": "Hidden text",
 }  # fmt: skip
@@ -326,4 +326,4 @@ def test_docx_old_word_art_is_read_as_a_text_box(read):
     )
     reading = read(files.docx(files.paragraph("Certificate") + art)).reading
     assert texts(reading, BlockKind.PARAGRAPH) == ["Certificate", "Well done", "Needle1x"]
-    assert part_of(reading, "Needle1x") == "Text box"
+    assert [style.borders for _, style in reading.formatting.paragraphs] == [15, 15]

@@ -379,3 +379,32 @@ def test_the_verifier_need_not_read_every_page_of_a_formatted_copy(typeset):
     list(look("edition.pdf", pdf))
     assert ocr.how_to_read(pdf, "pdf") == ocr.BY_SPECIMEN
     assert {view.place for view in ocr.specimen_views(pdf, ocr.available())} == {ocr.SPECIMEN}
+
+
+def test_a_text_box_stands_where_it_is_anchored(read):
+    """An answer in a box follows its question, in a frame, and in a table stays in its cell."""
+
+    def boxed(question: str, answer: str) -> str:
+        box = (
+            f"<w:pict><v:textbox><w:txbxContent>{line(answer)}</w:txbxContent></v:textbox></w:pict>"
+        )
+        return f"<w:p>{run(question)}<w:r>{box}</w:r></w:p>"
+
+    cells = [[(boxed("Who?", "An aunt"), ""), ("Seen", "")]]
+    reading = read(files.docx(boxed("Why?", "A fall") + grid(cells) + line("End"))).reading
+    assert reading.text == "Why?\nA fall\nWho?\nAn aunt\tSeen\nEnd"
+    assert [(at, style.borders) for at, style in reading.formatting.paragraphs] == [(5, 15)]
+
+
+def test_a_fold_mark_gets_no_note(read):
+    """The same short line among the words gets one."""
+    stroke = made.floating("line", height=0)
+    beside = stroke.replace("<wp:posOffset>0<", f"<wp:posOffset>{-130 * made.EMU}<", 1)
+    texts = [read(files.docx(line("Dear all", more=one))).reading.text for one in (beside, stroke)]
+    assert texts == ["Dear all", "Dear all [drawn line, position not shown]"]
+
+
+def test_boxes_to_tick_are_large_enough_to_tell_apart(typeset):
+    """Their font draws them small."""
+    copy = Drawn(typeset(files.docx(line("Seen \u2612 Told \u2610"))))
+    assert copy.find("\u2612").size > 1.3 * copy.find("Seen").size

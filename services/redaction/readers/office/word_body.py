@@ -1,9 +1,10 @@
 """The body of a Word part: what a reader of the printed page sees, and what the page hides.
 
 ``TextReader`` says what a paragraph shows. Tracked changes are flagged. A text box is read once,
-though it is stored twice, and old WordArt as one. Hidden text is kept apart, under its own part
-name. What is crossed out says so. Pages begin at explicit breaks and where Word noted it when it
-last laid the document out; they are numbered only if nothing says that there are others.
+though it is stored twice, after the paragraph that anchors it; old WordArt is one. Hidden text is
+kept apart, under its own part name. What is crossed out says so. Pages begin at explicit breaks and
+where Word noted it when it last laid the document out; they are numbered only if nothing says that
+there are others.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from collections.abc import Iterator
 from itertools import pairwise
 from xml.etree.ElementTree import Element, SubElement
 
+from services.redaction.domain.formatting import ALL_SIDES
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.flowing import (
@@ -31,7 +33,12 @@ from services.redaction.readers.base.numbering import Numbers
 from services.redaction.readers.base.pictures_inside import leave_behind
 from services.redaction.readers.office.drawings import Drawings, Theme
 from services.redaction.readers.office.word_drawings import Overlays
-from services.redaction.readers.office.word_layout import WordLayout, is_landscape, read_widths
+from services.redaction.readers.office.word_layout import (
+    WordLayout,
+    is_fold_mark,
+    is_landscape,
+    read_widths,
+)
 from shared.office.colours import WHITE
 from shared.office.crossed_out import has_struck, note_struck
 from shared.office.formatting import Format
@@ -86,7 +93,7 @@ class BodyReader(TextReader):
         super().__init__(styles, self._theme)
         self._layout = WordLayout(styles, self._theme)
         self._marks: list[str] = []  # of floating drawings, for the end of their paragraph
-        self._in_margin = False
+        self._in_margin = self._in_box = False
         self._page_ends: set[Element] = set()
         self._paragraphs: list[int] = []  # where each begins
         self.begin_part(Element(""), Drawings(assembly))
@@ -104,6 +111,7 @@ class BodyReader(TextReader):
         self._overlays = Overlays(root, self._theme, drawings)
         self._in_margin = root.tag in {f"{WORD}hdr", f"{WORD}ftr"}
         self._begin_page(root)
+        self._paper = self._around
         self._page_ends = {
             section
             for section, following in pairwise(root.iter(f"{WORD}sectPr"))
@@ -139,13 +147,8 @@ class BodyReader(TextReader):
             starts.clear()
 
     def end_part(self) -> None:
-        """Write text boxes that were met on the way."""
+        """Say that a part is over."""
         self._part = ""
-        while self._boxes:
-            boxes, self._boxes = self._boxes, []
-            for box in boxes:
-                self._assembly.part("Text box")
-                self._walk(box)
 
     def finish(self) -> None:
         """Write the hidden text of all parts."""
@@ -159,12 +162,23 @@ class BodyReader(TextReader):
         for child in list_children(element):
             if child.tag == f"{WORD}p":
                 self._paragraph(child)
+                for box in self._take_boxes():
+                    self._walk(box)
             elif child.tag == f"{WORD}tbl":
                 add_table(self._assembly, self._table(child))
             elif child.tag in DELETED:
                 self._drop_deleted(child)
             elif child.tag not in SILENT:
                 self._walk(child)
+
+    def _take_boxes(self) -> Iterator[Element]:
+        """The text boxes of the last paragraph, while each is read: on its own ground, framed."""
+        boxes, self._boxes = self._boxes, []
+        outer = self._around, self._in_box
+        for box in boxes:
+            self._around, self._in_box = self._paper, True
+            yield box
+        self._around, self._in_box = outer
 
     def _paragraph(self, paragraph: Element) -> None:
         line, _ = self._line(paragraph)
@@ -224,6 +238,8 @@ class BodyReader(TextReader):
         for child in list_children(cell):
             if child.tag == f"{WORD}p":
                 parts.append(self._in_cell(child))
+                for box in self._take_boxes():
+                    parts += self._cell(box)
             elif child.tag == f"{WORD}tbl":
                 parts.append(self._table(child))
             elif child.tag in DELETED:
@@ -264,6 +280,8 @@ class BodyReader(TextReader):
         bold = bool(self._seen) and all(bold for bold, _ in self._seen)
         turns = [count if self._part == "Main text" else 0 for _, count in self._seen] or [0]
         layout = self._layout.read_paragraph(paragraph, has_gaps=bool(GAP.search(text)))
+        if self._in_box and not self._in_margin:
+            layout = layout._replace(borders=ALL_SIDES)
         text = f"{number} {text}" if number else text
         return Line(text, bold, turns[0], sum(turns[1:]), layout), bullet
 
@@ -313,7 +331,8 @@ class BodyReader(TextReader):
         for holder in list_children(run) if self._overlays.shapes else ():
             for shape in self._overlays.shapes.get(holder, ()):
                 covered = unseen or shape.element in self._overlays.covered
-                note = self._drawings.mark_shape(shape, covered=covered, margin=self._in_margin)
+                margin = self._in_margin or is_fold_mark(holder, shape)
+                note = self._drawings.mark_shape(shape, covered=covered, margin=margin)
                 if note and not unseen:
                     self._seen.append((False, self._turns.taken()))
                     (self._marks if holder in self._overlays.floating else notes).append(note)

@@ -16,7 +16,7 @@ from services.redaction.domain.formatting import (
     CellStyle,
     ParagraphStyle,
 )
-from services.redaction.readers.office.drawings import Theme, find_child, parse_measure
+from services.redaction.readers.office.drawings import EMU, Shape, Theme, find_child, parse_measure
 from shared.office.colours import write_fill
 from shared.office.formatting import Format
 from shared.office.word_colours import find_table_formats, read_shading
@@ -40,6 +40,15 @@ def is_landscape(root: Element) -> bool:
     """Whether every page of a document is wider than it is high."""
     sizes = [[_read_length(one, side) for side in "wh"] for one in root.iter(f"{WORD}pgSz")]
     return bool(sizes) and all(width > height for width, height in sizes)
+
+
+def is_fold_mark(holder: Element, shape: Shape) -> bool:
+    """Whether a drawing is a level line that lies wholly left of the text."""
+    if shape.kind != "line" or shape.link or shape.size[1] > 1:
+        return False
+    across = find_child(holder, "*/{*}positionH")
+    left = parse_measure(across.findtext("{*}posOffset")) / EMU
+    return across.get("relativeFrom") in {"column", "margin"} and left + shape.size[0] < 0
 
 
 class WordLayout:
