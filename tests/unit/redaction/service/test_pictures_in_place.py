@@ -7,6 +7,7 @@ import pypdfium2
 import pytest
 from docx import Document
 from docx.shared import Cm
+from openpyxl.drawing.image import Image as SheetImage
 from PIL import Image
 
 from services.redaction.domain.records import Edition, EditionState, Region
@@ -152,11 +153,36 @@ def test_a_picture_stands_in_its_cell_and_a_line_break_stays_one(site):
 
 
 def test_a_picture_of_an_email_stands_in_its_place(site):
-    """Its HTML version shows it."""
+    """As wide as the message shows it."""
     html = "Before.<img src='cid:a' width='400'>After."
     site.accept("doc-2", marked_files.mail("Before. After.", html, a=make_photo("green")))
     release(site, "doc-2", MOTHER)
-    assert list_colours(site, MOTHER, "doc-2") == ["green"]
+    assert list_pictures(site.opened(find_main(site, MOTHER, "doc-2"))) == [("green", 300)]
+
+
+def test_a_sheets_picture_stands_in_a_pdf_and_follows_a_workbook(site):
+    """A reviewer gets the workbook."""
+    photo = SheetImage(BytesIO(make_photo("red")))
+    rows = [["Before."], [], ["After."]]
+    site.accept(
+        "doc-2", marked_files.sheet(rows, change=lambda sheet: sheet.add_image(photo, "A2"))
+    )
+    release(site, "doc-2", MOTHER, "REVIEWER")
+    assert list_colours(site, MOTHER, "doc-2") == ["red"]
+    assert find_main(site, "REVIEWER", "doc-2").pictures is None
+    assert len(site.editions("doc-2", EditionState.PROVED)) == 4
+
+
+def test_a_large_picture_in_a_header_is_made_small(site):
+    """It is shown once."""
+    word, out = Document(), BytesIO()
+    word.add_paragraph("The visit ended at noon.")
+    run = word.sections[0].header.paragraphs[0].add_run()
+    run.add_picture(BytesIO(make_photo("red")), width=Cm(15))
+    word.save(out)
+    site.accept("doc-2", out.getvalue())
+    release(site, "doc-2", MOTHER)
+    assert list_pictures(site.opened(find_main(site, MOTHER, "doc-2"))) == [("red", 149)]
 
 
 def test_a_withheld_picture_stands_only_in_the_copies_of_others(site):
