@@ -105,18 +105,15 @@ class _Finder:
         for said in self._text[block.start : block.end].split("\n"):
             end = start + len(said)
             line = _Line(block, start, end, style, style.lead * (start == block.start), [])
-            touching = self._list_replaced(start, end)
+            short = len(said) <= _LONGEST_LINE
+            touching = self._list_replaced(start, end) if short else ()
             crossed = any(
                 is_withheld(one) or one.start < start or end < one.end for one in touching
             )
             for one in touching:  # a gap inside what is taken out parts nothing
                 begin, stop = max(one.start - start, 0), min(one.end, end) - start
                 said = said[:begin] + "\0" * (stop - begin) + said[stop:]  # noqa: PLW2901
-            if (
-                not crossed
-                and len(said) <= _LONGEST_LINE
-                and _GAP.search(line.lead + said.rstrip())
-            ):
+            if not crossed and short and _GAP.search(line.lead + said.rstrip()):
                 line.cells = list(_find_cells(said, start, line.lead.count("\t")))
             yield line
             start = end + 1

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from xml.etree.ElementTree import Element
 
 from services.redaction.domain.formatting import MOST_COLUMNS, CellStyle
@@ -9,7 +10,7 @@ from services.redaction.readers.base.tables import Merged
 from services.redaction.readers.office.drawings import parse_measure
 from services.redaction.readers.office.sheet_parts import Merges
 from services.redaction.readers.office.sheet_rows import SHEET, Row
-from shared.office.colours import write_fill
+from shared.office.colours import Colour, write_fill
 
 _PER_CHARACTER = 5.5  # points of a column's width
 
@@ -37,10 +38,14 @@ class SheetLayout:
             last = min(self._open.get(column, (0, column))[1], MOST_COLUMNS - 1)
             while end < last and not any(cells[end + 1 : end + 2]):
                 end += 1
-            fill = write_fill(row.fills.get(column))
-            styles.append(CellStyle(column, end + 1 - column, fill, merged=column in above))
+            styles.append(_make_style(column, end, row.fills.get(column), merged=column in above))
             styles += [CellStyle(0, span=0)] * (end - column)
         return Merged(cells, above, row.number, styles)
+
+
+@lru_cache(maxsize=4096)  # a long sheet has millions of cells, and few styles
+def _make_style(first: int, last: int, fill: Colour | None, *, merged: bool) -> CellStyle:
+    return CellStyle(first, last + 1 - first, write_fill(fill), merged=merged)
 
 
 def read_widths(sheet: Element) -> list[float]:
