@@ -36,6 +36,8 @@ _WORD = re.compile(r"\S+")
 _PHRASE = 4  # words by which a place is looked up; fewer in a row are equal by chance
 _STEP = 3
 _MOST_PLACES = 20
+_HARMLESS = frozenset(("embedded-files", "images-not-read", "marks-on-pages", "pale-text"))
+"""Warnings that leave a page without pictures showing no more than its reading has."""
 _FEWEST_WORDS = 40  # a page with fewer is a cover or a divider
 _MOST_WORDS = 3_000  # on a page whose differences are worked out
 
@@ -84,11 +86,14 @@ class PagedWords:
         return self.columns.find_printed(self.pages[self.find_page(word) - 1].printed)
 
     def is_typed(self, page: int) -> bool:
-        """Whether a copy of the page shows its words and nothing else."""
+        """Whether a copy of the page shows its words, their layout and marks, and nothing else."""
         printed = self.pages[page - 1].printed
         plain = printed is None or (printed.source is PageSource.TEXT and not printed.has_images)
         spotted = any(spot.page == page for spot in self.reading.spots)
-        return plain and not spotted and self.reading.edition is EditionKind.TEXT
+        typeset = self.reading.edition is EditionKind.TEXT
+        # Readings without notes are older, and kept their pages only where words were in doubt.
+        laid_out = self.reading.notes is not None and _HARMLESS.issuperset(self.reading.warnings)
+        return plain and not spotted and (typeset or laid_out)
 
 
 def _list_ranges(page: ShownPage) -> list[tuple[int, int]]:
