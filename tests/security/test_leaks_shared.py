@@ -15,6 +15,7 @@ from PIL import Image, ImageDraw
 from services.redaction.domain.reading import Page, PageSource
 from services.redaction.editions import strips
 from services.redaction.editions.page_edition import build_page_edition
+from services.redaction.editions.pdf_writer import PagePdf
 from services.redaction.proof import ocr, sharing, verify_files
 from services.redaction.proof.evidence import Changes, Evidence, Seen, SourcePage, read_evidence
 from services.redaction.proof.report import Report
@@ -129,6 +130,23 @@ def test_new_words_are_read_unless_they_are_drawn_as_claimed(label, monkeypatch)
     monkeypatch.setattr(sharing, "pale_letters", lambda *cut: cuts.append(cut) or pale(*cut))
     report = proved(without_layer(out.getvalue()), known)
     assert bool(cuts) == bool(seen(report)) == (label == "Amelia")
+
+
+def test_a_cover_over_only_the_middle_of_a_name_is_found():
+    """No engine reads the tops and feet of its letters, and a person does."""
+    known, pictures, out = evidence(), list(map(grey, sheets())), io.BytesIO()
+    thirds = [
+        (int(x0), int(y0 + (y1 - y0) / 3), int(x1) + 1, int(y1 - (y1 - y0) / 3))
+        for text, x0, y0, x1, y1, _ in known.pages[1].words
+        if text in {"Amelia", "Okafor"}
+    ]
+    for box in thirds:
+        pictures[0].paste(218, box)
+    file = PagePdf(out, title="x")
+    file.page(595, 842, pictures[0], [], drawn=True)
+    file.finish()
+    known.changes = {1: Changes(tuple(thirds), (218, 218))}
+    assert ("file/ocr-source", "value") in seen(proved(out.getvalue(), known))
 
 
 def narrow(by: float) -> tuple[bytes, Evidence]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Protocol
 
@@ -14,6 +14,7 @@ from services.redaction.editions.chips import Chip
 from services.redaction.editions.ink import Mask, Shades
 from services.redaction.imaging.pixels import DARK_GROUND
 
+_PALE = 150  # a shade over which black print is read
 _GLANCE = 16  # every so many pixels tell a page's usual shade
 
 Fill = int | tuple[int, ...]
@@ -52,6 +53,14 @@ class Canvas:
     def inverted(self) -> bool:
         """Whether the page is in light letters on a dark ground."""
         return bool(np.median(self.grey[::_GLANCE, ::_GLANCE]) < DARK_GROUND)
+
+    def overlook_pale(self, boxes: Sequence[PixelBox]) -> None:
+        """Take pale strokes in these boxes for paper: a watermark may lose some to a label."""
+        if boxes and not self.inverted:
+            self.grey = self.grey.copy()
+            for left, top, right, bottom in filter(None, map(self.clip, boxes)):
+                part = self.grey[top:bottom, left:right]
+                part[part >= _PALE] = 255
 
     def measure_paper(self, box: PixelBox) -> Fill:
         """The commonest colour of the source in a box."""

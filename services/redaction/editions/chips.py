@@ -153,7 +153,9 @@ def clipped(label: str) -> str:
 
 
 def initials(label: str) -> str:
-    """A label's initials with its letter or number: "SW 2"."""
+    """A label's initials with its letter or number: "SW 2". Of "date: March 2016", the value."""
+    if ": " in label:
+        return clipped(label.partition(": ")[2])
     shown = [w[0] if w[:1].isalpha() and len(w) > 1 else f" {w}" for w in label.split()]
     return "".join(shown).strip()
 

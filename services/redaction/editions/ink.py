@@ -191,6 +191,8 @@ class Ink:
         for x0, y0, x1, y1 in (box for box in others if box[1] < span[3] and span[1] < box[3]):
             for left, top, right, bottom in (box for box in own if box[0] < x1 and x0 < box[2]):
                 ends = max(x0, left - self.fringe), min(x1, right + self.fringe)
+                if 2 * y0 < top + bottom < 2 * y1:  # no other line: it is printed across this one
+                    continue
                 if y0 + y1 > 2 * bottom:
                     mask[self.at((ends[0], (y0 + bottom) // 2, ends[1], y1))] = False
                 elif y0 + y1 < 2 * top:

@@ -71,6 +71,7 @@ def _blanked(
 ) -> Iterator[PagePainter]:
     """Every page with its touched lines blanked, still to be set."""
     chips: dict[float, Chips] = {}
+    watermarked = "watermark" in reading.warnings
     rendered, matcher = iter(pages), FaceMatcher()
     for page in reading.pages:
         pixels = next(rendered, None)
@@ -80,7 +81,13 @@ def _blanked(
         rules = Rules(image, dpi, _AROUND[page.source])
         boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
         painter = PagePainter(page, image, dpi, chips.setdefault(dpi, Chips(dpi)), rules, boxes)
-        painter.blank(*segmenter.lines(page, rules), reading.text, matcher, segmenter.notes)
+        painter.blank(
+            *segmenter.lines(page, rules),
+            reading.text,
+            matcher,
+            segmenter.notes,
+            watermarked=watermarked,
+        )
         yield painter
     if next(rendered, None) is not None:
         raise _mismatch(len(reading.pages) + 1)

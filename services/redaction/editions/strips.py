@@ -103,6 +103,7 @@ class PagePainter:
         self._turned: list[tuple[Segment, PixelBox, float]] = []
         self._styles: dict[Word, LineStyle] = {}  # by the first word of a segment
         self._rooms: dict[Word, Room] = {}  # likewise
+        self._watermarked = False
         self._ringed: set[Word] = set()
         self._kept = KeptLines(page, (), Stops((), 0), "", boxes, self._scale)
 
@@ -123,11 +124,18 @@ class PagePainter:
         text: str,
         matcher: FaceMatcher | None = None,
         notes: Sequence[Range] = (),
+        *,
+        watermarked: bool = False,
     ) -> None:
-        """Blanks every touched line that will be typeset; ``set`` covers what the others hide."""
+        """Blanks every touched line that will be typeset; ``set`` covers what the others hide.
+
+        ``notes`` are the reading's, and ``watermarked`` says that it found a drawn watermark.
+        """
         self._kept = KeptLines(self.page, lines, stops, text, self._boxes, self._scale, notes)
         whole = [segment for line in lines for segment in line if not segment.recognised]
         if self.page.source is PageSource.TEXT and any(one.items is not None for one in whole):
+            self._watermarked = watermarked or bool(self._kept.neighbours.watermarks)
+            self.canvas.overlook_pale(self._kept.neighbours.watermarks)
             self._blank_typed(lines, whole, stops, text, matcher or FaceMatcher())
 
     def set(self) -> list[Placed]:
@@ -151,6 +159,7 @@ class PagePainter:
         """Undoes everything, and covers each value where it stands; gives the text layer."""
         self.image.paste(self.canvas.source)
         self.canvas = Canvas(self.image, self._scale)
+        self.canvas.overlook_pale(self._kept.neighbours.watermarks if self._watermarked else ())
         self._kept.set_anew.clear()
         return sorted(self._kept.paint(self.canvas, self.chips, moving=False), key=attrgetter("at"))
 
@@ -185,7 +194,9 @@ class PagePainter:
         blanks.update({one: keep_in_cell(self.canvas, one, blanks[one]) for one in turned})
         styles = PageStyles(self.page, self.image, self._scale, text, whole, matcher)
         for strip in strips:
-            self._styles[strip.segment.words[0]] = styles.fit(strip.segment)
+            self._styles[strip.segment.words[0]] = styles.fit(
+                strip.segment, watermarked=self._watermarked
+            )
         rules = {one: self._find_rules(one, blank) for one, blank in blanks.items()}
         rooms = self._find_rooms({s: b for s, b in blanks.items() if not s.fixed}, rules)
         self._rooms = {segment.words[0]: room for segment, room in rooms.items()}

@@ -100,15 +100,29 @@ class PageStyles:
         self._segments, self._matcher = segments, matcher
         self._comparable = page.source is not PageSource.NONE and bool(list_families())
 
-    def fit(self, segment: Segment, rough_size: float = 0.0) -> LineStyle:  # noqa: ARG002
+    def fit(
+        self,
+        segment: Segment,
+        rough_size: float = 0.0,  # noqa: ARG002
+        *,
+        watermarked: bool = False,
+    ) -> LineStyle:
         """The style of a touched segment. A label takes that of the word before it.
 
-        ``rough_size`` has no effect: the boxes of typed words are exact.
+        ``rough_size`` has no effect: the boxes of typed words are exact. On a ``watermarked``
+        page, a word's own ground is a highlight only if the segment has a note.
         """
         items = segment.items or ()
         kept = [self._read(item.word) for item in items if item.word]
         prints = kept or [self._read(word) for word in segment.words[:_SAMPLE]]
         grounds = {one.ground for one in prints}
+        if watermarked and not any(item.note for item in items):
+            clear = max(prints, key=lambda one: sum(one.ground))
+            grounds = {clear.ground}
+            prints = [
+                p if p.ground in grounds else clear._replace(word=p.word, shape=None)
+                for p in prints
+            ]
         if any(is_alike(*two) for two in combinations(grounds, 2)):
             prints = list(map(_flatten_ground, prints))
         ground = mode(one.ground for one in prints)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import compress, pairwise
 
 import numpy as np
+from numpy.typing import NDArray
 
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Word
@@ -14,12 +15,13 @@ from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import LABEL_SHADE, SHORTER, Chip, ChipKey, Chips, shorten
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import find_plain_face
-from services.redaction.editions.ink import to_pixels
+from services.redaction.editions.ink import Mask, to_pixels
 from services.redaction.editions.segments import GOES_ON, Item, Segment
 from services.redaction.editions.strip_places import LEGIBLE, gone
 
 _LARGEST = 12.0  # points: of a label
 _SMALLER = 0.85  # of its size: the next size that is tried
+_LARGE = 2.5  # times as high as the words that a watermark lies across
 _APART = 2.0  # heights of a word: what lies further off gets a cover of its own
 
 
@@ -116,14 +118,30 @@ def _lie_apart(left: Word, right: Word) -> bool:
     return right.x0 - left.x1 > _APART * max(left.y1 - left.y0, right.y1 - right.y0)
 
 
+def _find_watermarks(boxes: NDArray[np.int_]) -> Mask:
+    """Which boxes lie across the middle of a much lower one."""
+    left, top, right, bottom = boxes.T
+    high, middle = bottom - top, (top + bottom) / 2
+    across = np.zeros(len(boxes), np.bool_)
+    for at in np.flatnonzero(high > _LARGE * np.quantile(high, 0.25)) if len(boxes) else ():
+        level = (top[at] < middle) & (middle < bottom[at]) & (_LARGE * high < high[at])
+        across[at] = (level & (left[at] + 1 < right) & (left + 1 < right[at])).any()
+    return across
+
+
 class Neighbours:
-    """The boxes of a page's words in pixels, and those that covers and labels have ``taken``."""
+    """The boxes of a page's words in pixels, and those that covers and labels have ``taken``.
+
+    Large words that lie across others are ``watermarks``, and nobody's neighbours.
+    """
 
     def __init__(self, words: Sequence[Word], scale: float) -> None:
-        self._words = words
         edges = np.array([word[2:6] for word in words], float).reshape(-1, 4) * scale
         first = np.floor(edges[:, :2])
-        self._boxes = np.hstack([first, np.maximum(np.ceil(edges[:, 2:]), first + 1)]).astype(int)
+        boxes = np.hstack([first, np.maximum(np.ceil(edges[:, 2:]), first + 1)]).astype(int)
+        across = _find_watermarks(boxes)
+        self._words, self._boxes = list(compress(words, ~across)), boxes[~across]
+        self.watermarks: list[PixelBox] = list(map(tuple, boxes[across].tolist()))
         self.taken: list[PixelBox] = []
 
     def find(self, window: PixelBox) -> dict[Word, PixelBox]:

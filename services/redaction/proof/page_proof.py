@@ -81,6 +81,8 @@ class PageProof:
         yield from (Finding(0, PIXELS, fault, number) for fault in faults)
         if (reading := self._choose_reading(known, evidence, number)) is not None:
             yield from self.check_words(number, shown, expected, changes, reading)
+        elif known.words:  # it will be read, but no engine reads letters of which a part is left
+            yield from self._check_staying(number, shown.size, changes, _as_reading(known))
 
     def _choose_reading(
         self, known: SourcePage, evidence: Evidence, number: int
@@ -88,13 +90,7 @@ class PageProof:
         with suppress(ValueError):  # none, or a damaged one
             reading = PageReading.load(known.reading)
             return reading if reading.sha256 == evidence.hash_page(number) else None
-        if not (self.typed and known.words):
-            return None
-        words = tuple(
-            Word(one.text, (round(one.x0), round(one.y0), round(one.x1), round(one.y1)), one.line)
-            for one in known.words
-        )
-        return PageReading("", "", (known.width, known.height), words)
+        return _as_reading(known) if self.typed and known.words else None
 
     def check_words(
         self,
@@ -117,8 +113,14 @@ class PageProof:
         if reading is None:
             return
         self.engines.update([reading.engine] * recognised)
+        yield from self._check_staying(number, shown.size, changes, reading)
+
+    def _check_staying(
+        self, number: int, size: tuple[int, int], changes: Changes, reading: PageReading
+    ) -> Iterator[Found | Finding]:
+        """The source's words that the covers leave, whole or in part."""
         moved = [box for box, _ in changes.moves]
-        mask = paint_mask(shown.size, (changes.covers, True), (moved, False), (changes.kept, True))
+        mask = paint_mask(size, (changes.covers, True), (moved, False), (changes.kept, True))
         for words, doubtful in ((reading.words, False), (reading.doubtful, True)):
             staying = StayingWords(words, mask, doubtful=doubtful)
             yield from staying.list_views(number)
@@ -133,6 +135,14 @@ class PageProof:
                 yield Unreadable(WRITTEN, "ocr-failed", number)
             else:
                 yield from ocr.text_views([reads[at]], number, WRITTEN)
+
+
+def _as_reading(known: SourcePage) -> PageReading:
+    words = tuple(
+        Word(one.text, (round(one.x0), round(one.y0), round(one.x1), round(one.y1)), one.line)
+        for one in known.words
+    )
+    return PageReading("", "", (known.width, known.height), words)
 
 
 def _write_new_words(changes: Changes) -> str:

@@ -12,8 +12,10 @@ from PIL import Image, ImageDraw
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 
+from services.redaction.domain.copies import PagedWords, match_pages
 from services.redaction.domain.reading import EditionKind
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions.chips import initials
 from services.redaction.editions.page_edition import build_page_edition
 from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
@@ -230,3 +232,51 @@ def test_a_heading_on_its_side_keeps_its_label_in_its_cell(read, sandbox):
     for (left, top, right, bottom), _ in changes[0].written:
         assert 160 < left * 72 / 150 < right * 72 / 150 < 184
         assert 70 < top * 72 / 150 < bottom * 72 / 150 < 181
+
+
+VISITS = "The chair said that Martina Pettifer had been seen at home and that all was well. " * 9
+WATERMARKS = {
+    "typed": "#place(dx: 40pt, dy: 30pt, rotate(-30deg, text(80pt, silver)[DRAFT]))",
+    "typed and dark": "#place(dx: 40pt, dy: 30pt, rotate(-30deg, text(80pt, red)[DRAFT]))",
+    "outlines": "".join(f"#place(dx: {x}pt, {LETTER.format('luma(205)')})" for x in (40, 260)),
+}
+
+
+@pytest.mark.parametrize("kind", WATERMARKS)
+def test_a_name_over_a_watermark_is_covered_whole(read, sandbox, kind):
+    """Over a pale one its line is set again, with its label, and no word looks highlighted."""
+    data = typeset(WATERMARKS[kind] + VISITS)
+    reading, out, changes = read(data).reading, io.BytesIO(), []
+    names = [
+        Replacement(*one.span(), "[A]") for one in re.finditer("Martina|Pettifer", reading.text)
+    ]
+    pages = render_pages(sandbox, BytesSource(data), 144)
+    build_page_edition(reading, names, pages, out, title="x", on_page=changes.append)
+    covered = pypdfium2.PdfDocument(data)[0].render(scale=2).to_pil().getchannel("R")
+    for box in changes[0].covers:
+        covered.paste(255, box)
+    for word in reading.pages[0].words:
+        if reading.text[word.start : word.end] in {"Martina", "Pettifer"}:
+            x0, y0, x1, y1 = (round(2 * edge) for edge in word[2:6])
+            assert covered.crop((x0, y0, x1, y1)).getextrema()[0] > 150
+    made = pypdfium2.PdfDocument(out.getvalue())[0].render(scale=2).to_pil().convert("L")
+    assert all(made.crop(box).getextrema()[0] < 150 for box, _ in changes[0].written)
+    if "dark" not in kind:
+        assert [text for _, text in changes[0].written].count("[A]") == len(names)
+        assert set(changes[0].shades) == {255}
+
+
+def test_a_page_of_tables_is_the_same_as_one_with_the_same_cells(read):
+    """But not under a watermark, which may name somebody."""
+    table = "#table(columns: 2, ..range(8).map(n => ([Visit #n], lorem(9 + n))).flatten())"
+    one, two, marked = (
+        PagedWords(read(typeset(before + table)).reading)
+        for before in ("", "#v(9pt)", WATERMARKS["outlines"])
+    )
+    assert [match.same for match in match_pages(two, [1], one)] == [True]
+    assert [match.same for match in match_pages(marked, [1], one)] == [False]
+
+
+def test_a_short_label_for_a_date_keeps_the_date():
+    """The initials of "date of birth: February" say nothing."""
+    assert initials("date of birth: February 2016") == "Feb. 2016"
