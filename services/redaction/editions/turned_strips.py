@@ -66,8 +66,8 @@ def set_turned(
         " " * (not item.glued) + (bracketed(item.text) if item.label else item.text)
         for item in items
     )
-    box = (edge / scale for edge in (left, at if pictures else top, right, foot))
-    return [Placed(said.lstrip(), *box)._replace(at=items[0].at)]
+    x0, y0, x1, y1 = (edge / scale for edge in (left, at if pictures else top, right, foot))
+    return [Placed(said.lstrip(), x0, y0, x1, y1, items[0].at)]
 
 
 def _fit(
