@@ -21,6 +21,7 @@ from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
 from shared.reader.released import released_pages
 from tests.builders import files
+from tests.builders.handwriting import write_by_hand
 from tests.builders.marked_pages import make_marked_pdf
 from tests.builders.typeset import typeset
 
@@ -280,3 +281,17 @@ def test_a_page_of_tables_is_the_same_as_one_with_the_same_cells(read):
 def test_a_short_label_for_a_date_keeps_the_date():
     """The initials of "date of birth: February" say nothing."""
     assert initials("date of birth: February 2016") == "Feb. 2016"
+
+
+@pytest.mark.parametrize(("height", "is_logo"), [(770, True), (400, False)])
+def test_the_lettering_of_a_logo_is_no_handwriting(read, height, is_logo):
+    """Two people would have to confirm every page of a letter. It is a region all the same."""
+    page = Canvas(out := io.BytesIO())
+    lettering = write_by_hand(["growing up together here"]).crop((90, 100, 700, 200))
+    page.drawImage(ImageReader(lettering), 280, height, 293, 48)
+    page.drawString(60, 600, "She was seen at home.")
+    page.save()
+    reading = read(out.getvalue(), ocr=True).reading
+    assert "together" in reading.text
+    assert reading.spots
+    assert bool(reading.handwritten) is not is_logo
