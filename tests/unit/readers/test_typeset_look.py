@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import io
 import random
+import re
 
 import pikepdf
 import pytest
 from openpyxl.styles import Font
 from pdfminer.high_level import extract_pages
 from pdfminer.layout import LTChar, LTContainer, LTCurve
+from pypdf import PdfReader
 
 from services.redaction.domain import reading_json
 from services.redaction.domain.spans import Replacement
@@ -408,3 +410,44 @@ def test_boxes_to_tick_are_large_enough_to_tell_apart(typeset):
     """Their font draws them small."""
     copy = Drawn(typeset(files.docx(line("Seen \u2612 Told \u2610"))))
     assert copy.find("\u2612").size > 1.3 * copy.find("Seen").size
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_no_layout_loses_a_word_or_shows_one_that_is_replaced(read, seed):
+    """Random marks in a header, frames and wide, ragged, merged tables; random ranges go."""
+    chance, numbers = random.Random(seed), iter(range(100, 1000))
+    looks = ("", RED, YELLOW, UNDERLINED, "<w:sz w:val='44'/>", "<w:b/><w:i/>")
+    frames = ("", f"<w:pBdr>{LINES}</w:pBdr>", "<w:jc w:val='right'/><w:shd w:fill='DEEAF6'/>")
+
+    def write_lines() -> str:
+        texts = (chance.choice(["", "w{} *\u2612*", "*w{}*"]) for _ in range(chance.randint(1, 4)))
+        style = f"<w:pPr>{chance.choice(frames)}</w:pPr>"
+        return "".join(
+            line(one.format(next(numbers)), chance.choice(looks), style) for one in texts
+        )
+
+    def write_table() -> str:
+        count, merges = chance.choice([2, 9]), ("", "", ACROSS, DOWN, GOES_ON)
+        rows = [
+            [(write_lines(), chance.choice(merges)) for _ in range(chance.randint(1, count))]
+            for _ in range(4)
+        ]
+        widths = [chance.choice([0, 5, 200]) for _ in range(2 * count)]
+        heads = "<w:tr><w:trPr><w:tblHeader/></w:trPr>"
+        return grid(rows, widths, FIXED + RULED).replace("<w:tr>", heads, chance.randint(0, 2))
+
+    header = {"header1.xml": ("header", f"<w:hdr {made.W}>{write_table()}</w:hdr>")}
+    body = write_lines() + write_table() + write_lines() + write_table()
+    reading = read(files.docx(body, header)).reading
+    words = list(re.finditer(r"w\d{3}", reading.text))
+    ends = sorted(chance.sample(range(len(words)), 6))
+    gone = [
+        Replacement(words[first].start(), words[last].end(), chance.choice(["[A]", "[Withheld]"]))
+        for first, last in zip(ends[::2], ends[1::2], strict=True)
+    ]
+    pdf = build_text_edition(without_blocks(reading, gone), gone, title="Copy")
+    shown = "".join(page.extract_text() for page in PdfReader(io.BytesIO(pdf)).pages)
+    stay = {w[0] for w in words if not any(one.start <= w.start() < one.end for one in gone)}
+    assert set(re.findall(r"w\d{3}", shown)) == stay
+    list(look("edition.pdf", pdf))
+    assert ocr.how_to_read(pdf, "pdf") == ocr.BY_SPECIMEN
