@@ -6,6 +6,8 @@ with Lockgate's own detectors never raises for any text. Detectors see plain, fo
 ``find`` can take part. What an operator brings comes through ``plugged``, which raises Invalid
 rather than miss something. Of a table they are also shown cells with headings (``cells``).
 
+A ``model`` is shown the whole text once. It adds names and ranks the rules' guesses (``ner``).
+
 Every span names its rule: the one that its detector gave it, else the detector or the step here
 that made it. A step that only moves or cuts a span keeps the name.
 """
@@ -25,6 +27,10 @@ from services.redaction.detectors.entities.linked import later
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
+from services.redaction.detectors.ner.finding import find_names
+from services.redaction.detectors.ner.scores import Model
+from services.redaction.detectors.ner.spreading import find_mentions, list_names
+from services.redaction.detectors.ner.weighing import rank_spans
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
 from services.redaction.detectors.registered.as_written import find_as_written
@@ -47,9 +53,10 @@ from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.detectors.text.rescan import again
-from services.redaction.domain.overlap import adopt, moved, resolve
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.overlap import LISTED, adopt, moved, resolve
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category, Span, stamped
+from services.redaction.domain.spans import Category, Findings, Span, stamped
 from shared.heap import collector_paused
 
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
@@ -91,10 +98,28 @@ DEFAULT: tuple[Detector, ...] = (
 )
 
 
-def detect(text: str, register: Register, detectors: Sequence[Detector] = DEFAULT) -> list[Span]:
-    """Every proposal for ``text``: sorted, not overlapping, in offsets of ``text``."""
+def detect(
+    text: str,
+    register: Register,
+    detectors: Sequence[Detector] = DEFAULT,
+    model: Model | None = None,
+) -> list[Span]:
+    """Every proposal for ``text``: sorted, not overlapping, in offsets of ``text``.
+
+    They are ``Findings``. Raises what the ``model`` raises.
+    """
+    scores = model(text, register.case) if model else None
     with _one_text():
-        return resolve(_proposals(text, register, detectors), text)
+        found = _proposals(text, register, detectors)
+        spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
+        if scores is not None:
+            spans = rank_spans(text, spans, scores)
+            spans += find_names(text, spans, scores)
+        names = list_names(text, spans, scores)
+        proposed = resolve([*spans, *find_mentions(text, names, spans, scores)], text)
+    taken = Covered(one[:2] for one in proposed)
+    listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
+    return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)
 
 
 def unresolved(text: str, register: Register) -> list[Span]:

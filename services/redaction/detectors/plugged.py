@@ -23,6 +23,7 @@ from importlib import import_module
 from typing import Any, NamedTuple, TypeVar
 
 from services.redaction.detectors.base import DEFAULT, Detector, detect
+from services.redaction.detectors.ner.scores import Model
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Detect, Reason, Span
@@ -171,10 +172,14 @@ class Native:
         return spans
 
 
-def detecting(factories: Sequence[str], more: Sequence[Detector] = ()) -> Detect:
+def detecting(
+    factories: Sequence[str], more: Sequence[Detector] = (), model: Model | None = None
+) -> Detect:
     """Detection with Lockgate's own detectors, then ``more``, then those the factories make."""
     brought = (*more, *plug_in(factories))
-    return partial(detect, detectors=(*DEFAULT, *brought)) if brought else detect
+    if not brought and model is None:
+        return detect
+    return partial(detect, detectors=(*DEFAULT, *brought), model=model)
 
 
 def plug_in(factories: Sequence[str]) -> tuple[Detector, ...]:

@@ -17,6 +17,8 @@ from operator import itemgetter
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category, Span
 
 DROP_BELOW = 0.3
+LISTED = 0.1
+"""The confidence of words that may be a name, and are listed for a person but not proposed."""
 _PREFIX = 2  # "O'" before a surname, no more
 PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 _READABLE = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.AGE))

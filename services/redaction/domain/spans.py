@@ -119,6 +119,36 @@ Detect = Callable[[str, Register], list[Span]]
 """Every proposal for a text: sorted, not overlapping, in its offsets."""
 
 
+class Findings(list[Span]):
+    """What a ``Detect`` answers, where it knows more than the proposals.
+
+    ``listed`` are words that may be names, but are not proposed. ``names`` are the words, folded,
+    of the people who were firmly found and are to be sought in the rest of the case. Unless
+    ``by_model``, the rules worked alone.
+    """
+
+    def __init__(
+        self,
+        spans: Iterable[Span] = (),
+        listed: Iterable[Span] = (),
+        names: Iterable[str] = (),
+        *,
+        by_model: bool = False,
+    ) -> None:
+        super().__init__(spans)
+        self.listed, self.names, self.by_model = list(listed), frozenset(names), by_model
+
+    def with_spans(self, spans: Iterable[Span], listed: Iterable[Span] | None = None) -> Findings:
+        """The same findings with other proposals, and with other listed words if given."""
+        others = self.listed if listed is None else listed
+        return Findings(spans, others, self.names, by_model=self.by_model)
+
+    @classmethod
+    def of(cls, spans: list[Span]) -> Findings:
+        """Any answer of a ``Detect`` as findings."""
+        return spans if isinstance(spans, Findings) else cls(spans)
+
+
 @dataclass(frozen=True, slots=True, order=True)
 class Replacement:
     """What an edition writes instead of ``text[start:end]``; an empty ``text`` removes it.

@@ -17,18 +17,24 @@ from services.redaction.domain.reader_notes import Range, list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.register import Register
 from services.redaction.domain.senders_words import SendersWords
-from services.redaction.domain.spans import Detect, Span
+from services.redaction.domain.spans import Detect, Findings, Span
 from services.redaction.engine.guessed_words import allow_for_misreading
 
 
 def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> list[Span]:
-    """The spans that ``detect`` finds without the notes, at their places in the reading."""
+    """The spans that ``detect`` finds without the notes, at their places in the reading.
 
-    def detect_without(more: Sequence[Range]) -> list[Span]:
+    They are ``Findings``.
+    """
+
+    def detect_without(more: Sequence[Range]) -> Findings:
         notes = list_notes(reading)
         own = SendersWords(reading, merge_ranges([*notes, *more]) if more else notes)
-        spans = detect(with_cells(own.make_reading()), register)
-        return list(_restore(spans, own, reading.text)) if own.cuts else spans
+        found = Findings.of(detect(with_cells(own.make_reading()), register))
+        if not own.cuts:
+            return found
+        spans, listed = (_restore(some, own, reading.text) for some in (found, found.listed))
+        return found.with_spans(spans, listed)
 
     twice = list(list_written_twice(reading))
     spans = detect_without([one.stands for one in twice])
@@ -39,7 +45,8 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
             if span.start < last and first < span.end:
                 insort(spans, span._replace(start=max(span.start, first)))
         _take_twins(spans, twice)
-    return allow_for_misreading(reading, spans, register) if reading.pages else spans
+    judged = allow_for_misreading(reading, spans, register) if reading.pages else spans
+    return spans.with_spans(judged)
 
 
 def _restore(spans: Sequence[Span], own: SendersWords, text: str) -> Iterator[Span]:

@@ -19,7 +19,7 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.register import EntryKind, Register
-from services.redaction.domain.spans import Category, Detect, Reason, Span, made_by
+from services.redaction.domain.spans import Category, Detect, Findings, Reason, Span, made_by
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.needles import derive
 from services.redaction.proof.register import Value, Values
@@ -42,12 +42,12 @@ def with_disputed(find: Detect) -> Detect:
     """Detection that also proposes whatever else the verifier would stop as a name or number."""
 
     def both(text: str, register: Register) -> list[Span]:
-        spans = find(text, register)
+        spans = Findings.of(find(text, register))
         more = (
             made_by(RULE)(start, end, Category.PERSON, LABEL, Reason.DIRECT_ID, NAME, DROP_BELOW)
             for start, end in _apart(_disputed(_left(text, spans), _sought(register)), spans)
         )
-        return sorted([*spans, *more])
+        return spans.with_spans(sorted([*spans, *more]))
 
     return both
 

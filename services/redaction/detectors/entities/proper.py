@@ -14,6 +14,8 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
+from services.redaction.detectors.entities.allowed_names import RULES as ALLOWED_RULES
+from services.redaction.detectors.entities.allowed_names import find_allowed_names
 from services.redaction.detectors.entities.cued import RULES as CUED_RULES
 from services.redaction.detectors.entities.cued import cued
 from services.redaction.detectors.entities.initials import initialled, introduced
@@ -167,7 +169,7 @@ class ProperNameDetector:
         state.named = [*said, *(s for s in (*spans, *whole, *shown) if _names_person(s))]
         heard(text, memory, state.named)
         spans += [*said, *whole, *state.apply(_SECOND_LOOK), *shown]
-        spans = without_false_names(text, spans)
+        spans = [*without_false_names(text, spans), *find_allowed_names(text, memory.public)]
         if written is text:
             return spans
         return [s for s in spans if not _GENE.fullmatch(written, s.start, s.end)]
@@ -293,6 +295,6 @@ _IN_A_RUN: dict[str, Callable[[Reader, int], int]] = {
 
 RULES = (
     "run.also_known", *_IN_A_RUN, *_SAID, *CUED_RULES.values(), "placed_names",
-    *LINKED_RULES.values(), *_SECOND_LOOK,
+    *LINKED_RULES.values(), *_SECOND_LOOK, *ALLOWED_RULES,
 )  # fmt: skip
 """Every name that a span of this detector can carry."""

@@ -13,6 +13,7 @@ from services.redaction.detectors.scoring.context import busy
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.function_words import ENGLISH
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES
 from services.redaction.detectors.wordlist import words
@@ -26,10 +27,10 @@ _EXPORTED = re.compile(
     r"\n[ \t]*\[?\d{1,4}[/.-]\d{1,2}[/.-]\d{2,4},? \d{1,2}[:.]\d{2}(?:[:.]\d{2})?(?: ?[AaPp][Mm])?\]?(?: ?-)? ~? ?(?P<v>[^:\n]{1,40}):(?=[ \n])"
 )
 _NAMED = re.compile(r"[A-Za-z][A-Za-z'-]*")
-# "Hi May," and "Regards\nApril": months that only a letter's form shows to be names
+# "Hi May," and "regards,\nsummer": words that only a letter's form shows to be names
 _GREETED = re.compile(
-    r"\n[ \t>]*(?:(?:Dear|Hi|Hello|Hiya|Hey|Morning|Thanks|Cheers),? (May|April|June|August)(?=[,!\n]|[ ]?-|$)"
-    r"|(?:[A-Za-z]+ )?(?:[Rr]egards|[Ww]ishes|Thanks|Cheers|sincerely|faithfully),?\s{1,3}[ >]*(May|April|June|August)(?=\n|$))"
+    r"(?i)\n[ \t>]*(?:(?:dear|hi|hello|hiya|hey|(?:good )?(?:morning|afternoon)|thanks|cheers),? ([a-z]+)(?=[,!\n]| ?-|$)"
+    r"|(?:[a-z]+ )?(?:regards|wishes|thanks|thank you|cheers|sincerely|faithfully)[,.]?[ \t]*\n\s{0,2}[ >\"]*([a-z]+(?: [a-z]+)?)\"?(?= ?\d*(?:\n|$)))"
 )
 _ASKED = re.compile(
     r" (?:ring|rang|phone|phoned|ask|asked|tell|told|email|emailed|text|texted|contact|contacted|speak to|spoke to|spoken to) (May|April|June|August)(?![a-z]| \d)"
@@ -109,7 +110,7 @@ def _no_word(low: str) -> bool:
 
 
 def greeted(text: str) -> Iterator[Span]:
-    """People called like a month, where a letter greets them or is signed by them."""
+    """People called like a month or another word, where a letter greets them or they sign it."""
     if any(month in text for month in _MONTHS):
         for found in _ASKED.finditer(text):
             yield _person(found.start(1) + 1, found.end(1) + 1, 0.5)
@@ -121,10 +122,15 @@ def greeted(text: str) -> Iterator[Span]:
         yield _person(last.start(1) + 1, last.end(1) + 1, 0.5)
     lines = "\n" + text
     for found in _GREETED.finditer(lines):
-        yield _person(*found.span(found.lastindex or 0), 0.7)
+        if all(map(_may_be_addressed, found[found.lastindex or 0].lower().split())):
+            yield _person(*found.span(found.lastindex or 0), 0.7)
     for found in chain(_PIPED.finditer(lines), _TO_SOMEBODY.finditer(lines)):
         if found.group(1).lower() not in _ANYBODY:
             yield _person(*found.span(1), 0.6)
+
+
+def _may_be_addressed(low: str) -> bool:
+    return low in GIVEN_NAMES or not (low in _ANYBODY or low in ENGLISH)
 
 
 def _person(start: int, end: int, sure: float) -> Span:

@@ -10,9 +10,10 @@ from __future__ import annotations
 import re
 import string
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import cached_property
 from itertools import accumulate
+from types import MappingProxyType
 
 from services.redaction.detectors.scoring.case_citations import authorities
 from services.redaction.detectors.scoring.names import TITLES
@@ -178,7 +179,12 @@ _CONSUMED = re.compile(
 
 
 class Ranges(dict[int, int]):
-    """Where each range begins and ends; not to be changed once it was asked."""
+    """Where each range begins and ends; not to be changed once it was asked.
+
+    ``hints`` has, by its start, the rule of each range that only the words beside it vouch for.
+    """
+
+    hints: Mapping[int, str] = MappingProxyType({})
 
     @cached_property
     def _ordered(self) -> tuple[list[int], list[int]]:
@@ -198,6 +204,7 @@ def public_ranges(text: str) -> Ranges:
     """Where names that everybody knows begin, and where each ends; not to be changed."""
     low = lowered(text)
     found: dict[int, int] = {}
+    hints: dict[int, str] = {}
     thinkers: list[tuple[int, int]] = []
     for start, end, kind in standing("public", low):
         if low[end : end + 1].isalnum() and low[end - 1] != " " and kind != "law":
@@ -206,6 +213,7 @@ def public_ranges(text: str) -> Ranges:
             begun, stop = by_rule(text, start, end)
             if stop:
                 found[begun] = stop
+                hints |= {begun: kind} if kind in {"held", "called"} else {}
         elif low[start - 1 : start].isalnum():
             continue
         elif kind == "thinker":
@@ -221,7 +229,14 @@ def public_ranges(text: str) -> Ranges:
     _add_years(text, found)
     found |= dict(authorities(text))
     found |= _headings(text)
-    return Ranges(found)
+    ranges = Ranges(found)
+    ranges.hints = hints
+    return ranges
+
+
+def is_famous(low: str) -> bool:
+    """Whether a name in small letters is on a list of those that everybody knows."""
+    return low in PUBLIC or low in TRADE or low in HOUSEHOLD
 
 
 def _drop_people(text: str, low: str, found: dict[int, int]) -> None:

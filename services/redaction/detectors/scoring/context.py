@@ -294,7 +294,7 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
     # "Non-attendance", "Page 4", but not "with Mark. 12/03/2026"
     numbered = compound or (form in _NUMBERED and _NUMBER_NEXT.match(text, end))
     opened = opens_sentence(previous, marks_before)
-    acts = marks_after[:1] == ":" or (marks_after == " " and _is_deed(then))
+    acts = marks_after[:1] == ":" or (marks_after == " " and is_deed(then))
     many = opened and written[-1] == "s" and then in _OF_MANY and marks_after == " "
     if (
         many
@@ -321,7 +321,8 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
     return _capital(text, start, end, form, base)
 
 
-def _is_deed(word: str) -> bool:
+def is_deed(word: str) -> bool:
+    """Whether a word in small letters says what somebody did."""
     return (word in VERBS and word not in _STATES) or (len(word) > 4 and word.endswith("ed"))  # noqa: PLR2004
 
 
@@ -400,7 +401,7 @@ def _is_month(led: str, tail: str, prior: str, following: str) -> bool:
     if any(name and name.group(1).lower() not in MONTH_NAMES for name in (beside, beyond)):
         return False
     then = following.lower()
-    acts = _is_deed(then)
+    acts = is_deed(then)
     if _FIGURE_NEXT.match(tail) or _DAY_BEFORE.search(led):
         return True
     if len(following) == 1 and following.isupper():

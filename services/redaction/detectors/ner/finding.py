@@ -1,0 +1,118 @@
+"""The names that only the model finds.
+
+It learned from news, so it takes a name that stands alone for a body's, and a term of medicine for
+a person's. Where it knows only that a word is a name, the label says no more.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
+from services.redaction.detectors.ner.words import (
+    WORD,
+    fold_word,
+    is_acronym,
+    is_everyday,
+    is_function_word,
+    is_given_name,
+    is_listed_name,
+    is_role,
+    is_small_among_capitals,
+    is_term,
+)
+from services.redaction.detectors.scoring.allow_list import public_ranges
+from services.redaction.detectors.tables.nations import COUNTRIES, HOME, PEOPLES
+from services.redaction.detectors.tables.places import CITIES, TOWNS
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, READ_BY_SOME
+from services.redaction.domain.spans import Category, Reason, Span, made_by
+
+NAME = "ner-model"
+_POSSIBLE, _CERTAIN = 0.25, 0.9  # of the model's score
+_SHORT = 4  # letters of a name that may well be some abbreviation too
+_KEPT = COUNTRIES | HOME | PEOPLES
+_JOINS = re.compile(r"\.? ?|[-'\u2019]")
+
+_Kind = tuple[Category, str, Reason]
+_PERSON: _Kind = Category.PERSON, "Person", Reason.THIRD_PARTY
+_PLACE: _Kind = Category.PLACE, "Place", Reason.QUASI_ID
+_ANYTHING: _Kind = Category.PERSON, "Name", Reason.THIRD_PARTY
+
+
+def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
+    """Proposed and listed names outside those ``spans`` that take something out for everybody."""
+    proposed = [span for span in spans if span.confidence >= DROP_BELOW]
+    taken = Covered(span[:2] for span in proposed if span.category not in READ_BY_SOME)
+    free = [
+        one
+        for one in scores.all
+        if not taken.touches(one.start, one.end)
+        and WORD.fullmatch(text, one.start, one.end)
+        and fold_word(text[one.start : one.end]) not in _KEPT
+    ]
+    found = {span.start: span for span in (_judge_word(text, one, scores) for one in free) if span}
+    people = [
+        span
+        for span in (*proposed, *found.values())
+        if span.category in PEOPLE and span.confidence >= DROP_BELOW
+    ]
+    found |= {span.start: span for span in _find_beside(text, free, people)}
+    return _join_words(text, sorted(found.values()))
+
+
+def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
+    start, end = said.start, said.end
+    low = fold_word(text[start:end])
+    unknown = not is_everyday(low) and not scores.is_known(low)
+    likely = said.named + said.other * (unknown and text[start].isupper())
+    if likely < _POSSIBLE or len(low) == 1 or is_role(low):
+        return None
+    acronym, listed = is_acronym(text, start, end), is_listed_name(low)
+    if said.person >= (_POSSIBLE if listed else BELIEVED):
+        kind, sure, plain = _PERSON, said.person, is_function_word(low)
+    elif said.place >= BELIEVED and (low in TOWNS or not listed):
+        known = (low in TOWNS or low in CITIES) and not is_function_word(low)
+        kind, sure, plain = _PLACE, said.place, is_everyday(low) and not known
+    elif (is_given_name(low) or unknown) and not acronym:
+        kind, sure = _ANYTHING, said.named / 2
+        plain = unknown and is_small_among_capitals(text, start, end)
+    else:
+        return None
+    term = is_term(low) and (acronym or len(low) > _SHORT or said.person < _CERTAIN)
+    spared = plain or term or public_ranges(text).holds(start)
+    return _make_span(said, kind, LISTED if spared else min(MOST, max(DROP_BELOW, sure)))
+
+
+def _find_beside(text: str, free: Iterable[Score], people: Sequence[Span]) -> Iterator[Span]:
+    """The other half of a name: a word beside one, which the model takes for part of some name."""
+    starts, ends = {one.start for one in people}, {one.end for one in people}
+    for said in free:
+        low = fold_word(text[said.start : said.end])
+        follows = said.start - 1 in ends and text[said.start - 1] in " -"
+        leads = said.end + 1 in starts and text[said.end] in " -" and not is_role(low)
+        if said.start in starts or not (follows or leads) or is_function_word(low) or is_term(low):
+            continue
+        named = said.named >= _POSSIBLE and (is_listed_name(low) or text[said.start].isupper())
+        if named or said.person >= DOUBTED:
+            yield _make_span(said, _PERSON, BELIEVED)
+
+
+def _make_span(word: Score, kind: _Kind, sure: float) -> Span:
+    return made_by(NAME)(word.start, word.end, *kind, NAME, sure)
+
+
+def _join_words(text: str, words: Iterable[Span]) -> list[Span]:
+    """Neighbouring words of one category as one name, under the label that says more."""
+    names: list[Span] = []
+    for word in words:
+        last = names[-1] if names else word
+        listed = {last.confidence == LISTED, word.confidence == LISTED}
+        alike = last is not word and last.category is word.category and len(listed) == 1
+        if alike and _JOINS.fullmatch(text, last.end, word.start):
+            best = max(last, word, key=lambda one: (one.label != _ANYTHING[1], one.confidence))
+            names[-1] = best._replace(start=last.start, end=word.end)
+        else:
+            names.append(word)
+    return names

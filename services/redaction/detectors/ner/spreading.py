@@ -1,0 +1,82 @@
+"""A name that was found once, at its other mentions, in any letter case.
+
+A name that is also an everyday word ("Hope", "will") is judged in its sentence.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from functools import cache
+
+from services.redaction.detectors.ner.scores import Scores
+from services.redaction.detectors.ner.words import (
+    WORD,
+    fold_word,
+    is_everyday,
+    is_function_word,
+    is_listed_name,
+    is_role,
+    is_shouted,
+)
+from services.redaction.detectors.scoring.allow_list import public_ranges
+from services.redaction.detectors.scoring.context import judge
+from services.redaction.detectors.text.folding import lowered
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
+from services.redaction.domain.spans import Category, Reason, Span, made_by
+
+NAME = "found-elsewhere"
+FIRM = 0.6
+"""From this confidence on, a person's name is sought elsewhere."""
+_SURE = 0.7
+_CONFIDENCE = 0.5  # less than firm, so that no mention vouches for another
+_IN_SENTENCE = 0.05  # of the model's score, for a word that is known to be somebody's name
+_SHORTEST = 3  # letters; anything shorter is judged in its sentence
+_LEADS = re.compile(r"(?:\A|[\n\t])[ >*-]*\Z")
+_ENDS = re.compile(r" ?[,!.:-]? *(?:[\n\t]|\Z)")
+
+
+def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -> set[str]:
+    """The words, folded, of the unregistered people who were firmly found.
+
+    An everyday word is among them if the model believes it, or else its capital and a list do.
+    """
+
+    def is_name(word: re.Match[str], low: str, span: Span) -> bool:
+        if len(low) == 1 or is_role(low) or is_function_word(low):
+            return False
+        if not is_everyday(low) or (word[0].istitle() and is_listed_name(low)):
+            return True
+        if word.span() == span[:2] and span.confidence >= _SURE:
+            return True
+        return scores is not None and scores.find_best(*word.span()).person >= FIRM
+
+    people = (s for s in spans if s.category in PEOPLE and not s.entry and s.confidence >= FIRM)
+    words = ((word, span) for span in people for word in WORD.finditer(text, *span[:2]))
+    return {low for word, span in words if is_name(word, low := fold_word(word[0]), span)}
+
+
+def find_mentions(
+    text: str, names: Collection[str], spans: Iterable[Span], scores: Scores | None = None
+) -> Iterator[Span]:
+    """Where these words of ``list_names`` stand as names, outside the proposals."""
+    taken = Covered(span[:2] for span in spans if span.confidence >= DROP_BELOW)
+    lower = cache(lambda: lowered(text))
+    for word in WORD.finditer(text) if names else ():
+        low, (start, end) = fold_word(word[0]), word.span()
+        if low not in names or taken.touches(start, end):
+            continue
+        if len(low) < _SHORTEST or is_everyday(low):
+            if public_ranges(text).holds(start):
+                continue
+            alone = _LEADS.search(text, max(0, start - 8), start) and _ENDS.match(text, end)
+            believed = scores and scores.find_best(start, end).named >= _IN_SENTENCE
+            read = lower() if is_shouted(text, start, end) else text
+            if not (
+                alone or believed or judge(read, start, end, low, FIRM, wordy=True) >= DROP_BELOW
+            ):
+                continue
+        yield made_by(NAME)(
+            start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
+        )

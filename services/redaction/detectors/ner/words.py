@@ -1,0 +1,79 @@
+"""What a word may be, whatever its case, before its sentence is read."""
+
+from __future__ import annotations
+
+import re
+
+from services.redaction.detectors.scoring.names import TITLES
+from services.redaction.detectors.scoring.vocabulary import ordinary, surname_word
+from services.redaction.detectors.tables import cues
+from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.care_words import CARE_WORDS
+from services.redaction.detectors.tables.function_words import ENGLISH
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.tables.public_names import PUBLIC
+from services.redaction.detectors.tables.record_words import RECORD_WORDS
+from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
+from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.text.folding import fold
+
+WORD = re.compile(r"(?:[^\W\d_]|[\u0300-\u036f])+")
+_ROLES = TITLES | cues.RELATIONS
+_EVERYDAY = _ROLES | ENGLISH | WORD_NAMES
+_TERMS = CARE_WORDS | MEDICINES | PUBLIC | RECORD_WORDS | TRADE
+_ACRONYM = re.compile(r"[A-Z]{3,5}s?")
+_CASED = re.compile(r"[a-z,] [A-Z][a-z]")
+_REACH = 80  # characters that show how a text is cased
+
+
+def fold_word(written: str) -> str:
+    """A word as the lists hold it."""
+    return (written if written.isascii() else fold(written).text).lower()
+
+
+def is_listed_name(low: str) -> bool:
+    """Whether people are known to be called so."""
+    return low in GIVEN_NAMES or low in WORD_NAMES or surname_word(low)
+
+
+def is_given_name(low: str) -> bool:
+    """Whether children are known to be called so."""
+    return low in GIVEN_NAMES or low in FORENAMES
+
+
+def is_everyday(low: str) -> bool:
+    """Whether a word, a title or a well-known acronym is written so, be it a name too."""
+    return low in _EVERYDAY or low.upper() in ACRONYMS or ordinary(low)
+
+
+def is_term(low: str) -> bool:
+    """Whether a word is a term of these records, which a model of news takes for a name."""
+    return not is_listed_name(low) and (low in _TERMS or low.upper() in ACRONYMS)
+
+
+def is_role(low: str) -> bool:
+    """Whether a word is a title or a relationship, which stands before a name."""
+    return low in _ROLES
+
+
+def is_function_word(low: str) -> bool:
+    """Whether a word only holds a sentence together, and nobody is called so."""
+    return low in ENGLISH and not is_given_name(low)
+
+
+def is_acronym(text: str, start: int, end: int) -> bool:
+    """Whether a range is a few capitals, among words that have none."""
+    return bool(_ACRONYM.fullmatch(text, start, end)) and not is_shouted(text, start, end)
+
+
+def is_shouted(text: str, start: int, end: int) -> bool:
+    """Whether a word's capitals say nothing, because the words around it have them too."""
+    around = text[max(0, start - _REACH) : start] + text[end : end + _REACH]
+    return text[start:end].isupper() and sum(map(str.islower, around)) <= sum(
+        map(str.isupper, around)
+    )
+
+
+def is_small_among_capitals(text: str, start: int, end: int) -> bool:
+    """Whether a word has no capital, though its writer gives one to names near it."""
+    return text[start].islower() and bool(_CASED.search(text, max(0, start - _REACH), end + _REACH))

@@ -1,0 +1,1 @@
+"""The named-entity model: its files, its process, and what it says of each word."""

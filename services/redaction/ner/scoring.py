@@ -1,0 +1,101 @@
+"""What a model says of each word of a text. It is asked once for each distinct passage of a case.
+
+The model sees only the numbers of tokens, and what is remembered of a passage holds none of them.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import threading
+from array import array
+from collections import OrderedDict
+from collections.abc import Callable, Iterator, Sequence
+from itertools import accumulate
+
+from services.redaction.detectors.ner.scores import Score, Scores
+from services.redaction.detectors.text.layout import evened, unwrapped
+from services.redaction.ner.wordpiece import WORD, Vocabulary
+
+Answer = Sequence[tuple[int, float, float, float, float]]
+"""Each token that may be a name: its place in the sequence, then the four fields of a ``Score``."""
+Ask = Callable[[Sequence[Sequence[int]]], Sequence[Answer]]
+"""Runs the model on sequences of tokens."""
+
+_LINE = re.compile(r"[^\n]*[^\W\d_]{2}[^\n]*|[^\n]+()")
+_STOPS = frozenset(".!?\t")
+_ENOUGH, _MOST = 64, 256  # tokens of a passage: it ends at the next full stop, or anywhere
+_AT_ONCE = 32  # passages
+_REMEMBERED = 200_000  # passages: those of some 10,000 pages
+
+_Word = tuple[int, int, tuple[int, ...]]
+
+
+class Scorer:
+    """Scores texts with one model; safe to share between threads."""
+
+    def __init__(self, vocabulary: Vocabulary, ask: Ask) -> None:
+        self._vocabulary, self._ask = vocabulary, ask
+        self._known: OrderedDict[bytes, Answer] = OrderedDict()
+        self._lock = threading.Lock()
+
+    def __call__(self, text: str, case: str) -> Scores:
+        """The scorer as the detectors' ``Model``."""
+        return Scores(self.score_words(text, case), self._vocabulary.is_known)
+
+    def score_words(self, text: str, case: str = "") -> list[Score]:
+        """The words that may be names, in order; raises what ``ask`` raises."""
+        scores: list[Score] = []
+        batch: list[list[_Word]] = []
+        for passage in self._list_passages(text):
+            batch.append(passage)
+            if len(batch) == _AT_ONCE:
+                scores += self._score_passages(batch, case)
+                batch = []
+        return [*scores, *self._score_passages(batch, case)]
+
+    def _list_passages(self, text: str) -> Iterator[list[_Word]]:
+        flowing = unwrapped(evened(text))
+        for line in _LINE.finditer(flowing):
+            words: list[_Word] = []
+            size = 0
+            for found in WORD.finditer(flowing, *line.span()) if line[1] is None else ():
+                words.append((*found.span(), self._vocabulary.split(found)))
+                size += len(words[-1][2])
+                stops = found[0][0] in _STOPS and len(words) > 1 and not _is_short(words[-2])
+                if size >= (_ENOUGH if stops else _MOST):
+                    yield words
+                    words, size = [], 0
+            if words:
+                yield words
+
+    def _score_passages(self, passages: Sequence[list[_Word]], case: str) -> Iterator[Score]:
+        ends = self._vocabulary.opening, self._vocabulary.closing
+        tokens = [[ends[0], *(at for *_, its in one for at in its), ends[1]] for one in passages]
+        keys = [
+            hashlib.blake2b(
+                f"{case}\0".encode() + array("i", one).tobytes(), digest_size=16
+            ).digest()
+            for one in tokens
+        ]
+        with self._lock:
+            answers = {key: self._known[key] for key in keys if key in self._known}
+        new = {key: one for key, one in zip(keys, tokens, strict=True) if key not in answers}
+        answers |= zip(new, self._ask(list(new.values())) if new else (), strict=True)
+        with self._lock:
+            for key, answer in answers.items():
+                self._known[key] = answer
+                self._known.move_to_end(key)
+            while len(self._known) > _REMEMBERED:
+                self._known.popitem(last=False)
+        for words, key in zip(passages, keys, strict=True):
+            firsts = accumulate((len(its) for *_, its in words), initial=1)
+            by_token = dict(zip(firsts, words, strict=False))  # a word is judged by its first token
+            yield from (
+                Score(*by_token[at][:2], *said) for at, *said in answers[key] if at in by_token
+            )
+
+
+def _is_short(word: _Word) -> bool:
+    """Whether a full stop after it may be that of "Mrs." or of an initial."""
+    return word[1] - word[0] <= len("Mrs")

@@ -1,0 +1,127 @@
+"""How the rules and a model's scores are weighed. The scores are written here; no model runs."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.ner.scores import Score, Scores
+from services.redaction.detectors.ner.spreading import find_mentions
+from services.redaction.domain.register import Register
+from services.redaction.ner.scoring import Scorer
+from services.redaction.ner.wordpiece import Vocabulary
+
+PERSON, PLACE, BODY = (0.98, 0, 0, 0), (0, 0.98, 0, 0), (0, 0, 0.98, 0)
+
+
+def find(text, known=(), **scores):
+    """The proposals as words with their labels, and the listed words."""
+
+    def model(text, _case):
+        words = (one for one in re.finditer(r"\w+", text) if one[0].lower() in scores)
+        return Scores(
+            [Score(*w.span(), *scores[w[0].lower()]) for w in words], set(known).__contains__
+        )
+
+    found = detect(text, Register(()), model=model if scores or known else None)
+    return (
+        {text[one.start : one.end]: one.label for one in found},
+        [text[one.start : one.end] for one in found.listed],
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("A further episode of Tamsin Holdcroft going missing was reported.", "Tamsin Holdcroft"),
+        ("There was an episode of Tamsin running away.", "Tamsin"),
+        ("The police found a bag of Owen Platt's clothes.", "Owen Platt"),
+        ("The Harvey Dunn fracture was not explained.", "Harvey Dunn"),
+        ("Wayne Rooney was taken to hospital by his mother.", "Wayne Rooney"),
+    ],
+)
+def test_an_allow_rule_erases_no_name(text, name):
+    """Without a model too."""
+    assert name in find(text)[0]
+
+
+def test_a_famous_name_that_does_nothing_is_listed():
+    """The officer can see it, and is not asked."""
+    assert find("He likes to dress as Harry Potter.") == ({}, ["Harry Potter"])
+
+
+@pytest.mark.parametrize("cased", [str, str.lower, str.upper])
+def test_a_word_that_the_model_believes_is_proposed_in_any_case(cased):
+    """Also one that is an everyday word."""
+    assert cased("Ping") in find(cased("The nurse saw Ping at school."), ping=PERSON)[0]
+
+
+def test_the_other_half_of_a_name_goes_with_it():
+    """The model need only take it for part of some name."""
+    assert "ping child" in find("we saw ping child today", ping=PERSON, child=(0.2, 0, 0, 0))[0]
+
+
+def test_a_label_says_no_more_than_the_model_knows():
+    """An unknown word that it takes for a body's name may be a person's."""
+    assert find("we rang zorvath and drove to ambersett", zorvath=BODY, ambersett=PLACE)[0] == {
+        "zorvath": "Name",
+        "ambersett": "Place",
+    }
+
+
+def test_a_term_of_medicine_is_listed_whatever_the_model_says():
+    """It learned from news."""
+    assert find("she takes sertraline now", sertraline=PERSON) == ({}, ["sertraline"])
+
+
+def test_a_weak_guess_is_listed_only_if_it_is_a_known_word_that_the_model_doubts():
+    """An unknown word stays proposed."""
+    text = "We sent the Guaranty to them, and the Vorquell as well."
+    assert set(find(text)[0]) == {"Guaranty", "Vorquell"}
+    proposed, listed = find(text, known=["guaranty"])
+    assert (set(proposed), listed) == ({"Vorquell"}, ["Guaranty"])
+    assert "Guaranty" in find(text, known=["guaranty"], guaranty=(0.3, 0, 0, 0))[0]
+
+
+def test_a_name_found_once_is_found_in_any_case_and_a_word_is_judged_in_its_sentence():
+    """In the same text, and in another one by its ``names``."""
+    names = detect("Mrs Hope Quillfeather rang.", Register(())).names
+    text = "QUILLFEATHER CAME LATE\nwe hope that quillfeather is well. Then we spoke to Hope again."
+    found = [text[one.start : one.end] for one in find_mentions(text, names, [])]
+    assert found == ["QUILLFEATHER", "quillfeather", "Hope"]
+
+
+def test_the_model_is_asked_once_for_each_passage_of_a_case():
+    """Whatever its letter case; another case is asked for anew."""
+    asked = []
+
+    def ask(sequences):
+        asked.extend(sequences)
+        return [[(2, *PERSON)] for _ in sequences]
+
+    pieces = ["[UNK]", "[CLS]", "[SEP]", "saw", "qu", "##ill", "left"]
+    scorer = Scorer(Vocabulary(pieces, uncased=True), ask)
+    text = "Saw Quill\n12/03/2024\nSAW QUÏLL\nQuill left"
+    scores = scorer.score_words(text, "one")
+    assert [text[one.start : one.end] for one in scores] == ["Quill", "QUÏLL"]
+    assert asked == [[1, 3, 4, 5, 2], [1, 4, 5, 6, 2]]
+    assert scorer.score_words(text, "one") == scores
+    assert len(asked) == 2
+    scorer.score_words(text, "two")
+    assert len(asked) == 4
+
+
+def test_no_passage_is_longer_than_the_model_reads():
+    """And every word is in one."""
+    asked = []
+    scorer = Scorer(
+        Vocabulary(["[UNK]", "[CLS]", "[SEP]", "a", "##a", "b", "##b"], uncased=True),
+        lambda sequences: [asked.append(one) or [] for one in sequences],
+    )
+    scorer.score_words(
+        " ".join(f"{at:b}".replace("0", "a").replace("1", "b") for at in range(2, 900))
+    )
+    assert max(map(len, asked)) <= 512
+    assert sum(len(one) - 2 for one in asked) == sum(at.bit_length() for at in range(2, 900))
