@@ -101,6 +101,8 @@ def _is_headed(body: Sequence[Sequence[str]], delimiter: str) -> bool:
         return False
     if _is_prose(headings, delimiter) or headings[0].endswith(":"):
         return False
+    if delimiter == "\t" and not any(headings[:2]) and any(row[0] for row in body):
+        return False  # typed to tab stops, so the number of tabs does not say which column is meant
     rows = sum(len(row) > 1 and not row[1].startswith(" ") for row in body[1:])
     return 3 * rows >= 2 * (len(body) - 1) or (len(headings) > 2 and 2 * rows >= len(body) - 1)  # noqa: PLR2004
 

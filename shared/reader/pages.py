@@ -22,7 +22,7 @@ class Box(NamedTuple):
 class Page:
     """Page ``section.page`` of ``count``. A page of a sheet is a run of rows, and has no size.
 
-    ``pixels`` is a digest of its pictures, if it has any.
+    ``pixels`` is a digest of its pictures and coloured fills, if it has any.
     """
 
     count: int

@@ -82,10 +82,27 @@ def _pages(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> Non
 
 
 def _hash_pictures(page: Any) -> str:
-    """A digest of the page's pictures as they are stored; empty if it has none."""
-    pictures = page.get_objects(filter=[pdfium.FPDF_PAGEOBJ_IMAGE])
-    digests = b"".join(hashlib.sha256(one.get_data()).digest() for one in pictures)
+    """A digest of the page's pictures as they are stored, and of its highlights and other fills.
+
+    It is empty if the page has none.
+    """
+    digests = b"".join(
+        hashlib.sha256(one.get_data()).digest()
+        if one.type == pdfium.FPDF_PAGEOBJ_IMAGE
+        else _describe_fill(one)
+        for one in page.get_objects(filter=[pdfium.FPDF_PAGEOBJ_IMAGE, pdfium.FPDF_PAGEOBJ_PATH])
+    )
     return hashlib.sha256(digests).hexdigest() if digests else ""
+
+
+def _describe_fill(path: Any) -> bytes:
+    """Its colour and place; nothing for grey, which is that of labels and lines."""
+    red, green, blue, alpha = (ctypes.c_uint() for _ in range(4))
+    pdfium.FPDFPageObj_GetFillColor(path, red, green, blue, alpha)
+    colour = red.value, green.value, blue.value
+    return (
+        repr((colour, [*map(round, path.get_bounds())])).encode() if len(set(colour)) > 1 else b""
+    )
 
 
 def _words(page: Any) -> Iterator[tuple[str, float, float, float, float]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Sequence
 
@@ -13,7 +13,7 @@ from services.redaction.domain.reading import Reading
 def list_marks(
     reading: Reading, starts: Sequence[int], words: Sequence[str]
 ) -> dict[int, list[str]]:
-    """By the number of a word, the notes on it and beside it, each with its distance in cells.
+    """By the number of a word, its highlight, and the notes beside it with their distance in cells.
 
     ``words`` are the sender's, and begin at ``starts``.
     """
@@ -26,4 +26,9 @@ def list_marks(
         if following < len(words) and note != "]":
             cells = text.count("\t", end, starts[following])
             marks[following].append(f"{note} {cells}")
+    for start, end, style in reading.formatting.styles:
+        first = max(0, bisect_right(starts, start) - 1)
+        for word in range(first, bisect_left(starts, end)) if style.highlight else ():
+            if starts[word] + len(words[word]) > start:
+                marks[word].append(style.highlight)
     return dict(marks)

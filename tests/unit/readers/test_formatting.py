@@ -127,6 +127,13 @@ def test_a_choice_is_put_into_words_that_cut_no_value(read, typed, look, said):
     assert strip_notes(said) == typed.replace("*", "")
 
 
+def test_a_highlight_that_only_stresses_part_of_a_sentence_is_shown_and_not_named(read):
+    """It picks no answer."""
+    reading = read(word(line("is *999 000* 0018.", YELLOW))).reading
+    assert (reading.text, reading.notes) == ("is 999 000 0018.", ())
+    assert len(reading.formatting.styles) == 1
+
+
 def test_a_highlight_ends_where_crossed_out_words_begin(read):
     """Brackets that crossed would say that both options are crossed out."""
     body = f"<w:p>{made.run('Yes', YELLOW + '<w:strike/>')}{made.run(' / No', YELLOW)}</w:p>"

@@ -22,8 +22,8 @@ from tests.unit.storage.builders import Room, sqlite_url
 pytestmark = pytest.mark.slow
 
 TITLE = "Redacted document"
-WITH_CELLS = (*(kind for kind in FORMATS if not kind.startswith("pdf")), "pdf with a grid")
-"""Other PDFs keep their pages."""
+YELLOW = "<w:highlight w:val='yellow'/>"
+TYPESET = [kind for kind in FORMATS if "pdf" not in kind]  # a PDF with a table keeps its pages
 
 
 @pytest.fixture
@@ -76,7 +76,7 @@ def test_a_checklist_that_a_file_holds_twice_is_the_same_only_with_the_same_tick
     assert found == [((1,), False, 1), ((2,), True, 0)]
 
 
-@pytest.mark.parametrize(("seed", "kind"), list(enumerate(WITH_CELLS)))
+@pytest.mark.parametrize(("seed", "kind"), list(enumerate(TYPESET)))
 def test_a_typeset_copy_with_a_tick_moved_is_no_repeat(room, read, sandbox, seed, kind):
     """A second copy of the first is one."""
     readings = (read(FORMATS[kind](rows)).reading for rows in make_pair(seed))
@@ -117,3 +117,24 @@ def test_a_stored_digest_of_words_alone_makes_only_identical_copies_repeats(room
     indexes = index_copies(room, sandbox, list(map(draw_page, (30, 40, 30))))
     stored = [replace(one, sealed_digest=old) for one in indexes]
     assert Indexer(room.units, room.vault, sandbox).find_repeats(stored) == {"ed-2": "ed-0"}
+
+
+def test_another_sentence_highlighted_makes_a_file_different(room, read, sandbox):
+    """The copy shows such a mark without a word about it."""
+    said = [f"The family was seen at home on visit number {at} of this term." for at in range(12)]
+    one, two = (
+        read(
+            files.docx(
+                "".join(
+                    made.line(text.replace("seen at home", "*seen at home*", at == marked), YELLOW)
+                    for at, text in enumerate(said)
+                )
+            )
+        ).reading
+        for marked in (3, 4)
+    )
+    assert one.text == two.text
+    [match] = match_pages(PagedWords(two), [1], PagedWords(one))
+    assert [two.text[start:end] for start, end in match.differences] == ["seen", "at", "home"] * 2
+    copies = [build_text_edition(reading, [], title=TITLE) for reading in (one, two, one)]
+    assert find_repeats(room, sandbox, copies) == {"ed-2": "ed-0"}
