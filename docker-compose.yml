@@ -89,6 +89,8 @@ x-redaction: &redaction
   LOCKGATE_PAGE_DPI:
   LOCKGATE_OCR:
   LOCKGATE_DETECTORS:
+  LOCKGATE_NER:
+  LOCKGATE_MODELS_DIR:
   LOCKGATE_NER_MODEL:
 x-storage: &storage
   <<: *settings

@@ -18,6 +18,7 @@ import click
 from services.commands.backup.cli import backup, restore
 from services.commands.dead_letters import dead_letters
 from services.commands.keys import keys
+from services.commands.models.cli import models
 from services.commands.packages.cli import open_, recipient_key
 from shared.domain.errors import Invalid, LockgateError
 from shared.heap import share_heaps
@@ -307,15 +308,18 @@ def _sandbox() -> Any:
 @click.argument("file", type=click.File("rb"), default="-")
 def detect(register: Path, file: Any, *, as_json: bool) -> None:
     """Find what identifies somebody in plain text."""
+    from services.hosting.name_model import open_name_model
     from services.redaction.detectors.base import spans_to_json
     from services.redaction.engine.detection import detection
     from services.redaction.engine.register_import import register_in
+    from shared.cores import count_cores
     from shared.settings import load_settings
 
     settings = load_settings()
     loaded = register_in(register.read_bytes(), _sandbox)
     text = _text_of(file.read())
-    find = detection(settings.detectors, settings.ner_model)
+    model = open_name_model(settings, count_cores())
+    find = detection(settings.detectors, settings.ner_model, model)
     found = spans_to_json(text, find(text, loaded))
     if as_json:
         click.echo(json.dumps(found, ensure_ascii=False))
@@ -411,7 +415,7 @@ def _offline(
     no_ocr: bool,
     jobs: int | None = None,
 ) -> Run:
-
+    from services.hosting.name_model import open_name_model
     from services.redaction.commands.redact import Run
     from services.redaction.engine.detection import detection
     from services.redaction.engine.register_import import register_in
@@ -428,6 +432,7 @@ def _offline(
         raise Invalid("password-file-empty", "The password file is empty. Put one on each line.")
     if not sandbox_landlock.version():
         click.echo("This kernel has no Landlock: docs/runbooks/sandbox-unavailable.md", err=True)
+    jobs = jobs or count_cores()
     return Run(
         sandbox=_sandbox(),
         register=register_in(register.read_bytes(), _sandbox),
@@ -435,10 +440,10 @@ def _offline(
         out=out,
         ocr=not no_ocr and settings.ocr,
         now=SystemClock().now(),
-        find=detection(settings.detectors, settings.ner_model),
+        find=detection(settings.detectors, settings.ner_model, open_name_model(settings, jobs)),
         dpi=settings.page_dpi,
         passwords=tuple(filter(None, passwords)),
-        jobs=jobs or count_cores(),
+        jobs=jobs,
     )
 
 
@@ -645,6 +650,7 @@ def export(out: Path, reference: str, recipient: str) -> None:
 
 
 cli.add_command(keys)
+cli.add_command(models)
 cli.add_command(dead_letters)
 cli.add_command(backup)
 cli.add_command(restore)

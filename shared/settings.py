@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 from collections.abc import Callable
 from dataclasses import dataclass, fields
 from pathlib import Path
@@ -25,6 +26,7 @@ BENCH_PREFIX = "LOCKGATE_BENCH_"
 WEB_THREADS = 32
 PANEL_NAME = "Child Safeguarding Practice Review Panel"
 PANEL_ANSWER_DAYS, REVIEW_CHECK_DAYS, _MOST_WORKING_DAYS = 15, 20, 130
+_MODELS_DIR = Path(sys.prefix, "share", "lockgate", "models")
 _PORT = 8080
 _MAIL_MEGABYTES, _MOST_MAIL_MEGABYTES = 20, 150
 _HIGHEST_PORT = 65535
@@ -189,6 +191,10 @@ class Settings:
     """Whether search engines may list published reviews."""
     ocr: bool = True
     """Whether scanned pages are read by machine; otherwise each waits for a person."""
+    ner: bool = True
+    """Whether the name model works beside the rules, once it has been fetched."""
+    models_dir: Path = _MODELS_DIR
+    """Where the name model is; by default in the Python environment, where every user finds it."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -305,6 +311,10 @@ def _folder(env: Env, name: str) -> Path:
     return Path(env.str(name, "./lockgate-data")).resolve()
 
 
+def _models_folder(env: Env, name: str) -> Path:
+    return Path(env.str(name, "") or _MODELS_DIR).resolve()
+
+
 def _listed(env: Env, name: str) -> tuple[str, ...]:
     return tuple(one.strip() for one in str(env.str(name, "")).split(",") if one.strip())
 
@@ -389,6 +399,8 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "proxies": _count,
     "detectors": _factories,
     "ner_model": _text(""),
+    "ner": _flag(default=True),
+    "models_dir": _models_folder,
     "page_dpi": _page_dpi,
     "ocr": _flag(default=True),
     "pdf_certificate_file": _file,

@@ -15,9 +15,11 @@ from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.observe import trace
 from shared.ports.records import Record
 from tests.databases import make_tables
+from tests.environment import RULES_ALONE
 from tests.faults.frame import Report
 from tests.platform_kit import FakeClock, fake_sign
 
+os.environ.update(RULES_ALONE)
 settings.load_profile("ci")  # the same examples each time, however long one takes
 
 pytest_plugins = ["tests.build_once", "tests.servers", "tests.tiers", "tests.compose.fixture"]

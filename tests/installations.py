@@ -28,6 +28,7 @@ from services.hosting.identity import issue
 from shared.adapters.blobs_s3 import S3Blobs, S3Place
 from shared.contracts.events import SERVICES
 from shared.settings import Settings, load_settings
+from tests.environment import clear_settings
 from tests.server_processes.nginx import Nginx
 from tests.server_processes.process import Process
 
@@ -211,7 +212,7 @@ class Apart(OnThisMachine):
             "LOCKGATE_FRONT_DESK_URL": f"http://127.0.0.1:{self._ports['intake']}",
             "LOCKGATE_PROXIES": "1",
         }
-        kept = {k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")}
+        kept = clear_settings()
         return {**kept, "PYTHONPATH": str(PROJECT), **own, **self.extra}
 
     def await_ready(self, service: str, place: str) -> None:
@@ -328,7 +329,7 @@ class Compose:
         return [f"{name}-{place}" for name in SERVICES for place in ("api", "worker")]
 
     def _environment(self) -> dict[str, str]:
-        kept = {k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")}
+        kept = clear_settings()
         own = {
             "COMPOSE_PROJECT_NAME": self.project,
             "PROFILES": "panel",

@@ -35,6 +35,7 @@ from services.hosting.identity import (
     rewrap_secrets,
     signing_key,
 )
+from services.hosting.name_model import open_name_model
 from services.hosting.statements import load_statements
 from services.intake.domain.due_dates import LocalPractice
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
@@ -43,7 +44,7 @@ from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.review.handlers.sections_file import load_sections
-from services.redaction.engine.detection import detection
+from services.redaction.engine.detection import make_detections
 from services.redaction.engine.signing import signed_pdf
 from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
@@ -328,7 +329,9 @@ def build_redaction(
     sandbox: Sandbox,
     releases: Releases = nothing_released,
 ) -> Service:
-    """Redaction, with the operator's own recognisers."""
+    """Redaction, with the name model and the operator's own recognisers."""
+    model = open_name_model(ground.settings, jobs=2)  # as many as a worker's consumers
+    detect, quick = make_detections(ground.settings.detectors, ground.settings.ner_model, model)
     return redaction.build(
         units=units,
         vault=vault,
@@ -338,7 +341,8 @@ def build_redaction(
         sign_pdf=partial(signed_pdf, signer=document_key(ground.settings, ground.identity)),
         web=ground.web(redaction.MOUNT),
         verify=ground.identity.verify,
-        detect=detection(ground.settings.detectors, ground.settings.ner_model),
+        detect=detect,
+        detect_in_requests=quick,
         page_dpi=ground.settings.page_dpi,
         ocr=ground.settings.ocr,
         releases=releases,

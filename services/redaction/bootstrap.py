@@ -87,11 +87,13 @@ def build(
     page_dpi: int = pipeline.DPI,
     releases: Releases = nothing_released,
     ocr: bool | None = None,
+    detect_in_requests: Detect | None = None,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
 
     ``releases`` asks storage what a recipient may read, for their chronology. ``ocr`` says
-    whether scans are read; by default as ``ocr_available``.
+    whether scans are read; by default as ``ocr_available``. ``detect_in_requests`` checks a title
+    while its writer waits; ``detect`` checks it again before it leaves.
     """
     desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock)
     title_checker = TitleChecker(units, vault, detect, prove)
@@ -111,7 +113,9 @@ def build(
         NAME,
         blueprints=[
             pages.blueprint(desk),
-            file_titles.blueprint(desk, title_checker),
+            file_titles.blueprint(
+                desk, TitleChecker(units, vault, detect_in_requests or detect, prove)
+            ),
             api.blueprint(desk),
             workbench_api.blueprint(desk),
             labels_api.blueprint(desk),

@@ -23,6 +23,7 @@ MAY_READ_ENVIRONMENT = {
     "services/redaction/proof/ocr.py",
     "services/redaction/readers/recognition/ppocr/models.py",
     "services/redaction/readers/recognition/ppocr/program.py",
+    "services/redaction/ner/program.py",
     "services/commands/demo/command.py",
 }
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")

@@ -44,6 +44,7 @@ from shared.adapters.clock_system import SystemClock
 from shared.adapters.routes import DELIVERY_LIMIT
 from shared.ports.bus import Received
 from shared.runtime.consumer import ConsumerLoop
+from tests.environment import RULES_ALONE
 from tests.faults import points, removed
 
 _PDEATHSIG = 1
@@ -195,7 +196,7 @@ def _run(folder: Path, one: dict[str, Any]) -> None:
         os.dup2(log, descriptor)
     for name in [name for name in os.environ if name.startswith("LOCKGATE_")]:
         del os.environ[name]
-    os.environ.update(one["environment"])
+    os.environ.update(RULES_ALONE | one["environment"])
     (folder / f".{one['name']}.pid").write_text(str(os.getpid()))
     (folder / f".{one['name']}.pid").replace(folder / f"{one['name']}.pid")
     status = 1

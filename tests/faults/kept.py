@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import subprocess
 import sys
 from collections import Counter
@@ -19,6 +18,7 @@ from services.commands.demo.command import answers, players
 from services.hosting.composition import write_sender_key
 from shared.contracts.events import SERVICES
 from shared.settings import Settings
+from tests.environment import clear_settings
 from tests.installations import PLACES, Apart, fresh_settings
 from tests.server_processes.process import Process
 
@@ -38,7 +38,7 @@ class Keeper:
 
     def start(self) -> None:
         """Start every process."""
-        kept = {k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")}
+        kept = clear_settings()
         command = [sys.executable, "-m", "tests.faults.armed", str(self.folder)]
         environment = {**kept, "PYTHONPATH": str(PROJECT)}
         self._process = Process(command, self.folder / "keeper.log", environment)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import os
 import subprocess
 import sys
 import threading
@@ -16,6 +15,7 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.command import players, wait_until_up
 from services.commands.demo.story import Story
 from services.redaction.proof.verify import verify_files
+from tests.environment import clear_settings
 from tests.installations import PROJECT, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate
 from tests.unit.notification.mailbox_kit import ADDRESS, attachments, pages, to_panel
@@ -48,7 +48,7 @@ def test_killed_around_the_sending_nothing_is_lost_and_a_repeat_is_the_same(tmp_
     """One Message-ID holds the pack; its PDFs open in two readers and hold no register value."""
     settings, trusted = fresh_settings(tmp_path / "data"), write_certificate(tmp_path / "relay.pem")
     with relay(certificate=trusted) as server:
-        environment = {k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")} | {
+        environment = clear_settings() | {
             "LOCKGATE_DATA_DIR": str(settings.data_dir),
             "LOCKGATE_PORT": settings.base_url.rpartition(":")[2],
             "LOCKGATE_MAIL_URL": f"smtp+starttls://127.0.0.1:{server.port}",

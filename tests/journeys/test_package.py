@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 import shutil
 import subprocess
@@ -22,11 +21,12 @@ from services.commands.demo.free_port import free_port
 from shared.contracts.events import SERVICES
 from shared.version import __version__
 from shared.web import assets
+from tests.environment import clear_settings
 from tests.installations import PROJECT
 from tests.servers import program
 
 PACKAGES = ("services", "shared")
-OUTSIDE = {k: v for k, v in os.environ.items() if not k.startswith(("LOCKGATE_", "PYTHONPATH"))}
+OUTSIDE = {k: v for k, v in clear_settings().items() if k != "PYTHONPATH"}
 
 
 def run(*words: str | Path, cwd: Path, **variables: str) -> str:

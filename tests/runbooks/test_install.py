@@ -6,7 +6,6 @@ systemd or a proxy, beside a mail server and a simulated clamd on loopback.
 
 from __future__ import annotations
 
-import os
 import re
 import signal
 import subprocess
@@ -26,6 +25,7 @@ from services.commands.demo.free_port import free_port
 from services.commands.demo.story import SEATS, Story
 from services.commands.packages import keeping
 from shared.crypto.recipients import Suite
+from tests.environment import clear_settings
 from tests.installations import PROJECT
 from tests.server_processes.process import Process
 from tests.simulators.clamd import FakeClamd
@@ -79,7 +79,7 @@ def shell(tmp_path: Path, mail: Relay) -> Iterator[dict[str, str]]:
         tempfile.TemporaryDirectory(dir="/dev/shm") as second_disk,
     ):
         yield {
-            **{k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")},
+            **clear_settings(),
             **systemd.given(example),
             **{f"LOCKGATE_{name}": values[name] for name in asked},
             # The folders, ports and servers of this test, in place of the machine's.

@@ -29,6 +29,7 @@ from shared.contracts.events import QUEUES
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.runtime.compose import open_bus, open_keys
 from shared.settings import Settings
+from tests.environment import clear_settings
 from tests.installations import PROJECT, Lockgate, fresh_settings
 
 PAGES = PROJECT / "docs" / "runbooks"
@@ -48,7 +49,7 @@ class Place:
     @property
     def environment(self) -> dict[str, str]:
         """What a person has in their shell."""
-        kept = {k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")}
+        kept = clear_settings()
         return {
             **kept,
             "LOCKGATE_DATA_DIR": str(self.settings.data_dir),

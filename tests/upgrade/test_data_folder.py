@@ -24,6 +24,7 @@ from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import players, wait_until_up
 from shared.settings import Settings
 from shared.web import assets
+from tests.environment import RULES_ALONE
 from tests.installations import PROJECT, Lockgate, fresh_settings
 from tests.servers import absent, program
 
@@ -53,9 +54,11 @@ def extract_release(commit: str, tmp_path: Path) -> Path:
     return folder
 
 
-def environment(settings: Settings) -> dict[str, str]:
+def environment(source: Path, settings: Settings) -> dict[str, str]:
     """The variables of an installation on one machine, and no path to other code."""
     kept = {k: v for k, v in os.environ.items() if not k.startswith(("LOCKGATE_", "PYTHONPATH"))}
+    if source == PROJECT:  # an earlier release refuses a setting that it does not know
+        kept |= RULES_ALONE
     return kept | {
         "LOCKGATE_DATA_DIR": str(settings.data_dir),
         "LOCKGATE_BASE_URL": settings.base_url,
@@ -67,7 +70,7 @@ def lockgate(source: Path, settings: Settings, *words: str) -> str:
     """What the command of the code in ``source`` prints; it must end well."""
     done = subprocess.run(
         [*COMMAND, *words],
-        cwd=source, env=environment(settings), capture_output=True, text=True, check=False,
+        cwd=source, env=environment(source, settings), capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     return done.stdout
@@ -79,7 +82,7 @@ def await_rest(source: Path, settings: Settings) -> None:
     def is_at_rest() -> bool:
         account = subprocess.run(
             [*COMMAND, "fsck"],
-            cwd=source, env=environment(settings), capture_output=True, check=False,
+            cwd=source, env=environment(source, settings), capture_output=True, check=False,
         )  # fmt: skip
         sys.stdout.write(account.stdout.decode())
         return account.returncode == 0
@@ -91,7 +94,7 @@ def await_rest(source: Path, settings: Settings) -> None:
 def run_site(source: Path, settings: Settings) -> Iterator[None]:
     """Serve the data folder with the code in ``source``."""
     with subprocess.Popen(
-        [*COMMAND, "run"], cwd=source, env=environment(settings), stdout=subprocess.DEVNULL
+        [*COMMAND, "run"], cwd=source, env=environment(source, settings), stdout=subprocess.DEVNULL
     ) as process:
         try:
             wait_until_up(settings, process)

@@ -30,7 +30,10 @@ def test_no_guest_stays_under_the_directorys_key(tmp_path: Path, monkeypatch) ->
     """Not the contact details of a link that was renewed either; nothing is lost."""
     release, settings = extract_release("76543d53", tmp_path), fresh_settings(tmp_path / "data")
     with subprocess.Popen(
-        [*COMMAND, "run"], cwd=release, env=environment(settings), stdout=subprocess.DEVNULL
+        [*COMMAND, "run"],
+        cwd=release,
+        env=environment(release, settings),
+        stdout=subprocess.DEVNULL,
     ) as old:
         try:
             wait_until_up(settings, old)

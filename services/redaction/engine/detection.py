@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.redaction.detectors.ner.scores import Model
-from services.redaction.detectors.plugged import detecting
+from services.redaction.detectors.plugged import detecting, plug_in
 from services.redaction.domain.spans import Detect
 from services.redaction.engine.ner_model import ner_detectors
 from services.redaction.engine.verifier_matches import with_disputed
@@ -22,4 +22,12 @@ def detection(
 
     ``model`` is Lockgate's own. Raises Invalid if one cannot be made.
     """
-    return with_disputed(detecting(factories, ner_detectors(ner_model), model))
+    return make_detections(factories, ner_model, model)[0]
+
+
+def make_detections(
+    factories: Sequence[str], ner_model: str, model: Model | None
+) -> tuple[Detect, Detect]:
+    """``detection`` with ``model`` and without it; the operator's recognisers are made once."""
+    brought = (*ner_detectors(ner_model), *plug_in(factories))
+    return with_disputed(detecting((), brought, model)), with_disputed(detecting((), brought))

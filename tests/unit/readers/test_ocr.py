@@ -203,7 +203,7 @@ def test_a_program_that_brings_its_own_words_gets_the_turned_ones():
 
 def get_worker_id() -> int:
     """The process that read the last page."""
-    once = recognition_pool._idle[-1]._frames.gi_yieldfrom
+    once = recognition_pool._pool._idle[-1]._frames.gi_yieldfrom
     return once.gi_frame.f_locals["child"]._process.pid
 
 

@@ -10,4 +10,6 @@ data:
   # LOCKGATE_PAGE_DPI: "150"
   # LOCKGATE_OCR: "true"
   # LOCKGATE_DETECTORS: MODULE:CALLABLE
+  # LOCKGATE_NER: "true"
+  # LOCKGATE_MODELS_DIR: /opt/venv/share/lockgate/models
   # LOCKGATE_NER_MODEL: /FOLDER

@@ -1,0 +1,1 @@
+"""``lockgate models``: fetches the name model, the only download that Lockgate makes."""

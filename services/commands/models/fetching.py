@@ -1,0 +1,171 @@
+"""Gets a model's published files from a hub or a folder, checks them, and installs the model."""
+
+from __future__ import annotations
+
+import fcntl
+import os
+import shutil
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from http import HTTPStatus
+from pathlib import Path
+
+import requests
+
+from services.redaction.ner.installed import find_installed, hash_file, install_model
+from services.redaction.ner.published import Published
+from shared.adapters.http_client import open_session, unreachable
+from shared.domain.errors import Corrupt, Invalid, Unavailable
+from shared.durable import advice
+
+Progress = Callable[[int], None]
+"""Hears how many bytes of the model's files are there."""
+
+_WORK = ".fetching"
+_PAUSES = (1.0, 3.0)  # seconds before each further attempt; one that gains bytes does not count
+_TIMEOUTS = (10.0, 120.0)  # seconds to connect, and between two pieces
+_PIECE = 1 << 20
+_PASSING = frozenset({408, 429, 500, 502, 503, 504})
+_UNREACHABLE = "model-hub-unreachable"
+
+
+def fetch_model(
+    model: Published, source: Path | str, folder: Path, progress: Progress = lambda _count: None
+) -> bool:
+    """Install a model from a folder or a hub's address; False if it was there already.
+
+    What is in ``folder`` stays until the new model is whole. Raises Invalid ``model-file-missing``
+    and ``model-checksum``; Unavailable ``model-hub-unreachable``, ``model-hub-refused`` and
+    ``models-folder-unavailable``.
+    """
+    if _is_installed(model, folder) and not (folder / _WORK).exists():
+        return False
+    try:
+        with _hold_work_folder(folder) as work:
+            if _is_installed(model, folder):  # by whoever was waited for
+                return False
+            if isinstance(source, str):
+                download_files(model, source, work, progress)
+                source = work
+            _check_files(model, source)
+            install_model(model, source, work, folder)
+    except OSError as error:
+        said = (
+            f"The model cannot be written to {folder}, where it needs 600 MB. {advice(error)} "
+            "LOCKGATE_MODELS_DIR names another folder."
+        )
+        raise Unavailable("models-folder-unavailable", said) from error
+    return True
+
+
+def download_files(
+    model: Published, hub: str, folder: Path, progress: Progress = lambda _count: None
+) -> None:
+    """Write the model's files into a folder, unchecked; raises as ``fetch_model`` and OSError."""
+    with open_session() as session:
+        for name, file in model.files.items():
+            (folder / name).write_bytes(b"")
+            url = f"{hub.rstrip('/')}/{model.name}/resolve/{model.commit}/{name}"
+            try:
+                _download_file(
+                    session, url, folder / name, file.size, lambda: progress(_count(model, folder))
+                )
+            except requests.RequestException as error:
+                raise _explain_failure(error, model) from error
+
+
+def _count(model: Published, folder: Path) -> int:
+    return sum(one.stat().st_size for name in model.files if (one := folder / name).exists())
+
+
+def _download_file(
+    session: requests.Session, url: str, target: Path, size: int, tell: Callable[[], None]
+) -> None:
+    pauses, furthest = list(_PAUSES), 0
+    while True:
+        try:
+            return _download_rest(session, url, target, size, tell)
+        except requests.RequestException as error:
+            if (reached := target.stat().st_size) > furthest:
+                pauses, furthest = list(_PAUSES), reached
+            if not pauses or _find_refusal(error):
+                raise
+        time.sleep(pauses.pop(0))
+
+
+def _download_rest(
+    session: requests.Session, url: str, target: Path, size: int, tell: Callable[[], None]
+) -> None:
+    """Add what the file lacks; a hub that sends more than ``size`` cannot fill the disk."""
+    have = target.stat().st_size
+    headers = {"Accept-Encoding": "identity"} | ({"Range": f"bytes={have}-"} if have else {})
+    with session.get(url, headers=headers, stream=True, timeout=_TIMEOUTS) as answer:
+        answer.raise_for_status()
+        with target.open("ab" if answer.status_code == HTTPStatus.PARTIAL_CONTENT else "wb") as out:
+            for piece in answer.iter_content(_PIECE):
+                out.write(piece)
+                out.flush()
+                if out.tell() > size:
+                    return
+                tell()
+
+
+def _find_refusal(error: requests.RequestException) -> int | None:
+    """The hub's status, if asking again would change nothing."""
+    status = None if error.response is None else error.response.status_code
+    return None if status in _PASSING else status
+
+
+def _explain_failure(error: requests.RequestException, model: Published) -> Unavailable:
+    do = (
+        "Check the network, HTTPS_PROXY and HF_ENDPOINT, and run 'lockgate models fetch' again. "
+        f"Or download {', '.join(model.files)} from https://huggingface.co/{model.name}/tree/"
+        f"{model.commit} elsewhere, and run 'lockgate models fetch FOLDER'."
+    )
+    if status := _find_refusal(error):
+        said = f"The model hub does not serve {model.name} (HTTP {status}). {do}"
+        return Unavailable("model-hub-refused", said)
+    said = unreachable(error, _UNREACHABLE, "The model hub").message
+    return Unavailable(_UNREACHABLE, f"{said} {do}")
+
+
+def _check_files(model: Published, source: Path) -> None:
+    origin = f"https://huggingface.co/{model.name}/tree/{model.commit}"
+    for name, file in model.files.items():
+        try:
+            found = hash_file(source / name)
+        except OSError as error:
+            said = f"{source / name} is missing or cannot be read. Download it from {origin}"
+            raise Invalid("model-file-missing", said) from error
+        if found != file.sha256:
+            said = f"{name} has the wrong checksum, so nothing was installed. Get it from {origin}"
+            raise Invalid("model-checksum", said, expected=file.sha256, found=found)
+
+
+def _is_installed(model: Published, folder: Path) -> bool:
+    try:
+        found = find_installed(folder)
+    except Corrupt:  # it is replaced
+        return False
+    return found is not None and found.model == model
+
+
+@contextmanager
+def _hold_work_folder(folder: Path) -> Iterator[Path]:
+    """An empty folder inside ``folder``, for one process at a time; removed afterwards."""
+    for missing in [one for one in (*reversed(folder.parents), folder) if not one.exists()]:
+        missing.mkdir(exist_ok=True)
+        missing.chmod(0o755)  # whatever the umask: the service's user reads it
+    lock, work = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC), folder / _WORK
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if work.exists():  # left by a process that was killed
+            shutil.rmtree(work)
+        work.mkdir(0o700)
+        try:
+            yield work
+        finally:
+            shutil.rmtree(work)
+    finally:
+        os.close(lock)

@@ -1,0 +1,51 @@
+"""The program that runs the model in a sandbox of its own. It gets tokens' numbers, never text.
+
+A question is a JSON list of sequences of tokens. Its answer holds, for each token in turn, one
+32-bit float for each of ``KINDS``.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, cast
+
+from services.redaction.ner.installed import hash_file
+from shared.ports.program import Asking, Emit, ProgramRefusal, ProgramSource
+
+KINDS = ("PER", "LOC", "ORG", "MISC")
+"""The model's names for the fields of a ``Score``."""
+_ERRORS_ONLY = 3
+
+
+def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
+    """Answer questions with the request's ``graph``, if it still has the checksum ``sha256``."""
+    if hash_file(Path(request["graph"])) != request["sha256"]:
+        raise ProgramRefusal("file-damaged")
+    os.environ.update(OPENBLAS_NUM_THREADS="1", ORT_DISABLE_TELEMETRY="1")
+    if sys.modules.get("numpy", sys) is None:
+        del sys.modules["numpy"]  # the fork server keeps it from programs that have no use for it
+    import numpy as np  # noqa: PLC0415
+
+    session = _open_session(request["graph"])
+    kinds = np.array([[one[2:] == kind for kind in KINDS] for one in request["labels"]], np.float32)
+    while question := cast("Asking", source).ask(b""):
+        chances = (
+            session.run(None, {"ids": np.array([tokens], np.int64)})[0][0]
+            for tokens in json.loads(question)
+        )
+        emit(b"".join((one @ kinds).tobytes() for one in chances))
+
+
+def _open_session(graph: str) -> Any:
+    import onnxruntime  # noqa: PLC0415
+
+    onnxruntime.disable_telemetry_events()
+    options = onnxruntime.SessionOptions()
+    options.intra_op_num_threads = options.inter_op_num_threads = 1
+    options.enable_mem_pattern = False  # every passage has its own length
+    options.log_severity_level = _ERRORS_ONLY
+    return onnxruntime.InferenceSession(graph, options, providers=["CPUExecutionProvider"])
