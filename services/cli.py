@@ -373,7 +373,7 @@ def redact(
 
     run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr, jobs=jobs)
     with ProgressBar(len(files)) as bar:
-        rows = rebuild(run_, files, bar.print_line, bar.advance_file)
+        rows = rebuild(run_, files, bar.print_line, bar.advance_file, bar.print_line)
     sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)
 
 
@@ -402,7 +402,11 @@ def chronology(
     from services.redaction.commands.merge_chronologies import agency_and_file, merge
 
     run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr)
-    rows = merge(run_, list(map(agency_and_file, files)), lambda line: click.echo(line, err=True))
+
+    def tell(line: str) -> None:
+        click.echo(line, err=True)
+
+    rows = merge(run_, list(map(agency_and_file, files)), tell, tell)
     click.echo(f"{rows} row{'s' * (rows != 1)} written to {out}")
 
 

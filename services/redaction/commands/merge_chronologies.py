@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 
 from services.redaction.chronology import tables
@@ -18,6 +20,7 @@ from services.redaction.chronology.rows import FLAGS, GUESSES
 from services.redaction.chronology.strays import find_stray_pages
 from services.redaction.commands import redact
 from services.redaction.commands.redact import Run
+from services.redaction.commands.spool import Spool
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.reading import PageSource
 from services.redaction.engine import pipeline
@@ -39,9 +42,12 @@ def agency_and_file(given: str) -> tuple[str, Path]:
     return (agency.strip(), Path(rest)) if sign and not Path(given).is_file() else ("", Path(given))
 
 
-def merge(run: Run, files: Sequence[tuple[str, Path]], told: Told) -> int:
+def merge(
+    run: Run, files: Sequence[tuple[str, Path]], told: Told, remark: Told = lambda _line: None
+) -> int:
     """Write the chronology to ``run.out`` and say how many rows it has.
 
+    A name found in one file is found in all. ``remark`` hears what holds for the whole run.
     Raises Invalid for a file that cannot be used, naming it, and ``verifier-found``.
     """
     file_type = run.out.suffix.lower().removeprefix(".")
@@ -52,11 +58,19 @@ def merge(run: Run, files: Sequence[tuple[str, Path]], told: Told) -> int:
             "out-is-input", "The file after --out is one of those to merge. Name another."
         )
     sources: list[Source] = []
-    for number, (agency, path) in enumerate(files, start=1):
-        try:
-            sources += _sources(run, number, agency, path, told)
-        except Invalid as refusal:
-            raise Invalid(refusal.code, f"{path}: {refusal.message}") from refusal
+    names, waiting = redact.RunNames(), []
+    with Spool() as spool:
+        for _, path in files:
+            with _name_file(path):
+                waiting.append(redact.read_file(run, path, names, spool if files[1:] else None))
+        if names.rules_alone:
+            remark(redact.RULES_ALONE)
+        for number, ((agency, path), fetch) in enumerate(zip(files, waiting, strict=True), start=1):
+            with _name_file(path):
+                file = fetch()
+                file.source.close()
+                file = replace(file, parts=list(map(names.spread_to, file.parts)))
+                sources += _sources(run, number, agency, path, file, told)
     dating = Dating(run.audience, run.register)
     events = merged(sources, dating)
     made = export(events, dating, file_type, {}, list_unused(sources, dating))
@@ -74,16 +88,22 @@ def merge(run: Run, files: Sequence[tuple[str, Path]], told: Told) -> int:
     return len(events)
 
 
-def _sources(run: Run, number: int, agency: str, path: Path, told: Told) -> list[Source]:
+@contextmanager
+def _name_file(path: Path) -> Iterator[None]:
+    """Have a refusal say which file it is about."""
     try:
-        file = redact.FileSource(path)
-    except OSError as error:
-        raise Invalid("file-unreadable", f"it cannot be opened: {error.strerror}.") from error
-    held: list[redact.HeldPart] = []
-    try:
-        parts = list(redact.parts_of(run, file, path.name, held))
-    finally:
-        file.close()
+        yield
+    except Invalid as refusal:
+        said, cause = refusal.message, refusal.__cause__
+        if refusal.code == "file-unreadable" and isinstance(cause, OSError):
+            said = f"it cannot be opened: {cause.strerror}."
+        raise Invalid(refusal.code, f"{path}: {said}") from refusal
+
+
+def _sources(
+    run: Run, number: int, agency: str, path: Path, file: redact.ReadFile, told: Told
+) -> list[Source]:
+    parts, held = file.parts, file.held
     if any(page.source is PageSource.NONE for part in parts for page in part.reading.pages):
         raise Invalid("page-not-read", "no machine has read a page of it. Ask for a better scan.")
     found, dating = [], Dating(run.audience, run.register)

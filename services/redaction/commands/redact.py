@@ -4,8 +4,9 @@ Everything proposed is taken, and what a person would be asked to look at is cov
 another that cannot be read holds back only itself, and its row and the editions say so. The rest is
 released whole or not at all: when any of it cannot be built or proved, nothing is written.
 
-Files are worked on side by side. They take their labels and are written in the order given, so the
-output does not depend on the number of jobs.
+A run is one case: every file is read before any is built, so that a name found in one is found in
+all. Files are worked on side by side. They take their labels and are written in the order given, so
+the output does not depend on the number of jobs.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from __future__ import annotations
 import json
 import os
 import threading
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing
 from copy import deepcopy
@@ -25,7 +27,9 @@ from typing import Any, cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from services.redaction.commands.spool import Spool
 from services.redaction.detectors.scoring.language import language_warnings
+from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.policy import POLICY_VERSION
@@ -38,10 +42,16 @@ from services.redaction.domain.recognised import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.sender_marks import find_sender_marks
-from services.redaction.domain.spans import Detect, Span
+from services.redaction.domain.spans import Detect, Findings, Span
 from services.redaction.editions.page_edition import Region
 from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
+from services.redaction.engine.case_names import (
+    drop_proposed,
+    find_case_mentions,
+    join_mentions,
+    locate_names,
+)
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.engine.proved_pictures import ProvedPictures
@@ -73,6 +83,10 @@ from shared.unlocking.client import fingerprint_file, unlock_outermost
 
 MAX_DEPTH = 4
 MAX_PARTS = 200
+RULES_ALONE = (
+    "Names were found by rules alone, without the model, so more may be missed. To see why, run: "
+    "lockgate doctor"
+)
 _MOST_PLACES = 5
 _READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
@@ -94,6 +108,7 @@ _NONE_GIVEN = (
     "with --password-file."
 )
 _NONE_FITS = "No line of the password file opens this file. Check it with the sender."
+_CHANGED = "The file changed after it was read. Run the command again."
 _MOSTLY_UNREAD = (
     "Most of the writing on page {} cannot be read by machine. Send the file through a review, "
     "where two people read it, or ask for a better scan."
@@ -151,6 +166,10 @@ class Part:
     spans: list[Span]
     sent: Source | None = None
     """The file as it was sent; ``source`` is its unlocked copy if it has a password."""
+    listed: Sequence[Span] = ()
+    names: frozenset[str] = frozenset()
+    """Those that it gives the other files of the run."""
+    by_model: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -169,11 +188,18 @@ class HeldPart:
 
 
 class FileSource:
-    """A file on disk as a Source."""
+    """A file on disk as a Source. Unpickled it is opened anew, or raises Invalid if it changed."""
 
-    def __init__(self, path: Path) -> None:
-        self._file = path.open("rb")
-        self._size = os.fstat(self._file.fileno()).st_size
+    def __init__(self, path: Path, was: tuple[int, ...] = ()) -> None:
+        self._path, self._file = path, path.open("rb")
+        now = os.fstat(self._file.fileno())
+        self._size, self._state = now.st_size, (now.st_ino, now.st_size, now.st_mtime_ns)
+        if was and was != self._state:
+            self.close()
+            raise Invalid("file-changed", _CHANGED)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _reopen_file, (self._path, self._state)
 
     @property
     def size(self) -> int:
@@ -196,15 +222,80 @@ class FileSource:
         self._file.close()
 
 
+def _reopen_file(path: Path, was: tuple[int, ...]) -> FileSource:
+    try:
+        return FileSource(path, was)
+    except OSError as error:
+        raise Invalid("file-changed", _CHANGED) from error
+
+
+@dataclass(frozen=True, slots=True)
+class ReadFile:
+    """A file of a run with all that is inside it, read. Whoever takes it closes ``source``."""
+
+    source: FileSource
+    parts: list[Part]
+    held: list[HeldPart]
+
+
+class RunNames:
+    """The names that the files of a run give each other. Several threads may use it."""
+
+    def __init__(self) -> None:
+        self.rules_alone = False
+        self._files: Counter[str] = Counter()
+        self._lock = threading.Lock()
+
+    def add(self, parts: Sequence[Part]) -> None:
+        """Note the names of these parts, and whether the rules worked alone on any."""
+        with self._lock:
+            for part in parts:
+                self._files.update(part.names)
+                self.rules_alone |= not part.by_model
+
+    def spread_to(self, part: Part) -> Part:
+        """The part with the names of all others taken out of it too, once all were added."""
+        text = part.reading.text
+        names = self._files.keys() - {one for one in part.names if self._files[one] == 1}
+        mentions = drop_proposed(find_case_mentions(part.reading, names), part.spans)
+        if not (more := join_mentions(text, mentions, part.spans, names.__contains__)):
+            return part
+        return replace(part, spans=resolve([*part.spans, *more], text, threshold=0.0))
+
+
+def read_file(
+    run: Run, path: Path, names: RunNames, spool: Spool | None, on_progress: Progress | None = None
+) -> Callable[[], ReadFile]:
+    """Read a file and note its names; give the function that fetches it, from ``spool`` if any.
+
+    Raises the file's refusal, or Invalid ``file-unreadable``.
+    """
+    try:
+        source = FileSource(path)
+    except OSError as error:
+        raise Invalid("file-unreadable", "The file cannot be opened.") from error
+    with ExitStack() as stack:
+        stack.callback(source.close)
+        held: list[HeldPart] = []
+        read = ReadFile(source, list(parts_of(run, source, path.name, held, on_progress)), held)
+        names.add(read.parts)
+        if spool:
+            return spool.put(read)
+        stack.pop_all()
+        return [read].pop
+
+
 def redact(
     run: Run,
     files: Sequence[Path],
     told: Callable[[str], None],
     advance: Callable[[int, float], None] = lambda _number, _share: None,
+    remark: Callable[[str], None] = lambda _line: None,
 ) -> list[dict[str, Any]]:
     """Redact each file and return the report's rows; outputs appear whole or not at all.
 
     ``advance`` hears, from any thread, what share of the file with a number is done.
+    ``remark`` hears what holds for the whole run.
     """
     run.out.mkdir(parents=True, exist_ok=True)
     ended, labelled = threading.Event(), [threading.Event() for _ in range(len(files) + 1)]
@@ -219,11 +310,17 @@ def redact(
         _Job(number, path, labelled[number - 1], labelled[number], partial(report_pages, number))
         for number, path in enumerate(files, start=1)
     ]
-    rows = []
+    rows, names, together = [], RunNames(), min(run.jobs, len(jobs))
     with ExitStack() as stack:
-        outcomes = map_in_order(partial(_do_job, run), jobs, min(run.jobs, len(jobs)))
-        stack.enter_context(closing(outcomes))
+        spool = stack.enter_context(Spool(run.out)) if len(jobs) > together else None
+        readings = map_in_order(partial(_read_job, run, names, spool), jobs, together)
+        stack.enter_context(closing(readings))
         stack.callback(ended.set)
+        read = list(zip(jobs, readings, strict=True))
+        outcomes = map_in_order(lambda one: _do_job(run, names, *one), read, together)
+        stack.enter_context(closing(outcomes))
+        if names.rules_alone:
+            remark(RULES_ALONE)
         for number, (row, said, outputs) in enumerate(outcomes, start=1):
             _release(run.out, outputs)
             advance(number, 1.0)
@@ -242,18 +339,27 @@ _Outcome = tuple[dict[str, Any], str, Sequence[tuple[str, bytes]]]
 """A file's row, the sentences that say what is held back or left out, and the files to write."""
 
 
-def _do_job(run: Run, job: _Job) -> _Outcome:
+_Read = Callable[[], ReadFile] | LockgateError
+
+
+def _read_job(run: Run, names: RunNames, spool: Spool | None, job: _Job) -> _Read:
     try:
-        return _one(run, job)
+        return read_file(run, job.path, names, spool, job.on_progress)
+    except LockgateError as refusal:
+        return Invalid(refusal.code, refusal.message)  # without the frames that hold the file
+
+
+def _do_job(run: Run, names: RunNames, job: _Job, read: _Read) -> _Outcome:
+    try:
+        return _one(run, names, job, read)
     finally:
         job.after.wait()
         job.labelled.set()
 
 
-def _one(run: Run, job: _Job) -> _Outcome:
-    path = job.path
+def _one(run: Run, names: RunNames, job: _Job, read: _Read) -> _Outcome:
     row: dict[str, Any] = {
-        "source": str(path),
+        "source": str(job.path),
         "output": [],
         "status": "quarantined",
         "reason": "",
@@ -261,22 +367,25 @@ def _one(run: Run, job: _Job) -> _Outcome:
         "certificate": [],
         "held_back": [],
         "warnings": [],
+        "listed": [],
+        "found_by": "",
     }
+    if isinstance(read, LockgateError):
+        return {**row, "reason": read.code}, read.message, ()
     try:
-        source = FileSource(path)
-    except OSError:
-        return {**row, "reason": "file-unreadable"}, "The file cannot be opened.", ()
-    held: list[HeldPart] = []
-    try:
-        parts = list(parts_of(run, source, path.name, held, job.on_progress))
-        row["held_back"] = [asdict(one) for one in held]
-        if not parts:
-            return {**row, "reason": held[0].reason}, " ".join(map(str, held)), ()
         with ExitStack() as stack:
+            file = read()
+            stack.callback(file.source.close)
+            parts, held = list(map(names.spread_to, file.parts)), file.held
+            row["held_back"] = [asdict(one) for one in held]
+            if not parts:
+                return {**row, "reason": held[0].reason}, " ".join(map(str, held)), ()
+            row["found_by"] = "rules and model" if all(p.by_model for p in parts) else "rules alone"
             witnesses = [stack.enter_context(pipeline.Witness()) for _ in parts]
             parts = [_add_missed(run, *one) for one in zip(parts, witnesses, strict=True)]
             row["warnings"] = [one for part in parts for one in _warnings(part)]
             row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
+            row["listed"] = [one for part in parts for one in _show_listed(part)]
             wishes = _plan_editions(run, job, parts, held)
             pictures = {
                 at: stack.enter_context(ProvedPictures())
@@ -288,8 +397,6 @@ def _one(run: Run, job: _Job) -> _Outcome:
             certificates = _proved(run, parts, made, evidence, lines)
     except LockgateError as refusal:
         return {**row, "reason": refusal.code}, refusal.message, ()
-    finally:
-        source.close()
     said = [*map(str, held), *(remark for part in parts for remark in remarks(part.reading))]
     said += [one["message"] for one in row["warnings"] if one["code"] in _PRINTED]
     row |= {
@@ -388,10 +495,11 @@ def _part(run: Run, path: str, source: Source, reading: Reading) -> Part:
         if path and not _has_sure_words(reading):  # a drawing's strokes pass for writing
             raise Invalid("page-not-read", _NO_WORDS, page=unread[0])
         raise Invalid("page-not-read", _MOSTLY_UNREAD.format(unread[0]), page=unread[0])
-    spans = detect_past_notes(run.find, reading, run.register)
+    found = Findings.of(detect_past_notes(run.find, reading, run.register))
+    spans, names = list(found), frozenset(locate_names(reading, found))
     if marked := find_sender_marks(reading):
         spans = resolve([*spans, *marked], reading.text, threshold=0.0)
-    return Part(path, source, reading, spans)
+    return Part(path, source, reading, spans, None, found.listed, names, found.by_model)
 
 
 def _has_sure_words(reading: Reading) -> bool:
@@ -541,6 +649,12 @@ def _digest(source: Source) -> str:
     for piece in source.chunks():
         digest.update(piece)
     return digest.hexdigest()
+
+
+def _show_listed(part: Part) -> list[dict[str, Any]]:
+    """The words that may be names and stay readable, as the report gives spans."""
+    taken = Covered(one[:2] for one in part.spans)
+    return [_shown(part, one) for one in part.listed if not taken.touches(one.start, one.end)]
 
 
 def _shown(part: Part, span: Span) -> dict[str, Any]:

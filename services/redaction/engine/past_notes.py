@@ -33,7 +33,7 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
         found = Findings.of(detect(with_cells(own.make_reading()), register))
         if not own.cuts:
             return found
-        spans, listed = (_restore(some, own, reading.text) for some in (found, found.listed))
+        spans, listed = (restore_spans(some, own, reading.text) for some in (found, found.listed))
         return found.with_spans(spans, listed)
 
     twice = list(list_written_twice(reading))
@@ -49,7 +49,7 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
     return spans.with_spans(judged)
 
 
-def _restore(spans: Sequence[Span], own: SendersWords, text: str) -> Iterator[Span]:
+def restore_spans(spans: Sequence[Span], own: SendersWords, text: str) -> Iterator[Span]:
     """Spans in the reading, cut around the notes amid them: a label must not swallow one."""
     for span in spans:
         for start, end in own.list_between(*own.restore(span.start, span.end)):

@@ -1,0 +1,117 @@
+"""The names that were found in one file of a case, sought in another. No model runs here.
+
+A name is a folded word, or two words that were found as one person's name.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Sequence
+from itertools import combinations
+
+from services.redaction.detectors.ner.spreading import FIRM, find_mentions
+from services.redaction.detectors.ner.words import WORD, fold_word
+from services.redaction.detectors.text.keyword_index import finished
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.found_names import BY_CASE
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.recognised import overlaps
+from services.redaction.domain.register import Register
+from services.redaction.domain.senders_words import SendersWords
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, Findings, Span, made_by
+from services.redaction.engine.guessed_words import allow_for_misreading
+from services.redaction.engine.past_notes import restore_spans
+
+_WITHIN_A_NAME = frozenset((" ", "\n", "-", ", "))
+_LONGEST = 5  # words of a name
+
+
+def locate_names(reading: Reading, found: Findings) -> dict[str, list[int]]:
+    """The names that a file gives its case, each with the starts of the proposals that hold it.
+
+    One of them is firm, and has the word where recognition did not doubt it.
+    """
+    starts: dict[str, list[int]] = {}
+    sure: set[str] = set()
+    for span in filter(_is_stranger, found if found.names else ()):
+        written = WORD.finditer(reading.text, span.start, span.end)
+        words = {low: one for one in written if (low := fold_word(one[0])) in found.names}
+        for name in _add_pairs(list(words)):
+            starts.setdefault(name, []).append(span.start)
+        if span.confidence >= FIRM:
+            clear = [low for low in words if not overlaps(reading.doubtful, *words[low].span())]
+            sure.update(_add_pairs(clear))
+    return {name: starts[name] for name in sure}
+
+
+def list_open_words(text: str, spans: Iterable[Span]) -> set[str]:
+    """The folded words outside the spans: only these can become mentions."""
+    words: set[str] = set()
+    done = 0
+    for start, end in sorted(one[:2] for one in spans if one.detector != BY_SENDER):
+        words.update(one[0] for one in WORD.finditer(text, done, start))
+        done = max(done, end)
+    words.update(one[0] for one in WORD.finditer(text, done))
+    return set(map(fold_word, words))
+
+
+def find_case_mentions(reading: Reading, names: Collection[str]) -> list[Span]:
+    """Each of the sender's words that stands as one of these names, proposed already or not."""
+    if not names:
+        return []
+    own, make = SendersWords(reading), made_by(BY_CASE)._make
+    try:
+        found = [make(one._replace(detector=BY_CASE)) for one in find_mentions(own.text, names, ())]
+    finally:
+        finished()
+    found = list(restore_spans(found, own, reading.text))
+    judged = allow_for_misreading(reading, found, Register(())) if found else []
+    return [one for one in judged if one.detector == BY_CASE]
+
+
+def drop_proposed(mentions: Iterable[Span], spans: Iterable[Span]) -> list[Span]:
+    """The mentions that no span touches. One in what the sender hid stays: that may be shown."""
+    taken = Covered(one[:2] for one in spans if one.detector != BY_SENDER)
+    return [one for one in mentions if not taken.touches(one.start, one.end)]
+
+
+def join_mentions(
+    text: str, mentions: Sequence[Span], beside: Iterable[Span], is_name: Callable[[str], bool]
+) -> list[Span]:
+    """The mentions, the words of one person's name as one span, so that it gets their label.
+
+    Such a span reaches over a part of the name that is among the proposals ``beside``.
+    """
+    if not mentions:
+        return []
+    new, runs = set(mentions), list[list[Span]]()
+    for span in sorted(filter(_is_stranger, [*mentions, *beside])):
+        last = runs[-1][-1] if runs else span
+        near = 0 < span.start - last.end <= 2 and text[last.end : span.start] in _WITHIN_A_NAME  # noqa: PLR2004
+        if near and new & {last, span} and is_name(_pair_at(text, last, span)):
+            runs[-1].append(span)
+        else:
+            runs.append([span])
+    joined = [one for one in mentions if not _is_stranger(one)]
+    for run in runs:
+        if mention := next(filter(new.__contains__, run), None):
+            said = max(run, key=lambda one: one.confidence)
+            joined.append(
+                mention._replace(
+                    start=run[0].start, end=run[-1].end, category=said.category, label=said.label
+                )
+            )
+    return sorted(joined)
+
+
+def _is_stranger(span: Span) -> bool:
+    return span.category in PEOPLE and not span.entry and span.detector not in {"register", BY_HAND}
+
+
+def _add_pairs(words: Sequence[str]) -> list[str]:
+    return [*words, *(" ".join(pair) for pair in combinations(sorted(words[:_LONGEST]), 2))]
+
+
+def _pair_at(text: str, left: Span, right: Span) -> str:
+    words = [*WORD.findall(text, *left[:2])[-1:], *WORD.findall(text, *right[:2])[:1]]
+    return " ".join(sorted(map(fold_word, words)))
