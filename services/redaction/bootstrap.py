@@ -26,6 +26,7 @@ from services.redaction.handlers import (
     deadlines,
     decision_texts,
     editions,
+    name_search,
     outdated_copies,
     readings,
     registers,
@@ -231,6 +232,7 @@ def _consumers(
             documents=read_again,
             texts=check_texts,
         ),
+        "names.changed": partial(name_search.on_names_changed, units=units, vault=vault),
         "secrets.changed": on_secrets_changed,
         "edition.approved": partial(editions.on_edition_approved, workshop=workshop),
         **dict.fromkeys(

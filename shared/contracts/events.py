@@ -431,6 +431,7 @@ _event(
     **_SCHEDULE,
     taken_out=fields.List(_id(), required=True),
 )
+_event("names.changed", "redaction", ("redaction.work",), document=_id())
 _event("reading.requested", "redaction", ("redaction.work",), document=_id(), version=_count())
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())

@@ -15,6 +15,7 @@ from enum import StrEnum
 
 from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
+from services.redaction.domain.found_names import RECORDS as FINDINGS_RECORDS
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.passed_words import PassedWords
@@ -347,6 +348,7 @@ RECORDS = (
     Record(Passage, "passage", indexed=(("document", "version"), ("case",))),
     *WORKBENCH_RECORDS,
     *SECRET_RECORDS,
+    *FINDINGS_RECORDS,
     Record(
         Edition,
         "edition",

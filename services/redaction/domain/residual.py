@@ -53,6 +53,7 @@ class RiskKind(StrEnum):
     ABOUT_ANOTHER = "about-another"
     ABOUT_BOTH = "about-both"
     PROFESSIONAL = "professional-named"
+    NAME_FOUND_LATER = "name-found-later"
 
 
 class Answer(StrEnum):

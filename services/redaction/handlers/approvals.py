@@ -29,6 +29,7 @@ from services.redaction.handlers.authorship import require_approvable
 from services.redaction.handlers.checked_pages import keep_relied_on, require_still_checked
 from services.redaction.handlers.clearance import Clearance, require_clear
 from services.redaction.handlers.decision_hashes import item_decisions
+from services.redaction.handlers.found_names import announce_reopened
 from services.redaction.handlers.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.reviews import (
@@ -106,6 +107,7 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
+    announce_reopened(review, uow)
     _tell_stage(review, "sent-back", uow)
 
 

@@ -18,6 +18,7 @@ from services.redaction.domain.decisions import (
     relabelled,
 )
 from services.redaction.domain.groups import NAMED
+from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.records import (
     CaseRegister,
@@ -42,6 +43,7 @@ from services.redaction.handlers import (
     withholding,
 )
 from services.redaction.handlers.case_secrets import refuse_secret_labels
+from services.redaction.handlers.found_names import announce_names
 from services.redaction.handlers.open_files import OpenFile
 from services.redaction.handlers.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.registers import SALT
@@ -57,6 +59,7 @@ from shared.ports.vault import Vault
 Change = Mapping[str, Any]
 """``key``, ``op`` and the arguments of that operation, checked by the caller."""
 _SECRET_ORIGINS = (Passage.__name__, CaseDecision.__name__)
+_MOST_ASKED = 1000  # ids in one query
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +135,8 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         uow.add(applied)
         if touched := log.list_documents():
             withdraw_showing_more(review.case, touched, uow)
+        if _changes_kept_names(applied, uow):
+            announce_names(review.case, document, uow)
         secrets_changed = any(row["kind"] in _SECRET_ORIGINS for row in applied.rows)
         if secrets_changed and op == "undo":
             announce_secrets(review.case, uow)
@@ -139,6 +144,18 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
     if secrets_changed:  # a worker does it too, but the officer waits to see the places
         apply_secrets(review.case, units, by.vault)
     return applied
+
+
+def _changes_kept_names(made: AppliedChange, uow: UnitOfWork) -> bool:
+    """Whether a change may have kept an unregistered person's name, or ceased to keep one."""
+    ids = tuple(
+        row["id"]
+        for row in made.rows
+        if row["kind"] == Proposal.__name__
+        and ProposalState.REJECTED
+        in {(row[side] or {}).get("state") for side in ("before", "after")}
+    )
+    return len(ids) > _MOST_ASKED or bool(uow.count(Proposal, id=ids, category=tuple(PEOPLE)))
 
 
 def _check_label(label: str, document: str, by: Officer, units: UnitOfWorkFactory) -> None:

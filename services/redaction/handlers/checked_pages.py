@@ -29,6 +29,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy, PageViews
+from services.redaction.handlers.found_names import announce_reopened
 from services.redaction.handlers.secret_origins import list_secrets
 from services.redaction.handlers.withdrawals import LIVE, withdraw_for_approval
 from shared.domain.errors import Conflict
@@ -114,6 +115,7 @@ def _reopen_pages(case: str, broken: Sequence[PageCopy], uow: UnitOfWork) -> Non
         review = uow.get(Review, document)
         uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
         withdraw_for_approval(uow.find(Edition, document=document, state=LIVE), uow)
+        announce_reopened(review, uow)
         proposals = uow.count(Proposal, document=document)
         body = {"document": document, "version": review.version, "proposals": proposals}
         uow.emit("document.proposed", case=case, aggregate=document, body=body)

@@ -15,6 +15,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.likeness import NEAR, Compared, Seen, likeness, visible_elsewhere
@@ -46,6 +47,8 @@ from services.redaction.domain.residual import (
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.reported_speech import reported
+from services.redaction.handlers.found_names import is_readable, list_late_names
+from services.redaction.handlers.name_search import spread_names
 from services.redaction.handlers.page_questions import (
     PAGE_KINDS,
     ask_about_pages,
@@ -56,6 +59,7 @@ from services.redaction.handlers.requesters import list_requesters
 from services.redaction.handlers.reviews import (
     current_items,
     document_authors,
+    name_documents,
     open_reading,
 )
 from services.redaction.handlers.secret_origins import list_secrets
@@ -179,6 +183,7 @@ def look(
     with units() as uow:
         case = uow.get(Review, document).case
     apply_secrets(case, units, vault, document, strict=True)
+    spread_names(case, units, vault, document)
     with units() as uow:
         review = uow.get(Review, document)
         files = _files(review, uow)
@@ -193,14 +198,15 @@ def look(
         passages = passages_of(review, uow)
         items = {one.id: one for one in current_items(review, uow)}
         requesters = frozenset(list_requesters(case, uow))
+        late = list_late_names(review, uow, partial(name_documents, case, uow))
         has_secrets = bool(list_secrets(case, uow))
         pages = {file.item: list_pages_to_confirm(file.item, uow) for file in mine if audiences}
     shelf = _Shelf(vault, actor, {})
     risks: tuple[AskedRisk, ...] = ()
     kept = any(one.state is ProposalState.REJECTED for file in mine for one in file.proposals)
-    if any(has_secrets or kept or asked(one) for one in audiences):
+    if any(has_secrets or kept or late or asked(one) for one in audiences):
         known = register or open_register(record, vault, actor).register
-        risks = _risks(mine, audiences, known, answers, shelf, passages, items, units)
+        risks = _risks(mine, audiences, known, answers, shelf, passages, items, units, late)
     risks = (*_ask_about_pages(pages, audiences, answers, shelf, units), *risks)
     clashes = [clash for pair in near for clash in _clashes(*pair, shelf)]
     return Clearance(
@@ -238,6 +244,7 @@ def _risks(
     passages: Sequence[Passage],
     items: Mapping[str, Item],
     units: UnitOfWorkFactory,
+    late: Sequence[Risk],
 ) -> tuple[AskedRisk, ...]:
     def text_of(item: str) -> str:
         return shelf.reading(items[item]).text
@@ -268,6 +275,7 @@ def _risks(
                 others += [one for one in sentences if one.places not in covered]
             others += make_kept_risks(item, reading.text, kept)
             others += find_unhidden_risks(item, file.proposals, audience, withheld)
+            others += [one for one in late if one.item == item and is_readable(one, withheld)]
             for risk in (*about_secrets.values(), *others):
                 found.setdefault(risk.id, (risk, []))[1].append(str(audience))
     given: dict[str, dict[str, RiskAnswer]] = {}

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from services.redaction.detectors.tables.nicknames import NICKNAMES
@@ -20,6 +21,7 @@ from services.redaction.domain.records import CaseRegister, Proposal, ProposalSt
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
 from services.redaction.engine.kept_values import select_registered
+from services.redaction.handlers.found_names import describe_origins
 from services.redaction.handlers.labels import (
     has_case_label,
     open_labels,
@@ -27,6 +29,7 @@ from services.redaction.handlers.labels import (
     reserving,
 )
 from services.redaction.handlers.open_files import MINUTE, Cache, OpenFile
+from services.redaction.handlers.reviews import name_documents
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
@@ -90,6 +93,11 @@ class Marks:
             found = {item: uow.find(Proposal, item=item, order_by="start") for item in files}
             inputs = _inputs(review, tuple(files), uow)
             given = uow.tally(Proposal, ("label",), case=record.id, detector=BY_HAND)
+            origins = describe_origins(
+                (one for item in files for one in found[item]),
+                partial(name_documents, record.id, uow),
+                uow,
+            )
         labels, labeller = reserving(
             record.id,
             lambda labeller: (_labels(found, files, register, labeller), labeller),
@@ -106,6 +114,8 @@ class Marks:
         may_be = suggest_people(labeller, NICKNAMES)
         may_be = {label: may_be[label] for label in may_be.keys() - registered}
         marks = {one.id: _mark(one, labels[one.id], file, register, may_be) for one, file in every}
+        for key, origin in origins.items():
+            marks[key]["found_in"] = origin
         for item, file in files.items():
             for key in select_registered(file.reading.text, found[item], register):
                 marks[key]["registered"] = True

@@ -45,7 +45,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.regions import carried_regions, list_pages_lying_alike, same_pages
 from services.redaction.domain.sender_marks import find_sender_marks
-from services.redaction.domain.spans import BY_HAND, Category, Detect, Reason, Span
+from services.redaction.domain.spans import BY_HAND, Category, Detect, Findings, Reason, Span
 from services.redaction.domain.workbench_records import PageViews
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.handlers import case_decisions
@@ -58,6 +58,8 @@ from services.redaction.handlers.copies import (
     find_recognised_reading,
     list_printed_files,
 )
+from services.redaction.handlers.found_names import announce_names
+from services.redaction.handlers.name_search import search_new_files
 from services.redaction.handlers.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reviews import open_reading, reading_context, supersede, unreadable
 from services.redaction.handlers.secret_origins import announce_secrets, list_secrets
@@ -117,6 +119,8 @@ class ReadItem:
     """Of a file that was read again: the pages that lie as they did, so that boxes still fit."""
     missed: Sequence[Spot] = ()
     """Where only the verifier read a value, and the reader has no words."""
+    findings: Findings | None = None
+    """What the detectors answered, once they have been asked."""
 
 
 @dataclass(slots=True)
@@ -154,7 +158,8 @@ def on_document_accepted(
 
     A proposal starts as it was decided in the version before, else as its value was decided for
     the whole case, else as on the same page of another document, else taken out if it matches the
-    register with the confidence ``certain``. Other documents of the case are read meanwhile.
+    register with the confidence ``certain``. Names are exchanged with the rest of the case. Other
+    documents of the case are read meanwhile.
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
     With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
     It also takes ``reading.requested``, by which an officer has the same original read again.
@@ -171,6 +176,11 @@ def on_document_accepted(
     secrets = open_register(register, vault, READER)
     added = _added_by_hand(review, units, vault)
     found, fresh = _proposals(found, secrets, detect, added, verifier)
+    detected = [
+        (e.item, e.reading, e.findings) for e in found if e.reading and e.findings is not None
+    ]
+    findings, named = search_new_files(detected, fresh, secrets.salt, units)
+    fresh += named
     prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
     texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
     withheld = _withheld_before(review, found, units, vault)
@@ -209,6 +219,8 @@ def on_document_accepted(
         settled = _settle(review, found, start, withheld, prints, secrets.version, uow)
         store_secrets(uow)
         if settled:
+            uow.add_all(findings)
+            announce_names(event.case, review.id, uow)
             comparison.add_files(list_printed_files(event.case, uow))  # those read meanwhile
             uow.add_all(comparison.copies)
             carry_over(comparison.copies, comparison.words, uow)
@@ -442,8 +454,9 @@ def _proposals(
     """Proposals for every file; one that a detector cannot finish is held back with the reason."""
     looked_at: list[ReadItem] = []
     fresh: list[Proposal] = []
-    for entry in found:
+    for read in found:
         try:
+            entry = add_findings(read, secrets, detect)
             item, reading = entry.item, entry.reading
             own, spots = propose(entry, secrets, detect, added), list[Spot]()
             if verifier and reading:
@@ -454,10 +467,18 @@ def _proposals(
             looked_at.append(replace(entry, missed=spots))
         except Invalid as refusal:
             held = replace(
-                entry.item, state="quarantined", reason=refusal.code, reading="", unread_pages=()
+                read.item, state="quarantined", reason=refusal.code, reading="", unread_pages=()
             )
             looked_at.append(ReadItem(held, None))
     return looked_at, fresh
+
+
+def add_findings(entry: ReadItem, secrets: CaseSecrets, detect: Detect) -> ReadItem:
+    """The file with what the detectors answer; they are asked once."""
+    if entry.reading is None or entry.findings is not None:
+        return entry
+    found = detect_past_notes(detect, entry.reading, secrets.register)
+    return replace(entry, findings=Findings.of(found))
 
 
 def propose(
@@ -467,8 +488,10 @@ def propose(
     if entry.reading is None:
         return []
     text = entry.reading.text
-    spans = detect_past_notes(detect, entry.reading, secrets.register)
-    spans += find_sender_marks(entry.reading)
+    spans = [
+        *(add_findings(entry, secrets, detect).findings or ()),
+        *find_sender_marks(entry.reading),
+    ]
     taken = {(span.start, span.end, span.category) for span in spans}
     spans += [
         span

@@ -21,6 +21,7 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.strangers import Stranger
+from services.redaction.handlers.found_names import announce_names
 from services.redaction.handlers.labels import open_labels, with_labels
 from services.redaction.handlers.outdated import labelled_otherwise, shared_files
 from services.redaction.handlers.proposals import in_open_reviews, set_state
@@ -107,7 +108,8 @@ def relabel(
         mentions = set(change.of.proposals)
         waiting = uow.find(Proposal, document=change.of.documents, state=ProposalState.OPEN)
         undecided = in_open_reviews((one for one in waiting if one.id in mentions), case, uow)
-        set_state(undecided, ProposalState.REJECTED, person, uow, clock)
+        if set_state(undecided, ProposalState.REJECTED, person, uow, clock):
+            announce_names(case, undecided[0].document, uow)
     facts: dict[str, str | int] = {"by": person, "person": change.of.id, "withdrawn": len(outdated)}
     log_relabelling(record, change.kind, facts, vault)
     return outdated

@@ -10,7 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain.decisions import carry_forward, span_of
+from services.redaction.domain.decisions import Covered, carry_forward, span_of
+from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.person_labels import owned
 from services.redaction.domain.policy import POLICY_VERSION
@@ -36,10 +37,12 @@ from services.redaction.handlers.decision_hashes import (
     is_requesters_copy,
     mark_for_requester,
 )
+from services.redaction.handlers.found_names import announce_names
 from services.redaction.handlers.kept_values import shows_unexplained_value
 from services.redaction.handlers.labels import open_labels
+from services.redaction.handlers.name_search import describe_findings, renew_findings
 from services.redaction.handlers.outdated import SharedFile, shared_files
-from services.redaction.handlers.readings import READER, ReadItem, propose
+from services.redaction.handlers.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.registers import CaseSecrets, open_register
 from services.redaction.handlers.reviews import (
     current_proposals,
@@ -51,6 +54,7 @@ from services.redaction.handlers.verifier_readings import (
     propose_missed,
 )
 from services.redaction.handlers.withdrawals import SHOWS_LESS, withdraw_for_approval
+from services.redaction.ner.processes import FAILED as MODEL_FAILED
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -68,6 +72,7 @@ class _Found:
     proposals: list[Proposal]
     register: Register
     spots: list[Spot]
+    findings: list[FileFindings]
 
 
 def read_again(
@@ -81,8 +86,9 @@ def read_again(
     """Read every document of the case against the newest register again.
 
     Each is read first and then changed in a transaction of its own, so that nobody waits meanwhile;
-    an attempt that is made again goes on with those that are left. Where a plug-in failed, the file
-    is held back and the document is among them: Unavailable ``plug-in-failed`` after all others.
+    an attempt that is made again goes on with those that are left. Where a plug-in or the model
+    failed, the file is held back and the document is among them: Unavailable ``plug-in-failed``
+    after all others.
     With ``verifier``, its own reading of scanned pages is searched too.
     """
     with units() as early:
@@ -102,6 +108,9 @@ def read_again(
         version = review.register_version if left else record.version
         with units() as uow:
             _propose_again(review, changed, found, version, uow, vault)
+            renew_findings(found.findings, uow)
+            if review is stale[-1]:
+                announce_names(event.case, review.id, uow)
             uow.commit()
         failed = failed or left
     if failed:
@@ -125,21 +134,29 @@ def _search_again(
     texts: dict[str, str] = {}
     fresh: list[Proposal] = []
     spots: list[Spot] = []
+    findings: list[FileFindings] = []
     for item in items:
         if not item.reading or item.state == "container":
             continue
         now = replace(item, state="read", reason="")
         try:
             reading = open_reading(item, vault, READER)
-            own = propose(ReadItem(item, reading), secrets, detect)
+            entry = add_findings(ReadItem(item, reading), secrets, detect)
+            own = propose(entry, secrets, detect)
             more, places = _search_verifiers(item, reading, own, secrets, detect, verifier)
             fresh += [*own, *more]
             spots += places
             texts[item.id] = reading.text
+            assert entry.findings is not None
+            findings.append(describe_findings(item, reading, entry.findings, secrets.salt))
         except (Invalid, Corrupt) as refusal:
             now = replace(item, state="quarantined", reason=refusal.code)
+        except Unavailable as failure:
+            if failure.code != MODEL_FAILED:
+                raise
+            now = replace(item, state="quarantined", reason=_PASSING)
         looked_at.append(now)
-    return _Found(looked_at, texts, fresh, secrets.register, spots)
+    return _Found(looked_at, texts, fresh, secrets.register, spots, findings)
 
 
 def _search_verifiers(
@@ -246,6 +263,7 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
     """Fresh proposals with the decisions so far, and whatever else was taken out.
 
     A name that was out before its bearer was registered is theirs now, and is not asked about.
+    One that another file gave away stays as it is, unless it is proposed anew or registered.
     """
     merged = {p.id: p for p in carry_forward(fresh, known)}
     for item in {one.item for one in known}:
@@ -270,6 +288,15 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
             for p in out
             if p.id not in merged and (p.detector == BY_HAND or (p.start, p.end) not in places)
         ]
+        registered = Covered((p.start, p.end) for p in matches)
+        merged |= {
+            p.id: p
+            for p in known
+            if (p.item, p.detector) == (item, BY_CASE)
+            and p.state is not ProposalState.ACCEPTED
+            and p.id not in merged
+            and not registered.touches(p.start, p.end)
+        }
         spans = owned(map(span_of, left), [span_of(p) for p in matches])
         for one, span in zip(left, spans, strict=True):
             merged[one.id] = replace(

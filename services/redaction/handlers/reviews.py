@@ -22,6 +22,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.checked_pages import reopen_twins
+from services.redaction.handlers.found_names import announce_names
 from services.redaction.handlers.withdrawals import LIVE, withdraw_editions
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
@@ -141,6 +142,8 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:
         uow.save(replace(review, state=ReviewState.WITHDRAWN, reason=reason))
     withdraw_editions(document, "withdrawn", uow)
     reopen_twins(event.case, uow, [document])
+    if known:
+        announce_names(event.case, document, uow)
 
 
 def on_document_replaced(event: Event, uow: UnitOfWork) -> None:

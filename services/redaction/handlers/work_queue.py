@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from services.redaction.domain.records import Proposal, ProposalState, Review, ReviewState
 from services.redaction.domain.second_reading import Holder, SendBack
+from services.redaction.handlers.found_names import list_shared_late_names
 from services.redaction.handlers.page_views import views_of
 from services.redaction.handlers.second_reading import Copies, copies_of
 from shared.ports.unit_of_work import UnitOfWork
@@ -21,6 +22,8 @@ class Work:
     copies: Copies
     sent_back: bool
     holder: str
+    shows_late_name: bool = False
+    """Whether a copy shows a name that was found after the document was sent on."""
 
     @property
     def waits_for_officer(self) -> bool:
@@ -35,7 +38,7 @@ class Work:
     @property
     def finished(self) -> bool:
         """Whether nothing more will happen to it unless somebody opens it again."""
-        done = self.copies.approved and not self.copies.being_made
+        done = self.copies.approved and not self.copies.being_made and not self.shows_late_name
         return self.review.state in _OVER or (self.review.state is ReviewState.SUBMITTED and done)
 
 
@@ -59,6 +62,8 @@ def work_on(review: Review, uow: UnitOfWork) -> Work:
         copies_of(review, uow),
         sent_back=bool(uow.count(SendBack, id=review.id, answered=False)),
         holder=holders[0].person if holders else "",
+        shows_late_name=review.state is ReviewState.SUBMITTED
+        and bool(list_shared_late_names(review, uow)),
     )
 
 

@@ -32,6 +32,7 @@ from services.redaction.handlers import (
     changes,
     clearance,
     editions,
+    name_search,
     page_views,
     proposals,
     reading_requests,
@@ -361,6 +362,7 @@ class Desk:
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:
         """Hand a decided document to the approver; in a browser, once every page was shown."""
+        name_search.spread_names(self._review(document).case, self.units, self.vault, document)
         words = carrying_over.open_copied_files(document, self.units, self.vault)
         with self._change() as uow:
             approvals.submit(document, person=identity().actor, uow=uow, clock=self.clock)

@@ -7,6 +7,7 @@ import io
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
+from itertools import islice
 from typing import Any
 
 from PIL import Image
@@ -34,7 +35,7 @@ from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
-from services.redaction.handlers import case_places, changes
+from services.redaction.handlers import case_places, changes, listed_words
 from services.redaction.handlers.copies import CopiedPage, describe_copies
 from services.redaction.handlers.labels import open_labels
 from services.redaction.handlers.marks import Marks
@@ -62,6 +63,7 @@ from shared.web.retry import while_nothing_stands
 
 Json = dict[str, Any]
 MOST_HITS = 1000
+MOST_LISTED = 5000
 _MANY_MARKS = 2000
 _LAST_PAGE = 999_999
 _BOX = ("id", "item", "page", "x0", "y0", "x1", "y1")
@@ -150,13 +152,20 @@ class Workbench:
         """
         with self._desk.units() as uow:
             rows = _Rows.of(document, uow)
+            items = [item for item, _ in rows.views]
+            listed = {item.id: len(listed_words.find_listed(item, uow)) for item in items}
+            by_rules = listed_words.list_found_by_rules(items, uow)
         loading = not marks and sum(rows.revisions.values()) > _MANY_MARKS
         files = {item.id: self._open(item) for item, _ in rows.views}
         shown = {
             "state": rows.review.state,
             "may_decide": rows.may_decide and not loading,
             "loading": loading,
-            "items": [_item(files[item.id], views, rows) for item, views in rows.views],
+            "items": [
+                _item(files[item.id], views, rows)
+                | {"by_model": item not in by_rules, "listed": listed[item.id]}
+                for item, views in rows.views
+            ],
             "groups": [],
             "marks": [],
             "labels": [],
@@ -224,6 +233,21 @@ class Workbench:
                 for start, end in places_of(file.reading.text, words)[: MOST_HITS + 1 - len(hits)]
             ]
         return {"hits": hits[:MOST_HITS], "more": len(hits) > MOST_HITS}
+
+    def list_words(self, document: str) -> Json:
+        """The words that may be names and are not proposed, each in its sentence."""
+        with self._desk.units() as uow:
+            review = uow.get(Review, document)
+            listed = {one: listed_words.find_listed(one, uow) for one, _ in views_of(review, uow)}
+        shared = {"document": document, "open": review.state is ReviewState.PROPOSED}
+        places = (
+            shared | {"item": item.id, "name": _name_file(item)} | one
+            for item, its in listed.items()
+            if its
+            for one in listed_words.quote_listed(self._open(item).reading.text, its)
+        )
+        more = sum(map(len, listed.values())) > MOST_LISTED
+        return {"places": list(islice(places, MOST_LISTED)), "more": more}
 
     def search_case(self, document: str, words: str) -> Json:
         """Where words occur in any document of this one's case."""
@@ -329,12 +353,16 @@ def _choices(names: Mapping[str, str]) -> list[Json]:
     return [{"value": value, "name": name} for value, name in names.items()]
 
 
+def _name_file(item: Item) -> str:
+    return "Main file" if item.path == "0" else f"Part {item.path[2:]}"
+
+
 def _item(file: OpenFile, views: PageViews, rows: _Rows) -> Json:
     item, seen = file.item, set(views.seen)
     checked = {one.page for one in rows.checks if one.item == item.id}
     return {
         "id": item.id,
-        "name": "Main file" if item.path == "0" else f"Part {item.path[2:]}",
+        "name": _name_file(item),
         "paged": bool(file.reading.pages),
         "pages": [
             {

@@ -53,37 +53,7 @@ def blueprint(desk: Desk) -> Blueprint:
         """The upright page without marks."""
         return Response(bench.picture(document, item, page, asked["dpi"]), mimetype="image/png")
 
-    @api.get("/search")
-    @guarded(Action.REDACTION_SEE, desk.find_target)
-    @api.arguments(schemas.SearchSchema, location="query")
-    @api.response(200, schemas.HitsSchema)
-    def search(asked: dict[str, str], document: str) -> Response:
-        """Where some words stand in the document."""
-        return _json(bench.search(document, asked["words"]))
-
-    @api.post("/search")
-    @guarded(Action.REDACTION_SEE, desk.find_target)
-    @api.arguments(schemas.SearchSchema)
-    @api.response(200, schemas.HitsSchema)
-    def search_by_body(body: dict[str, str], document: str) -> Response:
-        """The same with the words in the body, so that no proxy logs a name."""
-        return _json(bench.search(document, body["words"]))
-
-    @api.post("/case-search")
-    @guarded(Action.REDACTION_SEE, desk.find_target)
-    @api.arguments(schemas.SearchSchema)
-    @api.response(200, schemas.CasePlacesSchema)
-    def search_case(body: dict[str, str], document: str) -> Response:
-        """Where some words occur in any document of the case."""
-        return _json(bench.search_case(document, body["words"]))
-
-    @api.post("/places")
-    @guarded(Action.REDACTION_SEE, desk.find_target)
-    @api.arguments(schemas.SecretsSchema)
-    @api.response(200, schemas.CasePlacesSchema)
-    def list_places(body: dict[str, list[str]], document: str) -> Response:
-        """Where the case holds the secrets of a change's ``reach``, or this document's doubts."""
-        return _json(bench.list_places(document, body["secrets"]))
+    _add_searches(api, desk, bench)
 
     @api.post("/changes")
     @guarded(Action.REDACTION_DECIDE, desk.find_target, max_body=_BODY)
@@ -100,6 +70,49 @@ def blueprint(desk: Desk) -> Blueprint:
 
     made: Blueprint = api
     return made
+
+
+def _add_searches(api: Any, desk: Desk, bench: Workbench) -> None:
+    """The routes that list places."""
+
+    @api.get("/search")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.arguments(schemas.SearchSchema, location="query")
+    @api.response(200, schemas.HitsSchema)
+    def search(asked: dict[str, str], document: str) -> Response:
+        """Where some words stand in the document."""
+        return _json(bench.search(document, asked["words"]))
+
+    @api.post("/search")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.arguments(schemas.SearchSchema)
+    @api.response(200, schemas.HitsSchema)
+    def search_by_body(body: dict[str, str], document: str) -> Response:
+        """The same with the words in the body, so that no proxy logs a name."""
+        return _json(bench.search(document, body["words"]))
+
+    @api.get("/listed")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.response(200, schemas.CasePlacesSchema)
+    def list_words(document: str) -> Response:
+        """The first 5,000 words that may be names and are not proposed, each in its sentence."""
+        return _json(bench.list_words(document))
+
+    @api.post("/case-search")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.arguments(schemas.SearchSchema)
+    @api.response(200, schemas.CasePlacesSchema)
+    def search_case(body: dict[str, str], document: str) -> Response:
+        """Where some words occur in any document of the case."""
+        return _json(bench.search_case(document, body["words"]))
+
+    @api.post("/places")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.arguments(schemas.SecretsSchema)
+    @api.response(200, schemas.CasePlacesSchema)
+    def list_places(body: dict[str, list[str]], document: str) -> Response:
+        """Where the case holds the secrets of a change's ``reach``, or this document's doubts."""
+        return _json(bench.list_places(document, body["secrets"]))
 
 
 def _json(body: object) -> Response:

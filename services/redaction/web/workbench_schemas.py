@@ -183,7 +183,7 @@ class WorkbenchSchema(Schema):
     may_decide = fields.Boolean()
     loading = fields.Boolean()
     items = _shape(
-        "File", "id name", "", "paged",
+        "File", "id name", "listed", "paged by_model",
         pages=_shape(
             "FilePage", "", "number start end", "unread handwritten checked seen",
             width=fields.Float(), height=fields.Float(),
@@ -195,7 +195,7 @@ class WorkbenchSchema(Schema):
     )
     marks = _shape(
         "Mark",
-        "id item category label state added_by",
+        "id item category label state added_by found_in",
         "page start end",
         "doubt mine case_label registered handwritten",
         candidates=_TEXTS,
@@ -246,7 +246,7 @@ class SecretsSchema(Schema):
 
 
 class CasePlacesSchema(Schema):
-    """The first 500 places, with the words around them; ``open`` if they can be decided."""
+    """Places with the words around them, ``open`` if they can be decided; there may be ``more``."""
 
     places = _shape(
         "CasePlace", "document item name before words after state", "start end", "open taken_out"

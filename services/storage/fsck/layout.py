@@ -183,6 +183,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "person.contact-changed": ("notification.facts",),
     "emails.chosen": ("notification.facts",),
     "reading.chosen": ("redaction.facts",),
+    "names.changed": ("redaction.work",),
     "register.changed": ("redaction.work",),
     "register.people-listed": ("intake.facts",),
     "secrets.changed": ("redaction.work", "intake.facts"),

@@ -80,6 +80,7 @@ def _case(desk: Desk, record: CaseRegister, reviews: list[Review]) -> _Case:
     def later(row: _Row) -> tuple[bool, bool]:
         work = row.work
         mine = (decides and work.waits_for_officer) or (approves and work.waits_for_approver)
+        mine |= work.shows_late_name
         return not mine, not work.sent_back
 
     waiting = sorted((row for row in rows if not row.work.finished), key=later)
@@ -94,6 +95,8 @@ def _in_words(work: Work) -> tuple[str, str]:
         return STATES[work.review.state.value]
     if not copies.approved:
         return "Needs approval again", "govuk-tag--orange"
+    if work.shows_late_name:
+        return "Name found later", "govuk-tag--orange"
     colour = "govuk-tag--grey" if copies.being_made else "govuk-tag--green"
     return f"Released to {len(copies.released)} of {len(copies.wanted)}", colour
 

@@ -67,6 +67,7 @@ RISKS = {
     RiskKind.ABOUT_ANOTHER: "This is about somebody else",
     RiskKind.ABOUT_BOTH: "This may be about the requester and somebody else",
     RiskKind.PROFESSIONAL: "A professional is named",
+    RiskKind.NAME_FOUND_LATER: "This may be a name, and no officer was asked about it",
 }
 _WHOLE_FILE = {
     RiskKind.WITHHELD_ELSEWHERE: "A withheld file is repeated",

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import io
+import re
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, session, url_for
@@ -13,6 +15,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.boxes import find_moved_marks, is_handwritten
 from services.redaction.domain.decisions import unread_unchecked
+from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading, SpotKind, Word
 from services.redaction.domain.records import (
     CaseRegister,
@@ -27,15 +30,18 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
+from services.redaction.domain.residual import Risk
+from services.redaction.domain.secret_records import SecretPlace
 from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.kept_values import select_registered
-from services.redaction.handlers import page_views
+from services.redaction.handlers import listed_words, page_views
 from services.redaction.handlers.approvals import sent_back_note
-from services.redaction.handlers.case_places import describe_reach
+from services.redaction.handlers.case_places import describe_reach, show_places
 from services.redaction.handlers.changes import find_new_secrets
 from services.redaction.handlers.copies import describe_copies
+from services.redaction.handlers.found_names import describe_origins, list_shared_late_names
 from services.redaction.handlers.proposals import (
     find_labelled,
     find_named,
@@ -44,7 +50,7 @@ from services.redaction.handlers.proposals import (
 )
 from services.redaction.handlers.reading_requests import can_read_again
 from services.redaction.handlers.registers import open_register
-from services.redaction.handlers.reviews import current_items
+from services.redaction.handlers.reviews import current_items, name_documents
 from services.redaction.handlers.second_reading import take
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web import views
@@ -192,6 +198,9 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
                 "saved",
             )
             return _back(document, request.form.get("proposal"))
+        if "listed" in request.form:
+            _report(desk.apply_change(document, "select", **_read_listed()), "decision", "saved")
+            return _back(document)
         if "person" in request.form:
             named = {"marks": chosen, "label": _read_person(desk, document), "everywhere": False}
             _report(desk.apply_change(document, "label", **named), "decision", "saved")
@@ -256,6 +265,15 @@ def _read_person(desk: Desk, document: str) -> str:
     if request.form["person"] not in list_people(register):
         raise Invalid("person-unknown", "Choose somebody who is on the register.")
     return request.form["person"]
+
+
+def _read_listed() -> dict[str, Any]:
+    """The selection of the listed words that the form names. Raises Invalid."""
+    edges = re.fullmatch(r"([0-9]{1,9})-([0-9]{1,9})", request.form["listed"])
+    if not edges:
+        raise Invalid("selection-empty", "Choose one of the listed words.")
+    place = {"item": _asked("item"), "start": int(edges[1]), "end": int(edges[2])}
+    return {**place, "category": Category.OTHER, "label": "", "everywhere": False}
 
 
 def _read_seen() -> str:
@@ -405,6 +423,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         if deciding:
             take(review, identity().actor, uow)
         note = sent_back_note(review, uow, desk.vault)
+        by_rules = listed_words.list_found_by_rules(items, uow)
+        late = list_shared_late_names(review, uow) if review.state is ReviewState.SUBMITTED else []
         uow.commit()
     item, workbench = _chosen_item(items), deciding and count > 0
     long = workbench and not forms and count > _LONG
@@ -422,6 +442,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         offers_workbench=workbench and forms,
         long=long,
         note=note,
+        by_rules=by_rules,
+        late=_show_late(desk, review, late),
         rereadable=can_read_again(review, items)
         and may(Action.REDACTION_DECIDE, Target(case=review.case)),
         next_document=next_document(desk, review) if deciding else None,
@@ -435,6 +457,14 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         errors=form.errors,
         **shown,
     )
+
+
+def _show_late(desk: Desk, review: Review, late: Sequence[Risk]) -> list[dict[str, Any]]:
+    """The places of names that were found after a document was sent on, with the words around."""
+    places = {(one.item, SecretPlace(*place)) for one in late for place in one.places}
+    actor = Actor(identity().actor, "review")
+    shown = show_places(review.case, places, desk.units, desk.vault, actor) if places else {}
+    return list(shown.get("places", ()))
 
 
 def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> dict[str, Any]:
@@ -453,6 +483,8 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
             first_shown = bool(page_views.mark_seen(item, reading, [page], uow=uow))
         unseen = page_views.unseen(sight.review, uow) if deciding else []
         repeats = describe_copies(sight.review, uow).get((item.id, page)) if item else None
+        origins = describe_origins(here, partial(name_documents, sight.review.case, uow), uow)
+        listed = listed_words.find_listed(item, uow) if item and deciding else []
         uow.commit()
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
@@ -469,6 +501,8 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "unseen": unseen,
         "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
+        "origins": origins,
+        "listed": _quote_listed(reading, listed, page) if reading and listed else [],
         "open_count": sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
         "next_open": _next_open(sight, item, reading, page),
         "labels": sorted({p.label for p in sight.proposals}),
@@ -492,6 +526,15 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "reasons": REASONS,
         "reason_words": dict(REASONS),
     }
+
+
+def _quote_listed(
+    reading: Reading, listed: Sequence[listed_words.Listed], page: int
+) -> list[dict[str, Any]]:
+    """Those on one page that are still readable, each in its sentence."""
+    number_at = Pagination(reading).number_at
+    here = [one for one in listed if not one[2] and number_at(one[0]) == page]
+    return list(listed_words.quote_listed(reading.text, here))
 
 
 def _chosen_item(items: Sequence[Item]) -> Item | None:

@@ -1,0 +1,300 @@
+"""A name found in one document is proposed in every other of its case."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+import pytest
+
+from services.redaction.domain.found_names import BY_CASE, FileFindings
+from services.redaction.domain.records import EditionState, ProposalState, ReviewState
+from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.handlers import approvals, name_search, readings, rereading, reviews
+from shared.domain.errors import Conflict, Unavailable
+from shared.ports.vault import Actor, ObjectContext
+from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER, paragraphs, worded_pages
+from tests.unit.redaction.service.site import Site, make_site
+from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.unit.redaction.service.written_model import FOUND, LISTED, MISSED, make_detect
+
+NAME = "zorvath quillane"
+
+
+def open_site(make_database, clock, detect=None) -> Site:
+    """A case whose files are read by a fake and searched by the real detectors."""
+    site, detect = make_site(make_database, clock), detect or make_detect()
+    ports = {"units": site.units, "vault": site.vault, "detect": detect}
+    site.consumers["document.accepted"] = partial(
+        readings.on_document_accepted, read=site.read, **ports
+    )
+    site.consumers["register.changed"] = lambda event, _uow: rereading.read_again(event, **ports)
+    site.open_case()
+    return site
+
+
+@pytest.fixture
+def site(make_database, clock) -> Site:
+    """With a model."""
+    return open_site(make_database, clock)
+
+
+def upload(site, **documents):
+    """Each document by its id, then whatever the workers have to do."""
+    for document, text in documents.items():
+        site.accept(document, text.encode())
+        site.work()
+
+
+def list_spread(site, document) -> dict[str, str]:
+    """The words that other files gave away, with their states."""
+    texts = {
+        item.id: reviews.open_reading(item, site.vault, Actor("test", "test")).text
+        for item in site.items(document)
+    }
+    spread = (one for one in site.proposals(document) if one.detector == BY_CASE)
+    return {texts[one.item][one.start : one.end]: str(one.state) for one in spread}
+
+
+def decide(site, document, state):
+    """Decide every proposal of a document in the workbench."""
+    marks = {one.id: str(one.state) for one in site.proposals(document)}
+    _Bench(site, document).do("decide", marks=marks, state=state)
+    site.work()
+
+
+def read_view(site, document, path="workbench"):
+    """An answer of the workbench's API."""
+    return site.browser(OFFICER).client.get(f"/api/v1/documents/{document}/{path}").json
+
+
+@pytest.mark.parametrize("order", ["abcd", "badc", "cdab", "dcba"])
+def test_the_order_of_upload_changes_nothing(make_database, clock, order):
+    """Half names from two documents and the whole from a third; the model sees each text once."""
+    texts = {"a": MISSED, "b": "Mr Quillane rang.", "c": "Aunt Zorvath rang.", "d": FOUND}
+    seen = []
+    site = open_site(make_database, clock, make_detect(seen))
+    upload(site, **{key: texts[key] for key in order})
+    assert list_spread(site, "a") == {NAME: "open"}
+    assert sorted(seen) == sorted(texts.values())
+
+
+def test_a_proposal_has_the_persons_label_and_says_where_it_comes_from(site):
+    """In the workbench and in the forms; a name that is a word is judged in its sentence."""
+    upload(site, a=f"{MISSED}\nHope said that she was tired.", b=FOUND)
+    assert "hope" not in list_spread(site, "a")
+    mark, source = read_view(site, "a")["marks"][0], read_view(site, "b")["marks"][0]
+    assert (mark["label"], mark["found_in"]) == (source["label"], "Document 2")
+    assert "found as a name in Document 2" in site.browser(OFFICER).get("/documents/a?view=forms")
+
+
+def test_a_name_reaches_the_attachments_of_its_own_document(site):
+    """At once, without a worker."""
+    site.read.inside[FOUND.encode()] = [MISSED.encode()]
+    site.accept("a", FOUND.encode())
+    assert list_spread(site, "a") == {NAME: "open"}
+
+
+def test_a_name_is_not_stored_and_stays_in_its_case(site):
+    """Another case's document gets nothing, and no row or event holds the words."""
+    upload(site, b=FOUND)
+    site.vault.create_case("case-2")
+    place = ObjectContext("case-2", "a", 1, "original")
+    sealed = site.vault.seal("other", place, [MISSED.encode()], Actor("intake", "upload"))
+    event = site.accepted("unused", b"")
+    body = {**event.body, "document": "a", "object": sealed.object}
+    site.again(replace(event, case="case-2", body=body))
+    name_search.spread_names("case-2", site.units, site.vault)
+    assert list_spread(site, "a") == {}
+    with site.units() as uow:
+        rows = uow.find(FileFindings)
+    assert "quillane" not in repr([rows, site.sent("names.changed")]).lower()
+
+
+def test_a_keep_stands_whatever_happens_next(site):
+    """Another source, a new register and a corrected version."""
+    upload(site, a=MISSED, b=FOUND)
+    decide(site, "a", "rejected")
+    upload(site, c="Mr Quillane rang.")
+    site.add_name("Father", "Derek")
+    site.work()
+    assert list_spread(site, "a") == {NAME: "rejected"}
+    site.accept("a2", MISSED.encode(), version=2, replaces="a")
+    site.work()
+    assert list_spread(site, "a2") == {NAME: "rejected"}
+
+
+def test_a_name_spreads_only_while_its_source_holds(site):
+    """Keeping it there, or withdrawing that document, takes back what nobody decided."""
+    upload(site, a=MISSED, taken=f"so {MISSED}", b=FOUND)
+    decide(site, "taken", "accepted")
+    decide(site, "b", "rejected")
+    upload(site, later=f"and {MISSED}")
+    assert [list_spread(site, key) for key in ("a", "later")] == [{}, {}]
+    decide(site, "b", "open")
+    assert [list_spread(site, key) for key in ("a", "later")] == [{NAME: "open"}] * 2
+    site.withdraw("b")
+    site.work()
+    assert [list_spread(site, key) for key in ("a", "taken")] == [{}, {NAME: "accepted"}]
+
+
+def test_a_doubtful_word_vouches_for_nothing(site):
+    """The surely read half of the name does."""
+    start = FOUND.index("Quillane")
+    site.read.readings[b"scan"] = replace(worded_pages(FOUND), doubtful=((start, start + 8),))
+    site.consumers["document.accepted"](site.accepted("b", b"scan"), site.units())
+    upload(site, a=MISSED)
+    assert list_spread(site, "a") == {"zorvath": "open"}
+
+
+def test_a_readers_note_is_never_a_mention(site):
+    """The sender's word inside it is."""
+    text = "it was [quillane: zorvath] again"
+    site.read.readings[b"noted"] = replace(paragraphs(text), notes=((7, 18), (25, 26)))
+    upload(site, a="noted", b=FOUND)
+    assert list_spread(site, "a") == {"zorvath": "open"}
+
+
+def test_a_document_is_not_sent_on_before_the_names_have_reached_it(site):
+    """Although no worker has come to it yet."""
+    upload(site, a=MISSED)
+    site.accept("b", FOUND.encode())
+    page = site.browser(OFFICER).post("/documents/a", "/documents/a/submit", 409)
+    assert "Decide every proposal" in page
+    assert list_spread(site, "a") == {NAME: "open"}
+
+
+def test_the_second_reader_is_asked_about_a_name_found_after_submission(site):
+    """An approval from an earlier look is refused; sent back, the name is a proposal."""
+    upload(site, a=MISSED)
+    site.submit("a")
+    before = site.look("a").revision
+    site.accept("b", FOUND.encode())
+    with pytest.raises(Conflict, match="risks-unanswered"):
+        site.approve("a")
+    assert (site.review("a").state, site.review("a").revision > before) == ("submitted", True)
+    page = site.browser(APPROVER).get("/documents/a/release?audience=REVIEWER")
+    assert "Found as a name in Document 2" in page
+    site.work()
+    site.do(approvals.send_back, "a")
+    site.work()
+    assert list_spread(site, "a") == {NAME: "open"}
+
+
+def test_a_released_document_keeps_its_copies_and_comes_back_to_the_queue(site):
+    """Until a person answers for the name or takes it out."""
+    upload(site, a=MISSED)
+    site.through("a")
+    officer = site.browser(OFFICER)
+    assert "Name found later" not in officer.get("/")
+    upload(site, b=FOUND)
+    assert site.review("a").state is ReviewState.SUBMITTED
+    assert len(site.editions("a", EditionState.PROVED)) == 1
+    assert "Name found later" in officer.get("/")
+    assert "<mark" in officer.get("/documents/a").partition("Names found later")[2]
+    site.answer("a")
+    assert "Name found later" not in officer.get("/")
+    site.do(approvals.send_back, "a")
+    site.work()
+    decide(site, "a", "accepted")
+    assert not site.editions("a", EditionState.PROVED)
+
+
+def test_only_a_file_that_holds_a_new_name_is_opened_again(site, monkeypatch):
+    """And only once, also when the event comes twice."""
+    upload(site, a=MISSED, **{f"d{n}": f"nothing was heard on visit {n}." for n in range(5)})
+    opened = []
+    real = name_search.open_reading
+    monkeypatch.setattr(
+        name_search, "open_reading", lambda item, *more: opened.append(item) or real(item, *more)
+    )
+    upload(site, b=FOUND, c=f"Later: {FOUND}")
+    site.hear("names.changed", document="b")
+    assert [item.document for item in opened] == ["a"]
+
+
+def test_a_search_that_dies_or_is_overtaken_ends_the_same(site, monkeypatch):
+    """The first attempt dies after one file; in the second another worker hears of a withdrawal."""
+    upload(site, a=MISSED, c=f"so {MISSED}")
+    site.accept("b", FOUND.encode())
+    real = name_search.open_reading
+
+    def die():
+        raise Unavailable("vault-away", "Away.")
+
+    def overtake():
+        site.withdraw("b")
+        name_search.spread_names(CASE, site.units, site.vault)
+
+    steps = [lambda: None, die, overtake]
+    monkeypatch.setattr(
+        name_search, "open_reading", lambda *given: (steps and steps.pop(0)()) or real(*given)
+    )
+    with pytest.raises(Unavailable):
+        name_search.spread_names(CASE, site.units, site.vault)
+    assert [list_spread(site, key) for key in "ac"] == [{NAME: "open"}, {}]
+    name_search.spread_names(CASE, site.units, site.vault)
+    assert [list_spread(site, key) for key in "ac"] == [{}, {}]
+
+
+def test_files_of_an_earlier_release_give_and_get_names(site):
+    """They have no findings stored, so those are made from their proposals."""
+    site.accept("a", MISSED.encode())
+    site.accept("b", FOUND.encode())
+    with site.units() as uow:
+        for one in uow.find(FileFindings):
+            uow.remove(FileFindings, one.id)
+        uow.commit()
+    assert read_view(site, "a")["items"][0]["by_model"] is False
+    site.work()
+    assert list_spread(site, "a") == {NAME: "open"}
+
+
+def test_listed_words_need_no_decision_and_can_be_taken_out(site):
+    """The API gives each in its sentence, and the forms have a button."""
+    upload(site, a=f"It rained. {LISTED} He is six.", b=LISTED)
+    [place] = read_view(site, "a", "listed")["places"]
+    said = place["before"], place["words"], place["after"], place["taken_out"]
+    assert said == ("He likes to dress as ", "Harry Potter", ".", False)
+    assert read_view(site, "a")["items"][0]["listed"] == 1
+    site.submit("b")
+    officer, where = site.browser(OFFICER), f"{place['start']}-{place['end']}"
+    assert f'name="listed" value="{where}"' in officer.get("/documents/a?view=forms")
+    path = f"/documents/a/decide?item={place['item']}"
+    officer.post("/documents/a", path, 422, listed="x")
+    officer.post("/documents/a", path, listed=where)
+    assert read_view(site, "a", "listed")["places"][0]["taken_out"]
+    assert ProposalState.ACCEPTED in site.states("a")
+
+
+def test_the_workbench_says_of_each_file_that_the_rules_worked_alone(site):
+    """Until the file is searched again with the model."""
+    site.consumers["document.accepted"].keywords["detect"] = DETECT
+    upload(site, a=LISTED)
+    for view in ("workbench", "forms"):
+        assert "by rules alone" in site.browser(OFFICER).get(f"/documents/a?view={view}")
+    site.add_name("Father", "Derek")
+    site.work()
+    assert "by rules alone" not in site.browser(OFFICER).get("/documents/a")
+    assert read_view(site, "a")["items"][0]["by_model"] is True
+
+
+def test_a_file_is_held_back_while_the_model_fails_on_a_new_register(make_database, clock):
+    """Its copy may show the new name, and must not stay open until the model is back."""
+    failures, working = [], make_detect()
+
+    def detect(text, register):
+        if failures:
+            raise failures.pop()
+        return working(text, register)
+
+    site = open_site(make_database, clock, detect)
+    upload(site, a=MISSED)
+    site.through("a")
+    failures.append(Unavailable("model-failed", "The model failed."))
+    site.add_name("Father", "Derek")
+    with pytest.raises(Unavailable):
+        site.work()
+    assert not site.editions("a", EditionState.PROVED)
+    site.hear("register.changed", version=2)
+    assert [one.state for one in site.items("a")] == ["read"]
