@@ -65,7 +65,7 @@ def find_case_mentions(reading: Reading, names: Collection[str]) -> list[Span]:
     finally:
         finished()
     found = list(restore_spans(found, own, reading.text))
-    judged = allow_for_misreading(reading, found, Register(())) if found else []
+    judged = allow_for_misreading(reading, found, Register("")) if found else []
     return [one for one in judged if one.detector == BY_CASE]
 
 
