@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from services.commands.doctor import identity_provider, machine, notify, recovery
+from services.commands.doctor import identity_provider, machine, name_model, notify, recovery
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
 from services.hosting.statements import load_statements
 from shared.domain.errors import Invalid
@@ -83,6 +83,7 @@ def _check_intake(settings: Settings, *, live: bool) -> Iterator[Check]:
 
 def _check_redaction(settings: Settings) -> Iterator[Check]:
     yield machine.heic()
+    yield tried(name_model.NAME, partial(name_model.check_name_model, settings), name_model.MEND)
     if not settings.ner_model:
         return
     name = "NER model's revision"

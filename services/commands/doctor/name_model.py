@@ -1,0 +1,33 @@
+"""Whether the name model is there, and finds a name on this machine."""
+
+from __future__ import annotations
+
+from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
+from services.hosting.name_model import open_name_model
+from services.redaction.detectors.ner.scores import BELIEVED
+from services.redaction.ner.installed import find_installed
+from services.redaction.ner.published import DEFAULT
+from shared.settings import Settings
+
+NAME = "name model"
+FETCH = "run 'lockgate models fetch', then restart Lockgate"
+MEND = f"if the sandbox works, {FETCH}"
+_PROBE = "The social worker spoke to Daniel Okafor."
+
+
+def check_name_model(settings: Settings) -> Check:
+    """Asks the model in its sandbox; raises what opening and asking it raise."""
+    alone = "the rules work alone and miss more names"
+    if not settings.ner:
+        return Check(NAME, ATTENTION, f"turned off; {alone}", "unset LOCKGATE_NER")
+    installed, scorer = find_installed(settings.models_dir), open_name_model(settings)
+    if installed is None or scorer is None:
+        return Check(NAME, ATTENTION, f"not in {settings.models_dir}; {alone}", FETCH)
+    if not any(one.person >= BELIEVED for one in scorer.score_words(_PROBE)):
+        do = "install Lockgate's locked requirements again"
+        return Check(NAME, BROKEN, "finds no name in a test sentence", do)
+    model = installed.model
+    if model != DEFAULT:
+        found = f"{model.name} is for tests, and misses names without capitals"
+        return Check(NAME, ATTENTION, found, FETCH)
+    return Check(NAME, OK, f"{model.name}@{model.commit[:7]} found a name in its sandbox")
