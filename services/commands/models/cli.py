@@ -3,13 +3,38 @@
 from __future__ import annotations
 
 import sys
-from contextlib import ExitStack
+from contextlib import closing
 from pathlib import Path
 
 import click
 
 from services.redaction.ner.published import DEFAULT, MODELS
-from shared.domain.errors import Unavailable
+from shared.domain.errors import LockgateError
+
+_WIDTH, _LINES = 30, 10
+
+
+class _DownloadBar:
+    """Appears with the first byte: in place on a terminal, else as a line for each tenth."""
+
+    def __init__(self, label: str, size: int) -> None:
+        self._label, self._size = label, size
+        self._in_place = sys.stderr.isatty()
+        self._step: int | None = None
+
+    def show_count(self, count: int) -> None:
+        step = count * (100 if self._in_place else _LINES) // self._size
+        if self._step is None:
+            click.echo(self._label, err=True)
+        if step != self._step:
+            share = count / self._size
+            bar = f"[{'#' * int(_WIDTH * share):-<{_WIDTH}}] {share:4.0%}"
+            click.echo("\r" * self._in_place + bar, nl=not self._in_place, err=True)
+        self._step = step
+
+    def close(self) -> None:
+        if self._in_place and self._step is not None:
+            click.echo(err=True)
 
 
 @click.group()
@@ -56,22 +81,15 @@ def fetch(name: str, hub: str, folder: Path | None, *, optional: bool) -> None:
         return
     size = sum(one.size for one in model.files.values())
     label = f"Fetching {name} ({size / 1e6:.0f} MB, {model.licence} licence)"
-    bar, done = click.progressbar(length=size, label=label, width=0, file=sys.stderr), -1
     try:
-        with ExitStack() as stack:
-
-            def show_progress(count: int) -> None:
-                nonlocal done
-                if done < 0:
-                    stack.enter_context(bar)
-                bar.update(count - max(done, 0))
-                done = count
-
-            fresh = fetch_model(model, folder or hub, settings.models_dir, show_progress)
-    except Unavailable as error:
+        with closing(_DownloadBar(label, size)) as bar:
+            fresh = fetch_model(model, folder or hub, settings.models_dir, bar.show_count)
+    except LockgateError as error:
         if not optional:
             raise
-        click.echo(f"{error.message}\nWithout the model, Lockgate misses more names.", err=True)
+        click.echo(
+            f"{error.message}\nUntil then the rules work alone, and miss more names.", err=True
+        )
         return
     if fresh:
         click.echo(f"Installed {name} in {settings.models_dir}. Restart Lockgate if it is running.")

@@ -24,7 +24,7 @@ Progress = Callable[[int], None]
 
 _WORK = ".fetching"
 _PAUSES = (1.0, 3.0)  # seconds before each further attempt; one that gains bytes does not count
-_TIMEOUTS = (10.0, 120.0)  # seconds to connect, and between two pieces
+_TIMEOUTS = (6.0, 120.0)  # seconds to connect, and between two pieces
 _PIECE = 1 << 20
 _PASSING = frozenset({408, 429, 500, 502, 503, 504})
 _UNREACHABLE = "model-hub-unreachable"

@@ -1,0 +1,187 @@
+"""The real model, from its publisher's files to proposals."""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import os
+import signal
+import subprocess
+import sys
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from services.commands.demo.client import wait_for
+from services.commands.demo.story import Story
+from services.commands.models.fetching import download_files
+from services.hosting.name_model import open_name_model
+from services.redaction.ner import processes
+from services.redaction.ner.installed import RECIPE, find_installed, hash_file
+from services.redaction.ner.published import DEFAULT, MODELS, STAND_IN, WEIGHTS, Published
+from shared.adapters import sandbox_landlock
+from shared.domain.errors import Unavailable
+from shared.settings import load_settings
+from tests.installations import PROJECT, Lockgate, fresh_settings
+from tests.servers import absent
+from tests.unit.name_model.kit import list_process_ids
+
+SENTENCE = "The social worker visited Chao at school and then rang Fang about the visit."
+GRAPHS = {(DEFAULT.name, 1): "9392a808cc086d72", (STAND_IN.name, 1): "bf7e970354413631"}
+
+
+def run_lockgate(folder: Path, *words: object) -> subprocess.CompletedProcess[str]:
+    """Run a command with the model in this folder."""
+    return subprocess.run(
+        [sys.executable, "-m", "services.cli", *map(str, words)],
+        env=os.environ | {"LOCKGATE_NER": "true", "LOCKGATE_MODELS_DIR": str(folder)},
+        cwd=PROJECT, capture_output=True, text=True, check=False,
+    )  # fmt: skip
+
+
+def holds_model(folder: Path, model: Published) -> bool:
+    """Whether a folder has all of a model's published files."""
+    files = ((folder / name, file.sha256) for name, file in model.files.items())
+    return all(path.exists() and hash_file(path) == checksum for path, checksum in files)
+
+
+@pytest.fixture(scope="session")
+def published() -> tuple[Published, Path]:
+    """The default model's files, or the stand-in's where the hub does not serve those."""
+    given = os.environ.get("LOCKGATE_TEST_MODEL_FILES")
+    folder = Path(given or PROJECT / "build" / "model-files")
+    (PROJECT / "build").mkdir(exist_ok=True)
+    folder.mkdir(exist_ok=True)
+    with (PROJECT / "build" / "model-files.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        for model in MODELS.values():
+            if holds_model(folder, model):
+                return model, folder
+        for model in () if given else MODELS.values():
+            try:
+                download_files(
+                    model, os.environ.get("HF_ENDPOINT", "https://huggingface.co"), folder
+                )
+            except Unavailable as error:
+                if error.code != "model-hub-refused":
+                    break
+            else:
+                return model, folder
+    return absent("the name model's files, from huggingface.co or LOCKGATE_TEST_MODEL_FILES")
+
+
+@pytest.fixture(scope="session")
+def folder(published, tmp_path_factory) -> Path:
+    """Where the command has installed the model from a folder."""
+    made = tmp_path_factory.mktemp("models")
+    done = run_lockgate(made, "models", "fetch", "--model", published[0].name, published[1])
+    assert done.returncode == 0, done.stderr
+    return made
+
+
+@pytest.fixture
+def texts(published) -> list[str]:
+    """The sentence in each letter case that the model is meant for."""
+    return [SENTENCE, SENTENCE.lower(), SENTENCE.upper()] if published[0].uncased else [SENTENCE]
+
+
+@pytest.fixture
+def model(folder):
+    """The model as the service opens it."""
+    return open_name_model(replace(load_settings(), ner=True, models_dir=folder))
+
+
+def list_people(model, text):
+    """The words that the model takes for people."""
+    return [text[one.start : one.end] for one in model.score_words(text) if one.person > 0.5]
+
+
+def test_the_recipe_has_a_new_number_whenever_the_graph_changes(published, folder):
+    """Otherwise an installation would keep its old graph unnoticed."""
+    assert find_installed(folder).sha256[:16] == GRAPHS[published[0].name, RECIPE]
+
+
+def test_other_weights_are_refused(published, tmp_path):
+    """Beside the right vocabulary and configuration."""
+    model, source = published
+    for name in model.files.keys() - {WEIGHTS}:
+        (tmp_path / name).symlink_to(source / name)
+    with (source / WEIGHTS).open("rb") as weights:
+        (tmp_path / WEIGHTS).write_bytes(weights.read(1 << 20))
+    done = run_lockgate(tmp_path / "models", "models", "fetch", "--model", model.name, tmp_path)
+    assert (done.returncode, "model-checksum" in done.stderr) == (2, True)
+    assert find_installed(tmp_path / "models") is None
+
+
+def test_the_process_has_no_network_and_gets_no_text(model, monkeypatch):
+    """It runs under the filter that refuses every socket, on one thread, in under 400 MB."""
+    pool, questions = model._ask.__self__._pool, []
+    ask = pool.ask
+    monkeypatch.setattr(pool, "ask", lambda start, one: questions.append(one) or ask(start, one))
+    assert list_people(model, f"{SENTENCE} {'and then ' * 150}") == ["Chao", "Fang"]
+    assert set(b"".join(questions)) <= set(b"[], 0123456789")
+    (pid,) = list_process_ids(model)
+    status = dict(
+        one.split(":\t", 1) for one in Path(f"/proc/{pid}/status").read_text().splitlines()
+    )
+    assert (status["Seccomp"], status["NoNewPrivs"], status["Threads"]) == ("2", "1", "1")
+    assert int(status["VmHWM"].split()[0]) * 1024 < 400e6
+
+
+def test_the_process_can_read_no_other_file_of_the_folder(model, folder):
+    """Not even the same graph under another name."""
+    if not sandbox_landlock.version():
+        pytest.skip("this kernel has no Landlock")
+    installed = find_installed(folder)
+    sandbox = model._ask.__self__._start.func.__self__
+    other = replace(installed, graph=(folder / "other.onnx"))
+    other.graph.write_bytes(installed.graph.read_bytes())
+    with pytest.raises(Unavailable, match="model-failed"):
+        processes.ModelProcesses(other, sandbox).ask([[101, 102]])
+
+
+def test_a_repeated_page_asks_nothing_and_a_killed_process_is_replaced(model):
+    """The dead process is noticed only when something new is asked."""
+    first = model.score_words(SENTENCE)
+    (pid,) = list_process_ids(model)
+    os.kill(pid, signal.SIGKILL)
+    assert model.score_words(SENTENCE) == first
+    assert list_process_ids(model) == [pid]
+    assert list_people(model, f"On Monday: {SENTENCE}") == ["Chao", "Fang"]
+    assert list_process_ids(model) != [pid]
+
+
+def test_redact_hides_names_in_any_letter_case(folder, texts, tmp_path):
+    """Nobody is on the register."""
+    register, files = tmp_path / "people.json", [tmp_path / f"{at}.txt" for at in range(len(texts))]
+    register.write_text('{"entries": []}')
+    for file, text in zip(files, texts, strict=True):
+        file.write_text(text)
+    words = ("--register", register, "--audience", "PUBLIC", "--out", tmp_path / "out")
+    done = run_lockgate(folder, "redact", *words, *files)
+    assert done.returncode == 0, done.stderr
+    for text, row in zip(
+        texts, json.loads((tmp_path / "out/report.json").read_text()), strict=True
+    ):
+        assert [text[one["start"] : one["end"]].title() for one in row["spans"]] == ["Chao", "Fang"]
+
+
+@pytest.mark.usefixtures("without_ocr")
+def test_the_service_proposes_names_in_any_letter_case(folder, texts, tmp_path):
+    """Each text has other names, so that none is found because another document has it."""
+    running = Lockgate(replace(fresh_settings(tmp_path / "data"), ner=True, models_dir=folder))
+    try:
+        story = Story(running.players(), lambda _: None)
+        for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
+            step()
+        officer = story.players["redaction-officer"]
+        for text, names in zip(texts, ("Chao Fang", "ting gang", "PING JACK"), strict=False):
+            first, second = names.split()
+            sent = f"{text[:26]}{first}{text[30:55]}{second}{text[59:]}"
+            place = f"/redaction/api/v1/documents/{story._send('school', 'a.txt', sent.encode())}"
+            wait_for("the reading", lambda at=place: officer.attempt("GET", at).json().get("items"))
+            found = officer.api("GET", place)["proposals"]
+            assert sorted(sent[one["start"] : one["end"]] for one in found) == sorted(names.split())
+    finally:
+        running.stop()

@@ -1,0 +1,175 @@
+"""``lockgate models fetch`` installs the pinned model whole or not at all."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from click.testing import CliRunner
+
+from services.cli import cli
+from services.commands.models import fetching
+from services.redaction.ner.installed import MANIFEST, find_installed
+from services.redaction.ner.published import WEIGHTS
+from tests.installations import PROJECT
+
+KILLED = """
+import os, sys
+from pathlib import Path
+from services.commands.models.fetching import fetch_model
+from tests.unit.name_model.kit import write_tiny_model
+source, folder, left = Path(sys.argv[1]), Path(sys.argv[2]), [int(sys.argv[3])]
+def count_steps(event, _):
+    left[0] -= event in ("os.rename", "shutil.rmtree")
+    if not left[0] and event != "os.kill":
+        os.kill(os.getpid(), 9)
+model = write_tiny_model(source)
+import services.redaction.ner.graph
+sys.dont_write_bytecode = True
+sys.addaudithook(count_steps)
+fetch_model(model, source, folder)
+"""
+
+
+class Hub(BaseHTTPRequestHandler):
+    """Serves a folder, and the weights with the next of the server's ``faults``."""
+
+    def do_GET(self):
+        """Answer for one file, from the byte that is asked for."""
+        name = self.path.rpartition("/")[2]
+        start = int(self.headers.get("Range", "bytes=0-")[6:-1])
+        self.server.asked.append((self.path, start))
+        fault = self.server.faults.pop(0) if name == WEIGHTS and self.server.faults else ""
+        if isinstance(fault, int):
+            self.send_error(fault)
+            return
+        start *= fault != "no-ranges"
+        content = (self.server.source / name).read_bytes()[start:]
+        self.send_response(206 if start else 200)
+        self.send_header("Content-Length", str(len(content)))
+        self.end_headers()
+        self.wfile.write(content[: 1 << 20] if fault == "cut" else content)
+
+    def log_message(self, *_):
+        """Nothing is logged."""
+
+
+@pytest.fixture
+def hub(tiny, tmp_path, monkeypatch):
+    """A hub on this machine, which HF_ENDPOINT names."""
+    with ThreadingHTTPServer(("127.0.0.1", 0), Hub) as server:
+        server.source, server.asked, server.faults = tmp_path / "source", [], []
+        server.url = f"http://127.0.0.1:{server.server_port}"
+        monkeypatch.setenv("HF_ENDPOINT", server.url)
+        monkeypatch.setenv("no_proxy", "127.0.0.1")
+        monkeypatch.setattr(fetching, "_PAUSES", (0, 0))
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        yield server
+        server.shutdown()
+
+
+def fetch(*words):
+    """Run the command."""
+    return CliRunner().invoke(cli, ["models", "fetch", *map(str, words)])
+
+
+def test_only_the_graph_and_its_manifest_are_kept_and_anybody_may_read_them(hub, tiny, settings):
+    """Whatever the umask of whoever fetches; a second run asks the hub nothing."""
+    umask = os.umask(0o077)
+    try:
+        done = fetch()
+    finally:
+        os.umask(umask)
+    assert (done.exit_code, "100%" in done.output) == (0, True)
+    folder = settings.models_dir
+    assert set(folder.iterdir()) == {folder / MANIFEST, find_installed(folder).graph}
+    assert all(one.stat().st_mode & 0o004 for one in (folder.parent, folder, *folder.iterdir()))
+    assert "already installed" in fetch().output
+    assert hub.asked == [(f"/{tiny.name}/resolve/{tiny.commit}/{one}", 0) for one in tiny.files]
+
+
+@pytest.mark.parametrize(
+    ("faults", "megabytes"),
+    [([503, 429], [0, 0, 0]), (["cut"] * 3, [0, 1, 2, 3]), (["cut", "no-ranges"], [0, 1])],
+)
+def test_a_download_that_breaks_off_goes_on(hub, settings, faults, megabytes):
+    """From where it was, as long as it gains bytes."""
+    hub.faults = faults
+    assert fetch().exit_code == 0
+    assert [start >> 20 for _, start in hub.asked[2:]] == megabytes
+
+
+@pytest.mark.parametrize(
+    ("faults", "code"), [([404], "model-hub-refused"), ([503] * 3, "model-hub-unreachable")]
+)
+@pytest.mark.parametrize("words", [(), ("--optional",)])
+def test_a_hub_that_does_not_serve_it_is_explained(hub, settings, faults, code, words):
+    """No other model is tried, nothing stays, and `make run` may go on."""
+    hub.faults = list(faults)
+    done = fetch(*words)
+    assert done.exit_code == (0 if words else 1)
+    assert ("the rules work alone" if words else code) in done.output
+    assert "lockgate models fetch FOLDER" in done.output
+    assert len(hub.asked) == 2 + len(faults)
+    assert list(settings.models_dir.iterdir()) == []
+
+
+def test_make_run_fetches_nothing_while_the_model_is_off(hub, settings, monkeypatch):
+    """It is not needed."""
+    monkeypatch.setenv("LOCKGATE_NER", "false")
+    assert (fetch("--optional").exit_code, hub.asked) == (0, [])
+
+
+@pytest.mark.parametrize("from_folder", [True, False])
+@pytest.mark.parametrize("name", ["config.json", "vocab.txt", WEIGHTS])
+def test_a_file_that_is_not_the_pinned_one_is_refused(hub, settings, name, from_folder):
+    """From the hub as from a folder."""
+    with (hub.source / name).open("ab") as file:
+        file.write(b" ")
+    done = fetch(*[hub.source] * from_folder)
+    assert (done.exit_code, f"{name} has the wrong checksum" in done.output) == (2, True)
+    assert list(settings.models_dir.iterdir()) == []
+
+
+def test_a_folder_is_installed_without_the_hub_and_left_as_it_was(hub, tiny, settings):
+    """A missing file is named."""
+    (hub.source / WEIGHTS).rename(hub.source / "other")
+    assert f"{WEIGHTS} is missing" in fetch(hub.source).output
+    (hub.source / "other").rename(hub.source / WEIGHTS)
+    assert (fetch(hub.source).exit_code, hub.asked) == (0, [])
+    assert {one.name for one in hub.source.iterdir()} == set(tiny.files)
+
+
+def test_a_place_that_cannot_be_written_is_explained(hub, settings):
+    """With the setting that names another."""
+    settings.models_dir.parent.touch()
+    done = fetch()
+    assert (done.exit_code, "LOCKGATE_MODELS_DIR" in done.output) == (1, True)
+
+
+def test_of_several_at_once_one_downloads(hub, tiny, settings):
+    """The others wait for it."""
+    with ThreadPoolExecutor(3) as pool:
+        runs = [
+            pool.submit(fetching.fetch_model, tiny, hub.url, settings.models_dir) for _ in range(3)
+        ]
+    assert sorted(one.result() for one in runs) == [False, False, True]
+    assert len(hub.asked) == len(tiny.files)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("step", "installed"), [(2, False), (3, True)])
+def test_a_fetch_that_is_killed_leaves_the_model_whole_or_absent(hub, settings, step, installed):
+    """Between the graph and the manifest, or before tidying; the next run removes what it left."""
+    command = [sys.executable, "-c", KILLED, hub.source, settings.models_dir, str(step)]
+    assert subprocess.run(command, cwd=PROJECT, check=False).returncode == -signal.SIGKILL
+    assert bool(find_installed(settings.models_dir)) == installed
+    assert fetch().exit_code == 0
+    assert find_installed(settings.models_dir)
+    assert len(list(settings.models_dir.iterdir())) == 2
