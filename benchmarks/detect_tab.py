@@ -1,7 +1,7 @@
 """Measures detection on court judgments annotated for anonymisation (TAB format, JSON lines).
 
     python benchmarks/detect_tab.py FILE [--part train|dev|all] [--at 0.3] [--without learned]
-        [--weights FILE]
+        [--weights FILE] [--model]
 
 The applicant is the register's one entry. A mention counts as found when every word of it is
 covered. Precision is the share of covered words that some annotator wanted covered.
@@ -13,7 +13,6 @@ import argparse
 import json
 import re
 import sys
-import time
 from collections import Counter
 from collections.abc import Iterator
 from functools import partial
@@ -22,6 +21,8 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
+from benchmarks.name_model import open_model
+from benchmarks.speed.cost import cost_of
 from services.redaction.detectors.base import DEFAULT, detect
 from services.redaction.detectors.model.detector import LearnedDetector
 from services.redaction.detectors.model.weights import decode
@@ -126,16 +127,16 @@ def main() -> None:
         "--without", nargs="*", default=[], choices=[d.name for d in DEFAULT], metavar="DETECTOR"
     )
     parser.add_argument("--weights", type=Path, help="weights that have not seen the part")
+    parser.add_argument("--model", action="store_true", help="with the name model")
     options = parser.parse_args()
     detectors = tuple(d for d in DEFAULT if d.name not in options.without)
     if options.weights:
         other = LearnedDetector(decode(options.weights.read_bytes()))
         detectors = tuple(other if d.name == other.name else d for d in detectors)
-    find = with_disputed(partial(detect, detectors=detectors))
+    model = open_model(wanted=options.model)
+    find = with_disputed(partial(detect, detectors=detectors, model=model))
     held = list(documents(options.file, options.part))
-    began = time.process_time()
-    found = [find(d["text"], register_for(d)) for d in held]
-    took = time.process_time() - began
+    found, took = cost_of(lambda: [find(d["text"], register_for(d)) for d in held])
     size = sum(len(d["text"]) for d in held)
     print(f"{len(held)} judgments, {size} characters, {size / took:,.0f} characters a second")
     print("detectors:", ", ".join(d.name for d in detectors))

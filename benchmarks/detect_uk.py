@@ -1,10 +1,11 @@
 """Measures detection on made-up UK case files (see ``uk_cases``).
 
     python -m benchmarks.detect_uk [--former | --noisy | --held-out | --written | --more NAME]
-        [--count N] [--seed S] [--misses KIND]
+        [--count N] [--seed S] [--misses KIND] [--model]
 
 Recall counts a mention as found when every letter and digit of it is covered by proposals that the
-policy takes out for the Panel; a phrase is kept when none of it is. Detection is the service's.
+policy takes out for the Panel; a phrase is kept when none of it is. Detection is the service's,
+with the name model only if ``--model`` is given, since it takes about a second a page.
 ``--misses`` takes ``all``, or how group and kind begin, such as ``register`` or ``direct/nhs``. Of
 the held-out set (``--sealed`` is the same flag) only totals are told. The model-written documents
 of ``--written`` are always read as a whole.
@@ -19,6 +20,7 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import partial
 
+from benchmarks.name_model import open_model
 from benchmarks.uk_cases.generate import cases
 from benchmarks.uk_cases.gold import Case, Document, Group, Mark
 from benchmarks.uk_cases.stock import (
@@ -30,6 +32,7 @@ from benchmarks.uk_cases.stock import (
     sealed_stock,
 )
 from benchmarks.uk_cases.written import written_cases
+from services.redaction.detectors.ner.scores import Model
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.register import Register
@@ -73,9 +76,9 @@ class Score:
         self.missed: list[tuple[str, str, str]] = []
         self.characters = 0
 
-    def add(self, case: Case, at: float) -> None:
+    def add(self, case: Case, at: float, model: Model | None = None) -> None:
         """Detects in every document of a case and counts."""
-        detect = detection()
+        detect = detection(model=model)
         for document in case.documents:
             self.characters += len(document.text)
             spans = detect(document.text, case.register)
@@ -111,13 +114,19 @@ def cases_of(name: str, count: int, seed: int) -> Iterable[Case]:
 
 
 def measure(
-    *, sealed: bool = False, half: str = "", count: int = 30, seed: int = 1, at: float = 0.3
+    *,
+    sealed: bool = False,
+    half: str = "",
+    count: int = 30,
+    seed: int = 1,
+    at: float = 0.3,
+    model: Model | None = None,
 ) -> Score:
     """The score on the set named ``half``: the open one, or with ``sealed`` the held-out one."""
     half = half or ("sealed" if sealed else "open")
     score = Score()
     for case in cases_of(half, count, seed):
-        score.add(case, at)
+        score.add(case, at, model)
     return score
 
 
@@ -143,9 +152,13 @@ def main() -> int:
     parser.add_argument("--at", type=float, default=0.3, help="proposals from this confidence on")
     parser.add_argument("--kinds", action="store_true", help="counts by kind, not held out")
     parser.add_argument("--misses", default="", help="misses of a group or kind, not held out")
+    parser.add_argument("--model", action="store_true", help="with the name model")
     parser.add_argument("--json", action="store_true")
     options = parser.parse_args()
-    score = measure(half=options.half, count=options.count, seed=options.seed, at=options.at)
+    model = open_model(wanted=options.model)
+    score = measure(
+        half=options.half, count=options.count, seed=options.seed, at=options.at, model=model
+    )
     if options.json:
         print(json.dumps({str(group): round(score.share(group), 5) for group in Group}))
         return 0

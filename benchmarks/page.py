@@ -15,6 +15,7 @@ SECTIONS = (
     "A whole case",
     "Scans",
     "A long scan",
+    "The name model",
     "Redaction",
     "Workbench",
     "Reader",

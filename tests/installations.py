@@ -37,8 +37,9 @@ PLACES = ("web", "work")
 
 
 def fresh_settings(folder: Path) -> Settings:
-    """Settings of one machine in a folder of its own."""
-    return replace(load_settings(), data_dir=folder, base_url=f"http://127.0.0.1:{free_port()}")
+    """Settings of one machine in a folder of its own, without the name model."""
+    address = f"http://127.0.0.1:{free_port()}"
+    return replace(load_settings(), data_dir=folder, base_url=address, ner=False)
 
 
 class OnThisMachine:

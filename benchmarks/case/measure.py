@@ -22,6 +22,7 @@ from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot, make_scan
 from benchmarks.case.review import RECIPIENTS, Review
 from benchmarks.speed.cost import list_descendants, spent
 from benchmarks.speed.limits import draw_grey_pages, run_tesseract
+from benchmarks.speed.release import choose_rules_alone
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.free_port import free_port
 from services.redaction.domain.register import Register
@@ -96,6 +97,7 @@ def _serve(tree: Path) -> Iterator[Settings]:
             "LOCKGATE_DATA_DIR": folder,
             "LOCKGATE_PORT": str(port),
             "PYTHONPATH": str(tree),
+            **choose_rules_alone(tree),
         }
         command = [sys.executable, "-P", server.__file__]
         process = subprocess.Popen(command, cwd=tree, env=environment, stdin=subprocess.DEVNULL)

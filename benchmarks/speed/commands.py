@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from benchmarks.speed.cost import cost_of
+from benchmarks.speed.release import choose_rules_alone
 
 
 def run_once(file: str, register: str) -> dict[str, float]:
@@ -36,4 +37,8 @@ def compare_jobs(file: str, register: str) -> dict[str, float]:
 def _redact(register: str, words: Sequence[str]) -> None:
     with tempfile.TemporaryDirectory() as folder:
         command = [sys.executable, "-m", "services.cli", "redact", "--register", register]
-        subprocess.run([*command, "--audience", "PANEL", "--out", Path(folder), *words], check=True)
+        subprocess.run(
+            [*command, "--audience", "PANEL", "--out", Path(folder), *words],
+            check=True,
+            env=os.environ | choose_rules_alone(Path.cwd()),
+        )

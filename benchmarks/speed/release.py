@@ -24,6 +24,11 @@ def lacks(commit: str = "") -> str:
     return ""
 
 
+def choose_rules_alone(tree: Path) -> dict[str, str]:
+    """The variables with which a tree works without the name model, which no release has."""
+    return {"LOCKGATE_NER": "false"} if tree.resolve() == _PROJECT else {}
+
+
 def unpacked(folder: Path, commit: str = "") -> str:
     """Where its packages are, unpacked, built and compiled when first asked for."""
     commit = commit or COMMIT
