@@ -14,7 +14,7 @@ PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --durat
 IN_GATE := not long
 
 .DEFAULT_GOAL := help
-.PHONY: help venv dev assets run demo test gate gate-rest test-fast test-long bench load faults runbooks fuzz check lint lint-js types imports format lock clean up down logs mail administrator sbom \
+.PHONY: help venv dev assets models run demo test gate gate-rest test-fast test-long bench load faults runbooks fuzz check lint lint-js types imports format lock clean up down logs mail administrator sbom \
   journey-compose pictures
 
 help: ## Show this list
@@ -57,10 +57,15 @@ dev: venv $(VENV)/.dev ## Add what checking and testing needs
 assets: $(VENV)/.base ## Build the front-end assets and fonts
 	@$(BIN)/python deploy/assets/build.py
 
+models: venv ## Fetch the model that finds names (438 MB; FROM=folder: without internet)
+	@$(BIN)/lockgate models fetch $(if $(FROM),"$(FROM)")
+
 run: venv $(VENV)/.demo assets ## Start Lockgate on http://127.0.0.1:8080 (keeps its data)
+	@$(BIN)/lockgate models fetch --optional
 	@$(BIN)/lockgate run
 
 demo: venv $(VENV)/.demo assets ## Play a whole review, from upload to the Panel's receipt
+	@$(BIN)/lockgate models fetch --optional
 	@$(BIN)/lockgate demo
 
 $(AXE): tests/browser/package-lock.json | assets
@@ -83,9 +88,10 @@ test-fast: dev assets ## Run the unit tests that are quick and need no server
 test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, faults, installing
 	@$(PYTEST) --dist loadfile -m long
 
-bench: $(VENV)/.bench assets ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
+bench: $(VENV)/.bench assets models ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.scans
+	@$(BIN)/python -m benchmarks.name_model $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)

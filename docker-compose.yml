@@ -346,6 +346,7 @@ services:
   redaction-worker:
     <<: *worker
     command: [work, redaction]
+    mem_limit: 4g  # with two processes of the name model
     environment: *redaction
     networks: [data-redaction, vault-redaction]
     volumes: [{type: volume, source: redaction-keys, target: /data/keys, read_only: true, volume: {nocopy: true}}]

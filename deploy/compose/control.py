@@ -4,8 +4,8 @@
 Needs Docker with its Compose plugin, and nothing else but Python. Variables of the compose file may
 be given in the environment, or in ``.env`` or a file named by ``ENV``, and so may these:
 ``PROFILES`` chooses what is started besides the services ("panel" unless told otherwise), ``SCALE``
-how many there are of a container ("redaction-worker=3"), ``EXTRAS`` and ``BASE_IMAGE`` what images
-are built from.
+how many there are of a container ("redaction-worker=3"), ``EXTRAS``, ``BASE_IMAGE``, ``MODEL``
+and ``HF_ENDPOINT`` what images are built from.
 """
 
 from __future__ import annotations
@@ -77,11 +77,13 @@ def build() -> int:
         name = "lockgate" if target == "lockgate" else f"lockgate-{target}"
         extras = _given("EXTRAS", OCR)
         arguments = [f"--build-arg=EXTRAS={extras}"] if target == "lockgate" else []
-        if base := _given("BASE_IMAGE"):
-            arguments.append(f"--build-arg=BASE_IMAGE={base}")
+        passed = ("BASE_IMAGE", "MODEL", "HF_ENDPOINT") if target == "lockgate" else ("BASE_IMAGE",)
+        arguments += [f"--build-arg={one}={value}" for one in passed if (value := _given(one))]
+        if not sys.stdout.isatty():  # a person sees how far the model's download is
+            arguments.append("--quiet")
         with _timed(f"image {name}"):
             _run(
-                "docker", "build", "--quiet", "--file", "deploy/container/Dockerfile",
+                "docker", "build", "--file", "deploy/container/Dockerfile",
                 "--target", target, "--tag", f"{name}:local", *arguments, ".",
             )  # fmt: skip
     return 0

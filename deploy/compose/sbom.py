@@ -1,7 +1,8 @@
 """`make sbom`: what is in the image of the services, as CycloneDX 1.6, validated.
 
 Asks the image itself: its Debian packages of dpkg, its Python packages of their metadata, the
-front-end assets of their lock file. The same image gives the same bytes.
+front-end assets of their lock file, the name model of its manifest. The same image gives the same
+bytes.
 """
 
 from __future__ import annotations
@@ -36,6 +37,7 @@ print(json.dumps([
     for d in m.distributions(path=[p for p in __import__("sys").path if "site-packages" in p])
 ]))
 """
+_MANIFEST = "/opt/venv/share/lockgate/models/ner.json"
 _DEBIAN = "${Package}\t${Version}\t${Architecture}\n"
 _LONGEST_LICENCE = 100  # some packages put the whole text there
 
@@ -43,7 +45,7 @@ _LONGEST_LICENCE = 100  # some packages put the whole text there
 def sbom(image: str) -> str:
     """The list of an image as JSON; raises ValueError when it would not be valid."""
     about = json.loads(_asked("docker", "image", "inspect", image))[0]
-    bom = Bom(components=[*_debian(image), *_python(image), *_assets()])
+    bom = Bom(components=[*_debian(image), *_python(image), *_assets(), *_list_models(image)])
     whole = Component(
         name="lockgate", version=about["Id"], type=ComponentType.CONTAINER, bom_ref="image"
     )
@@ -80,6 +82,15 @@ def _assets() -> Iterator[Component]:
             scope, _, bare = name.rpartition("/")
             url = PackageURL("npm", scope or None, bare, one["version"])
             yield _component(name, one["version"], url, one.get("license", ""))
+
+
+def _list_models(image: str) -> Iterator[Component]:
+    if manifest := _inside(image, "sh", "-c", f"[ ! -e {_MANIFEST} ] || cat {_MANIFEST}"):
+        about = json.loads(manifest)
+        url = PackageURL("huggingface", *about["name"].split("/"), about["commit"])
+        model = _component(about["name"], about["commit"], url, about["licence"])
+        model.type = ComponentType.MACHINE_LEARNING_MODEL
+        yield model
 
 
 def _component(name: str, version: str, url: PackageURL, licence: str = "") -> Component:

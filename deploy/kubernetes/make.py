@@ -112,7 +112,12 @@ OWN = {
 BACKUPS = "/backups"
 """Where backups lie in the operator's containers, on a claim of their own."""
 
-MEMORY = {"api": ("256Mi", "768Mi"), "worker": ("512Mi", "3Gi"), "once": ("256Mi", "768Mi")}
+MEMORY = {
+    "api": ("256Mi", "768Mi"),
+    "worker": ("512Mi", "3Gi"),
+    "redaction-worker": ("1Gi", "4Gi"),
+    "once": ("256Mi", "768Mi"),
+}
 LEAVING = {"preStop": {"exec": {"command": ["sleep", "5"]}}}
 """Who ends goes on answering until everybody knows that requests go elsewhere."""
 
@@ -263,7 +268,7 @@ def deployment(service: str, place: str) -> Manifest:
         name,
         f"lockgate-{service}",
         [verb, service],
-        place,
+        name if name in MEMORY else place,
         container=container,
         volumes=volumes,
         mounts=mounts,

@@ -232,10 +232,10 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 512Mi
+            memory: 1Gi
           limits:
             cpu: '2'
-            memory: 3Gi
+            memory: 4Gi
         volumeMounts:
         - name: data
           mountPath: /data
