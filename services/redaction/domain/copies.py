@@ -3,8 +3,8 @@
 A page is *the same* when every word of it stands there in the same order, spelling, case and
 column, with the same marks, and nothing is left out at its edges: there the other file has the edge
 of a page too, or goes on as this one does. So a letter is the same after it was quoted, or printed
-with other page breaks, and a checklist is not once a tick has moved. A page that may show more than its
-reading has, such as a scan or a page with a picture, is the same only in an identical file.
+with other page breaks, and a checklist is not once a tick has moved. A page that may show more than
+its reading has, such as a scan or a page with a picture, is the same only in an identical file.
 Any other page of which much stands elsewhere is a *near copy*, with its differences.
 """
 
