@@ -61,6 +61,7 @@ COPY deploy/container/ready.py /usr/local/lib/lockgate/ready.py
 COPY services /opt/lockgate/services
 COPY shared /opt/lockgate/shared
 COPY --from=assets /opt/lockgate/shared/font_files /opt/lockgate/shared/font_files
+COPY --from=assets /opt/lockgate/shared/word_files /opt/lockgate/shared/word_files
 COPY --from=assets /opt/lockgate/shared/web/static/govuk /opt/lockgate/shared/web/static/govuk
 RUN python3 -m compileall -q --invalidation-mode unchecked-hash /opt/lockgate \
  && printf '#!/bin/sh\nexec /opt/venv/bin/python -m services.cli "$@"\n' > /usr/local/bin/lockgate \

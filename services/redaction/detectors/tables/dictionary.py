@@ -1,0 +1,17 @@
+"""British words that are no name: the dictionary that ``make assets`` installs.
+
+It only ever spares a weak guess. Where it is not installed, those guesses are proposed.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from importlib.resources import files
+
+_FILE = files("shared") / "word_files" / "words.txt"
+
+
+@cache
+def load_words() -> frozenset[str]:
+    """The words in small letters, without those that it also has as a person's or place's name."""
+    return frozenset(_FILE.read_text(encoding="utf-8").split() if _FILE.is_file() else ())
