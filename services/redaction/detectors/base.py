@@ -24,10 +24,13 @@ from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.rows import get_pages
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
+from services.redaction.detectors.entities.name_breaks import split_names
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
+from services.redaction.detectors.ner.abbreviations import spare_abbreviations
 from services.redaction.detectors.ner.finding import find_names
+from services.redaction.detectors.ner.name_kinds import label_guesses
 from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
 from services.redaction.detectors.ner.weighing import rank_spans
@@ -110,11 +113,12 @@ def detect(
     """
     scores = model(text, register.case) if model else None
     with _one_text():
-        found = _proposals(text, register, detectors)
+        found = list(split_names(text, _proposals(text, register, detectors)))
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
+        spans = rank_spans(text, spans, scores)
         if scores is not None:
-            spans = rank_spans(text, spans, scores)
-            spans += find_names(text, spans, scores)
+            spans += split_names(text, find_names(text, spans, scores))
+        spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
         names = list_names(text, spans, scores)
         proposed = resolve([*spans, *find_mentions(text, names, spans, scores)], text)
     taken = Covered(one[:2] for one in proposed)

@@ -26,7 +26,7 @@ from services.redaction.domain.register import Entry, Register
 from services.redaction.domain.spans import BY_HAND, Span
 
 _BEFORE = 16
-_VAGUE = {"Name": 3, "Person": 2, "Professional": 1, "Author": 1}
+_VAGUE = {"Name": 3, "Person": 2, "Professional": 1, "Author": 1, "Officer": 1}
 """Roles that yield to any that says more."""
 
 

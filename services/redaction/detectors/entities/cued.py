@@ -13,6 +13,7 @@ import string
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
+from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.names import TITLES
@@ -405,6 +406,9 @@ def _read(text: str, kind: str, start: int, end: int, public: Ranges) -> Iterato
         first = lowered(text).rindex("n", start, end)
     if kind == "nick" and not found.group("v").isalpha():
         category, label = _C.ORGANISATION, "Organisation"
+    if kind == "rank" and lowered(text).startswith(("miss", "doctor"), start):
+        role = find_role(text, first, last)
+        category, label = (_C.STAFF, role) if role else (_C.PERSON, "Person")
     reason = _REASONS.get(category, Reason.QUASI_ID)
     yield made_by(RULES[kind])(first, last, category, label, reason, NAME, sure)
 

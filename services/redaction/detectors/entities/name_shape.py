@@ -102,7 +102,7 @@ def whole(text: str, span: Span, public: Ranges) -> Span:
         end, was = _later(text, start, end, public), end
         if end == was:
             break
-    if span.label == "Police Officer" and (collar := _COLLAR.match(text, end)):
+    if span.label in {"Police Officer", "Officer"} and (collar := _COLLAR.match(text, end)):
         end = collar.end()
     return moved(span, start, end)
 

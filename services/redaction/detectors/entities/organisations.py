@@ -20,6 +20,7 @@ from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed,
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
+from services.redaction.detectors.tables.function_words import MODALS
 from services.redaction.detectors.tables.nations import PEOPLES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
@@ -28,6 +29,7 @@ from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category
 
+_BEFORE_VERBS = MODALS | {""}  # with or without "not"
 _LINE = 400  # characters of a line that tell whether it is in capitals
 _PIECES = re.compile(r"[A-Za-z'-]+")
 _GLOSS = re.compile(r" \(([A-Z][A-Za-z' \-,]{2,60})\)")
@@ -179,7 +181,7 @@ class BodyRules(Run):
                 return category, 0.5
             street = any(t.low in heads.SURE_STREETS for t in self.tokens[at + 1 : stop - 1])
             told = street or (odd and fits and head(last))  # "Quay Lane Practice"
-            return (category, 0.6) if told else (None, 0.0)
+            return (category, 0.6) if told and not self._is_clause(at, stop) else (None, 0.0)
         if category is Category.ADDRESS:
             return self._street(at, stop, named, marked)
         if last in heads.STREETS and self._numbered(at):
@@ -190,6 +192,13 @@ class BodyRules(Run):
         if distinct:
             return category, 0.62
         return (category, 0.5) if self._one_of_many(at, last, marked) else (None, 0.0)
+
+    def _is_clause(self, at: int, stop: int) -> bool:
+        """Whether a modal verb or "not" leads everyday words: "WHO CANNOT ATTEND SCHOOL"."""
+        said = (self._local_prior(at), *(token.low for token in self.tokens[at : stop - 1]))
+        return any(
+            low.endswith("n't") or low.removesuffix("not") in _BEFORE_VERBS for low in said if low
+        )
 
     def _called(self, last: str, odd: list[Token]) -> bool:
         """Whether everyday words make the name of one surgery ("Mill Practice"), ward or hospital."""

@@ -8,11 +8,16 @@ import re
 from services.redaction.detectors.entities.cued import NOBODY
 from services.redaction.detectors.entities.organisations import BodyRules
 from services.redaction.detectors.entities.places import PLACE_BEFORE, WEAK_PLACE_BEFORE, WIDER
+from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import LINKING, Token, head, is_word_name
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
-from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary, spare_name
+from services.redaction.detectors.scoring.vocabulary import (
+    MONTH_NAMES,
+    ordinary,
+    spare_name,
+)
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
@@ -127,7 +132,7 @@ class PersonRules(BodyRules):
         if title in _RANKS and self.tokens[first].low in _CARE_ONLY and not initial:
             return 0
         least = first - at + self._of_name(first, stop)
-        self._person(at, stop, 0.93, heads.STAFF_TITLES.get(title) or self._role(at), least)
+        self._person(at, stop, 0.93, least)
         self._remember_titled(first, stop, self.spans[-1].category)
         if couple := _COUPLE.search(
             self.text, max(0, self.tokens[at].start - 10), self.tokens[at].start
@@ -199,7 +204,7 @@ class PersonRules(BodyRules):
         beyond = _BEYOND.match(self.text, end)
         title = self.tokens[first - 1].low
         if beyond and self._names_somebody(beyond, polite=title in cues.POLITE_TITLES):
-            role = heads.STAFF_TITLES.get(title) or self._role(at)
+            role = find_role(self.text, self.tokens[at].start, beyond.end())
             category = Category.STAFF if role else Category.PERSON
             self._emit(self.tokens[at].start, beyond.end(), category, role or "Person", 0.85)
             self._remember(beyond.group(2).lower().split(), category)
@@ -224,7 +229,7 @@ class PersonRules(BodyRules):
         while stop < len(self.tokens) and stop - at < 5 and self._continues(stop):  # noqa: PLR2004
             stop += 1
         if stop - at == 1 and self._surname_like(at):
-            self._person(at, stop + 1, 0.7, self._role(at), least=2)
+            self._person(at, stop + 1, 0.7, least=2)
             return stop + 1
         if self._initial(token):
             return self._after_initials(at, stop)
@@ -249,7 +254,7 @@ class PersonRules(BodyRules):
         stop = after + 1
         while stop < len(self.tokens) and stop - at < 4 and self._continues(stop):  # noqa: PLR2004
             stop += 1
-        self._person(at, stop, 0.6, self._role(at), least=2)
+        self._person(at, stop, 0.6, least=2)
         return stop
 
     def _month_as_name(self, at: int) -> bool:
@@ -277,20 +282,19 @@ class PersonRules(BodyRules):
         whole = stop - at > 2 and not self._plain(self.tokens[stop - 1])  # noqa: PLR2004
         if word and self.opening and self._plain(self.tokens[at + 1]) and not whole:
             return self._word_as_name(at, stop)
-        self._person(at, stop, 0.7 if word else 0.85, self._role(at))
+        self._person(at, stop, 0.7 if word else 0.85)
         return stop
 
     def _shown(self, at: int, stop: int) -> int:
         """A name that a role, kin, a field's label, a greeting or a signature shows to be one."""
-        role = self._role(at)
         if self.tokens[at].low == "the":  # "GP: The Grange"
             return 0
-        if role or self._kin(at) or (at == 0 and self._fielded()):
-            self._person(at, stop, 0.85, role)
+        if self._role(at) or self._kin(at) or (at == 0 and self._fielded()):
+            self._person(at, stop, 0.85)
         elif self._spoken(at, stop):
-            self._person(at, stop, 0.7, "")
-        elif role := self._role_after(stop):
-            self._person(at, stop, 0.85, role)
+            self._person(at, stop, 0.7)
+        elif self._role_after(stop):
+            self._person(at, stop, 0.85)
         else:
             return 0
         return stop
@@ -299,7 +303,7 @@ class PersonRules(BodyRules):
         """A name that reads as a word: kin, a role or a second such word must point to it."""
         token = self.tokens[at]
         if self._in_field(at):
-            self._person(at, at + 2, 0.7, "", least=2)
+            self._person(at, at + 2, 0.7, least=2)
             return at + 2
         lettered = at + 1 < len(self.tokens) and self._initial(self.tokens[at + 1])
         shown = lettered or self._role(at) or self._kin(at) or self._busy(at, at + 1)
@@ -310,18 +314,17 @@ class PersonRules(BodyRules):
         stop = at + 2 if pair or (lettered and not self._gap(at + 1)) else at + 1
         while pair and self._pairs(stop):  # "Sandy Penny Hunt"
             stop += 1
-        role = self._role(at) or self._role_after(stop)
-        if role or self._kin(at):
-            self._person(at, stop, 0.75, role, least=stop - at)
+        if self._role(at) or self._role_after(stop) or self._kin(at):
+            self._person(at, stop, 0.75, least=stop - at)
         elif stop > at + 1 and not pair:  # "Faith M"
-            self._person(at, stop, 0.6, "", least=2)
+            self._person(at, stop, 0.6, least=2)
         elif self._spoken(at, stop) or self._busy(at, stop):
-            self._person(at, stop, 0.7, "", least=stop - at)
+            self._person(at, stop, 0.7, least=stop - at)
         elif pair:
             end = self.tokens[stop - 1].end
             said = self._acts(end) or self.text[end : end + 2] in {", ", " ("}
             said = said or (at == 0 and self._fielded())
-            self._person(at, stop, 0.7 if said else 0.45, "", least=stop - at)
+            self._person(at, stop, 0.7 if said else 0.45, least=stop - at)
         else:
             return 0
         return stop
@@ -445,7 +448,7 @@ class PersonRules(BodyRules):
         beyond = stop < len(self.tokens) and not surname and not self._gap(stop)
         beyond = beyond and self.tokens[stop].start not in self.memory.public
         if beyond and self._beside_initial(at, self.tokens[stop]):
-            self._person(at, stop + 1, 0.6, self._role(at), least=stop + 1 - at)
+            self._person(at, stop + 1, 0.6, least=stop + 1 - at)
             return stop + 1
         if surname and surname[0].text in ACRONYMS and surname[0].low not in GIVEN_NAMES:
             return 0
@@ -457,7 +460,7 @@ class PersonRules(BodyRules):
                     self.tokens[at].start, self.tokens[at].end, Category.PERSON, "Person", 0.45
                 )
             return stop if not surname else 0
-        self._person(at, stop, 0.85, self._role(at))
+        self._person(at, stop, 0.85)
         return stop
 
     def _beside_initial(self, at: int, word: Token) -> bool:
@@ -496,7 +499,7 @@ class PersonRules(BodyRules):
         sure = context.judge(self.text, token.start, token.end, token.low, 0.62, wordy=True)
         if sure < 0.6:  # noqa: PLR2004 - more likely the word
             return 0
-        self._person(at, at + 1, sure, self._role(at))
+        self._person(at, at + 1, sure)
         return at + 1
 
     def _lone(self, at: int, stop: int) -> int:  # noqa: PLR0911 - one line a reading
@@ -546,7 +549,7 @@ class PersonRules(BodyRules):
         acts = self._acts(end)
         prior = self._local_prior(at)
         if self._word_name_before(at):
-            self._person(at - 1, stop, 0.6, self._role(at - 1), least=2)
+            self._person(at - 1, stop, 0.6, least=2)
             return stop
         if self._given(token):
             likely = acts or prior in context.BEFORE_PERSON

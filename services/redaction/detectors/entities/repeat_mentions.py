@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 
 from services.redaction.detectors.entities.runs import LINKING, NAME, Memory
 from services.redaction.detectors.scoring.context import judge
-from services.redaction.detectors.scoring.vocabulary import ordinary, wordy
+from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary, wordy
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.multisearch import occurrences
@@ -41,8 +41,9 @@ def heard(text: str, memory: Memory, speakers: Iterable[Span]) -> None:
 
 def named_again(text: str, memory: Memory) -> Iterator[Span]:
     """Names met with a title, beside another name or as a sender, and now alone."""
-    names = {low.title(): kind for low, kind in memory.titled.items()}
-    names |= {low: kind for low, kind in memory.titled.items() if low in memory.small}
+    met = {low: kind for low, kind in memory.titled.items() if low.lower() not in PLURAL_TITLES}
+    names = {low.title(): kind for low, kind in met.items()}
+    names |= {low: kind for low, kind in met.items() if low in memory.small}
     for start, end, word in occurrences(text, names):
         if text.endswith("the ", 0, start) and _FAMILY.match(text, end):
             yield Span(start, end + 1, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _DOUBT)

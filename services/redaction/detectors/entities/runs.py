@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import lru_cache
 
+from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
@@ -265,7 +266,7 @@ class Run:
         return bool(words & heads.FIELDS) and len(words) < 5  # noqa: PLR2004
 
     def _role(self, at: int) -> str:
-        """The professional role named right before the token, or an empty string."""
+        """A role right before the token: a sign of a name, whoever has the role."""
         start = self.tokens[at].start
         if start and self.text[start - 1] not in " :(,\t\n-":
             return ""
@@ -280,16 +281,6 @@ class Run:
             if role := heads.ROLES.get(" ".join(words[-size:])):
                 return role
         return ""
-
-    def _role_on_label(self) -> str:
-        """The role that begins a field's label ("Solicitor for mother: Ms Rees")."""
-        if _FIELD_MARKS.isdisjoint(self.marks):
-            return ""
-        start = self.tokens[0].start
-        label = _FIELD.search(self.text, max(0, start - 48), start)
-        words = label.group(1).lower().split() if label else []
-        found = (heads.ROLES.get(" ".join(words[:size])) for size in (3, 2, 1))
-        return next((role for role in found if role), "")
 
     def _role_after(self, stop: int) -> str:
         end = self.tokens[stop - 1].end
@@ -328,8 +319,7 @@ class Run:
             ):
                 self.memory.people.setdefault(low, category)
 
-    def _person(self, at: int, stop: int, sure: float, role: str, least: int = 1) -> None:
-        role = role or self._role_after(stop) or (at == 0 and self._role_on_label()) or ""
+    def _person(self, at: int, stop: int, sure: float, least: int = 1) -> None:
         while (
             stop - at > least
             and self._plain(self.tokens[stop - 1])
@@ -337,10 +327,10 @@ class Run:
             and not is_word_name(self.tokens[stop - 1].low)
         ):
             stop -= 1
+        start, end = self.tokens[at].start, self.tokens[stop - 1].end
+        role = find_role(self.text, start, end)
         category = Category.STAFF if role else Category.PERSON
-        self._emit(
-            self.tokens[at].start, self.tokens[stop - 1].end, category, role or "Person", sure
-        )
+        self._emit(start, end, category, role or "Person", sure)
         named = [t.low for t in self.tokens[at:stop] if not self._initial(t)]
         self._remember(named, category)
         if sure >= _WHOLE:

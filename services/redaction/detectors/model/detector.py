@@ -59,6 +59,8 @@ _SHOWN = {
     "PERSON": (Category.PERSON, "Person"),
     "CODE": (Category.CASE_NUMBER, "reference"),
 }
+UNMEASURED = (Category.TRAIT, "detail")
+"""What was taken for a quantity or a time, and has no number or unit."""
 RUN_SHARE = 40  # percent of a name's average in the score of each of its words
 SLACK = 70  # hundredths below the threshold at which a finding still grows
 LONE = 130  # hundredths above the threshold that one letter or one opening word must reach
@@ -67,7 +69,9 @@ _HOPELESS = 150  # hundredths below the threshold that pairs and triples never m
 _START = _HOPEFUL = itemgetter(0)
 _KINDS = heads.HEALTH | heads.SCHOOLS  # alone they name none of their kind
 _LETTERS = re.compile(r"[B-DF-HJ-NP-TV-XZ]{4,}")  # said one by one, as no name is: "LGSR"
-_CLOCK = re.compile(r"(?i)(?:\d{1,2}[.:])?\d{1,2} ?[ap]m|[a-z]*o'clock")  # a time of day
+_HOUR = r"(?:\d{1,2}[.:])?\d{1,2} ?"
+# a time of day, or two; a finding may begin inside the first
+_CLOCK = re.compile(rf"(?i)(?:(?:{_HOUR})?(?:[ap]m)?(?:-|to)?)?{_HOUR}[ap]m|[a-z]*o'clock")
 _CALENDAR = re.compile(
     rf"(?i)(?<![a-z])(?:{SHORT_MONTH}|spring|summer|autumn|winter"
     r"|mon|tue|wed|thu|fri|sat|sun|christmas|easter|eid|ramadan|diwali)|(?:1[6-9]|20)\d\d|\d[/.]\d"
@@ -94,6 +98,7 @@ _OF_LAW = (
     " government", " judge", " judgment", " proceedings", " respondent", " tribunal",
     " v. ",
 )  # fmt: skip
+_MEASURES = words("number unit money time")  # classes of words
 _CUTS = frozenset("/°&")  # "S/N", "mmol/mol", "38°C", "B&B"
 _JUMP = 2  # linking words a finding may reach across
 
@@ -327,6 +332,8 @@ class Block:
         hour = "".join(dropwhile(_tells_nothing, parts))  # "remotely at 10.30am"
         if _CLOCK.fullmatch(hour) or all(map(_LETTERS.fullmatch, parts)):
             return True
+        if parts[0] == "am" and row[0] and bare(self.pieces[row[0] - 1]).lower() == "i":
+            return True  # the verb, and no time of day
         if self._limit(row, parts) or (len(parts) == 1 and self._bare_kind(row[0])):
             return True
         if self.model.everyday and not self._opens(row[0]):
@@ -386,13 +393,15 @@ class Block:
 def _sense(kind: str, value: str) -> tuple[Category, str]:
     """What a finding is shown as: "12 months" is no date, "£340" no number of anybody's."""
     figures = any(map(str.isdigit, value))
+    measured = figures or any(_MEASURES.intersection(groups(w)) for w in value.lower().split())
     if kind == "DATETIME" and not _CALENDAR.search(value):
-        return Category.TRAIT, "length of time"
+        return (Category.TRAIT, "length of time") if measured else UNMEASURED
     for kinds, shape, shown in _BY_SHAPE:
         if kind in kinds and shape.fullmatch(value.strip()):
             return shown
-    if (kind == "CODE" and not _NUMBERED.search(value)) or (kind == "PERSON" and figures):
-        return _SHOWN["QUANTITY"]
+    unnumbered = kind == "CODE" and not _NUMBERED.search(value)
+    if unnumbered or kind == "QUANTITY" or (kind == "PERSON" and figures):
+        return _SHOWN["QUANTITY"] if measured else UNMEASURED
     if kind in {"ORG", "LOC"} and value.islower():
         return _SHOWN["MISC"]
     return _SHOWN[kind]

@@ -13,18 +13,25 @@ from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Sco
 from services.redaction.detectors.ner.words import (
     WORD,
     fold_word,
+    has_article,
     is_acronym,
+    is_alone,
     is_everyday,
     is_function_word,
     is_given_name,
     is_listed_name,
+    is_mere_word,
     is_role,
     is_small_among_capitals,
     is_term,
 )
 from services.redaction.detectors.scoring.allow_list import public_ranges
-from services.redaction.detectors.tables.nations import COUNTRIES, HOME, PEOPLES
+from services.redaction.detectors.scoring.context import judge
+from services.redaction.detectors.scoring.placeholders import is_optional_ending
+from services.redaction.detectors.scoring.vocabulary import abbreviated, ordinary
+from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, HOME, PEOPLES
 from services.redaction.detectors.tables.places import CITIES, TOWNS
+from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, READ_BY_SOME
 from services.redaction.domain.spans import Category, Reason, Span, made_by
@@ -32,7 +39,9 @@ from services.redaction.domain.spans import Category, Reason, Span, made_by
 NAME = "ner-model"
 _POSSIBLE, _CERTAIN = 0.25, 0.9  # of the model's score
 _SHORT = 4  # letters of a name that may well be some abbreviation too
-_KEPT = COUNTRIES | HOME | PEOPLES
+_REACH = 80  # characters of a sentence on either side of a word
+_HYPHENED = re.compile(r"[a-z]-[a-z]")
+_KEPT = COUNTRIES | COUNTRY_PHRASES | HOME | PEOPLES
 _JOINS = re.compile(r"\.? ?|[-'\u2019]")
 
 _Kind = tuple[Category, str, Reason]
@@ -59,7 +68,8 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
         if span.category in PEOPLE and span.confidence >= DROP_BELOW
     ]
     found |= {span.start: span for span in _find_beside(text, free, people)}
-    return _join_words(text, sorted(found.values()))
+    names = _join_words(text, sorted(found.values()))
+    return [one for one in names if text[one.start : one.end].lower() not in _KEPT]
 
 
 def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
@@ -81,8 +91,28 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
     else:
         return None
     term = is_term(low) and (acronym or len(low) > _SHORT or said.person < _CERTAIN)
-    spared = plain or term or public_ranges(text).holds(start)
-    return _make_span(said, kind, LISTED if spared else min(MOST, max(DROP_BELOW, sure)))
+    span = _make_span(said, kind, min(MOST, max(DROP_BELOW, sure)))
+    spared = plain or term or public_ranges(text).holds(start) or is_optional_ending(span, text)
+    return span._replace(confidence=LISTED) if spared or _is_written_as_word(text, said) else span
+
+
+def _is_written_as_word(text: str, said: Score) -> bool:
+    """Whether its shape or its place says more than the model can: "RiO", "to be frank"."""
+    start, end = said.start, said.end
+    low = fold_word(text[start:end])
+    joined = _HYPHENED.match(text, max(0, start - 2)) and len(low) > _SHORT  # "co-amoxiclav"
+    if abbreviated(text[start:end]) or (joined and ordinary(low) and not is_listed_name(low)):
+        return True
+    small = is_small_among_capitals(text, start, end)
+    if small and said.person >= BELIEVED and has_article(text, start) and not is_listed_name(low):
+        return True
+    if is_mere_word(low):
+        return small or (said.person < _CERTAIN and is_alone(text, start, end))
+    if not (small and ordinary(low)):
+        return False
+    first = max(0, start - _REACH)  # as if nothing had a capital, so that the name is presumed
+    near = lowered(text[first : end + _REACH])
+    return not judge(near, start - first, end - first, low, BELIEVED, wordy=True)
 
 
 def _find_beside(text: str, free: Iterable[Score], people: Sequence[Span]) -> Iterator[Span]:

@@ -13,6 +13,7 @@ from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.words import (
     WORD,
     fold_word,
+    is_alone,
     is_everyday,
     is_function_word,
     is_listed_name,
@@ -33,8 +34,6 @@ _SURE = 0.7
 _CONFIDENCE = 0.5  # less than firm, so that no mention vouches for another
 _IN_SENTENCE = 0.05  # of the model's score, for a word that is known to be somebody's name
 _SHORTEST = 3  # letters; anything shorter is judged in its sentence
-_LEADS = re.compile(r"(?:\A|[\n\t])[ >*-]*\Z")
-_ENDS = re.compile(r" ?[,!.:-]? *(?:[\n\t]|\Z)")
 
 
 def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -> set[str]:
@@ -70,7 +69,7 @@ def find_mentions(
         if len(low) < _SHORTEST or is_everyday(low):
             if public_ranges(text).holds(start):
                 continue
-            alone = _LEADS.search(text, max(0, start - 8), start) and _ENDS.match(text, end)
+            alone = is_alone(text, start, end)
             believed = scores and scores.find_best(start, end).named >= _IN_SENTENCE
             read = lower() if is_shouted(text, start, end) else text
             if not (

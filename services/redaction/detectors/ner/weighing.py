@@ -1,4 +1,4 @@
-"""The rules' proposals, ranked by what the model says of their words.
+"""The rules' proposals, ranked by what the model, if there is one, says of their words.
 
 Nothing is erased: what is not proposed after all is listed, with the confidence ``LISTED``.
 """
@@ -6,40 +6,55 @@ Nothing is erased: what is not proposed after all is listed, with the confidence
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 
 from services.redaction.detectors.entities import allowed_names, runs
 from services.redaction.detectors.model import detector as learned
-from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
+from services.redaction.detectors.model.word_classes import AGENCY_WORDS
+from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Scores
 from services.redaction.detectors.ner.words import (
     WORD,
     fold_word,
+    has_article,
     is_acronym,
+    is_cued,
     is_everyday,
     is_given_name,
     is_listed_name,
+    is_mere_word,
+    is_role,
     is_term,
 )
+from services.redaction.detectors.scoring.chat_style import unkempt
+from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Span
 
 _WEAK = 0.7  # of a rule's confidence
 _INITIALS = 3  # letters at most
 _GUESSING = frozenset((runs.NAME, learned.NAME))
 _RANKED = PEOPLE | {Category.PLACE, Category.ORGANISATION}
+_KINDS = heads.BODIES | heads.PLAIN | AGENCY_WORDS
 _DEFINED = re.compile(r"\([^()]{0,12}?\b([A-Z]{3,5})\W?\)")
+_SMALL = re.compile(r"(?<![\w@./-])[a-z]{5,}(?![\w@])")
 
 
-def rank_spans(text: str, spans: Iterable[Span], scores: Scores) -> list[Span]:
+def rank_spans(text: str, spans: Iterable[Span], scores: Scores | None) -> list[Span]:
     """The same spans. Those of the register, of patterns and of plug-ins stay as they are."""
-    defined = set(_DEFINED.findall(text))
-    return [
-        _rank(text, span, scores, defined)
-        if span.detector in _GUESSING and span.category in _RANKED and not span.entry
-        else span
-        for span in spans
-    ]
+    shown = set((_DEFINED if scores else _SMALL).findall(text))
+
+    def rank(span: Span) -> Span:
+        if span.detector not in _GUESSING or span.entry:
+            return span
+        if span.category not in _RANKED and (span.category, span.label) != learned.UNMEASURED:
+            return span
+        if _is_kind_for_person(text, span):
+            return span._replace(confidence=LISTED)
+        return _rank(text, span, scores, shown) if scores else _rank_alone(text, span, shown)
+
+    return [rank(span) for span in spans]
 
 
 def _rank(text: str, span: Span, scores: Scores, defined: Collection[str]) -> Span:
@@ -53,19 +68,47 @@ def _rank(text: str, span: Span, scores: Scores, defined: Collection[str]) -> Sp
         return span
     words = list(WORD.finditer(text, span.start, span.end))
     described = span.category is Category.ORGANISATION and not is_acronym(text, *span[:2])
-    if words and not described and all(_is_plain(text, one, scores, defined) for one in words):
-        return span._replace(confidence=LISTED)
-    return _name_kind(text, span, said)
-
-
-def _name_kind(text: str, span: Span, said: Score) -> Span:
-    """A weak guess at a person, under another label where the model believes in none."""
-    if span.label != "Person" or said.person >= DOUBTED or said.named < BELIEVED:
+    if described or not words:
         return span
-    words = [fold_word(word) for word in WORD.findall(text, span.start, span.end)]
-    if said.place >= BELIEVED and all(low in TOWNS and not is_listed_name(low) for low in words):
-        return span._replace(category=Category.PLACE, label="Place", reason=Reason.QUASI_ID)
-    return span if any(map(is_given_name, words)) else span._replace(label="Name")
+    plain = all(_is_plain(text, one, scores, defined) for one in words)
+    plain = plain or (said.named < DOUBTED and _is_phrase(text, span, words))
+    return span._replace(confidence=LISTED) if plain else span
+
+
+def _rank_alone(text: str, span: Span, small: Collection[str]) -> Span:
+    """Without a model the text must show that it means the word: it writes it in small letters."""
+    if span.confidence >= _WEAK or span.rule != learned.NAME:
+        return span
+    words = list(WORD.finditer(text, span.start, span.end))
+    lows = [fold_word(word[0]) for word in words]
+    rare = [low for low in lows if is_listed_name(low) or not ordinary(low)]
+    plain = bool(rare) and all(low in small and is_mere_word(low) for low in rare)
+    plain = plain and not (unkempt(text, span.start) or is_cued(text, *span[:2]))
+    spared = plain or (has_article(text, span.start) and _is_phrase(text, span, words))
+    return span._replace(confidence=LISTED) if spared else span
+
+
+def _is_kind_for_person(text: str, span: Span) -> bool:
+    """Whether words for a kind of place were taken for somebody: "Primary School"."""
+    if span.rule != learned.NAME or span.category not in PEOPLE:
+        return False
+    lows = text[span.start : span.end].lower().split()
+    kinds = _KINDS.issuperset(lows) and not any(map(is_listed_name, lows))
+    return kinds and runs.head(lows[-1]) is not None
+
+
+def _is_phrase(text: str, span: Span, words: Sequence[re.Match[str]]) -> bool:
+    """Whether a given name is the everyday word here, before one that is no surname: "Autumn Term".
+
+    An article or a capital on both must show that the two belong together.
+    """
+    if span.category not in PEOPLE or not words[1:] or is_cued(text, *span[:2]):
+        return False
+    lows = [fold_word(word[0]) for word in words]
+    bound = has_article(text, span.start) or all(word[0].istitle() for word in words)
+    last = lows[-1]
+    nobodys = len(last) > _INITIALS and not (is_listed_name(last) or is_role(last))
+    return bound and nobodys and all(map(ordinary, lows))
 
 
 def _is_plain(text: str, word: re.Match[str], scores: Scores, defined: Collection[str]) -> bool:

@@ -4,13 +4,27 @@ from __future__ import annotations
 
 import re
 
+from services.redaction.detectors.scoring.context import (
+    ARTICLES,
+    BEFORE_PERSON,
+    VERBS,
+    after,
+    before,
+)
 from services.redaction.detectors.scoring.names import TITLES
-from services.redaction.detectors.scoring.vocabulary import ordinary, surname_word
+from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary, surname_word
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.function_words import ENGLISH
+from services.redaction.detectors.tables.dictionary import load_words
+from services.redaction.detectors.tables.function_words import (
+    AUXILIARIES,
+    ENGLISH,
+    FULL_VERBS,
+    PREPOSITIONS,
+)
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.tables.places import CITIES, TOWNS
 from services.redaction.detectors.tables.public_names import PUBLIC
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
 from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
@@ -20,9 +34,14 @@ from services.redaction.detectors.text.folding import fold
 WORD = re.compile(r"(?:[^\W\d_]|[\u0300-\u036f])+")
 _ROLES = TITLES | cues.RELATIONS
 _EVERYDAY = _ROLES | ENGLISH | WORD_NAMES
+_CUES = (BEFORE_PERSON | _ROLES) - ENGLISH - PREPOSITIONS
+_DEEDS = VERBS - AUXILIARIES | FULL_VERBS
 _TERMS = CARE_WORDS | MEDICINES | PUBLIC | RECORD_WORDS | TRADE
 _ACRONYM = re.compile(r"[A-Z]{3,5}s?")
 _CASED = re.compile(r"[a-z,] [A-Z][a-z]")
+_LEADS = re.compile(r"(?:\A|[\n\t])[ >*-]*\Z")
+_ENDS = re.compile(r" ?[,!.:-]? *(?:[\n\t]|\Z)")
+_SHORT = 4  # letters
 _REACH = 80  # characters that show how a text is cased
 
 
@@ -43,7 +62,20 @@ def is_given_name(low: str) -> bool:
 
 def is_everyday(low: str) -> bool:
     """Whether a word, a title or a well-known acronym is written so, be it a name too."""
-    return low in _EVERYDAY or low.upper() in ACRONYMS or ordinary(low)
+    return low in _EVERYDAY or low.upper() in ACRONYMS or ordinary(low) or is_mere_word(low)
+
+
+def is_mere_word(low: str) -> bool:
+    """Whether the dictionary has a word, and no list has a person or a town of that name.
+
+    A short word is never one: most are a name in some language.
+    """
+    return len(low) > _SHORT and low in load_words() and not (is_listed_name(low) or low in TOWNS)
+
+
+def is_town(low: str) -> bool:
+    """Whether a place is called so, and people are not known to be."""
+    return (low in TOWNS or low in CITIES) and not is_listed_name(low)
 
 
 def is_term(low: str) -> bool:
@@ -53,7 +85,7 @@ def is_term(low: str) -> bool:
 
 def is_role(low: str) -> bool:
     """Whether a word is a title or a relationship, which stands before a name."""
-    return low in _ROLES
+    return low in _ROLES or low in PLURAL_TITLES
 
 
 def is_function_word(low: str) -> bool:
@@ -77,3 +109,21 @@ def is_shouted(text: str, start: int, end: int) -> bool:
 def is_small_among_capitals(text: str, start: int, end: int) -> bool:
     """Whether a word has no capital, though its writer gives one to names near it."""
     return text[start].islower() and bool(_CASED.search(text, max(0, start - _REACH), end + _REACH))
+
+
+def is_alone(text: str, start: int, end: int) -> bool:
+    """Whether a word is all that its line or cell holds, as a signature or a heading is."""
+    return bool(_LEADS.search(text, max(0, start - 8), start) and _ENDS.match(text, end))
+
+
+def is_cued(text: str, start: int, end: int) -> bool:
+    """Whether a range speaks, owns, or follows a title, kin or a verb that takes a person."""
+    acts = after(text, end)[1] in _DEEDS or text.startswith(("'s", "\u2019s"), end)
+    previous, marks = before(text, start)
+    return acts or (previous.lower().rstrip(".") in _CUES and not opens_sentence(previous, marks))
+
+
+def has_article(text: str, start: int) -> bool:
+    """Whether "the", "a" or "an" stands right before."""
+    previous, marks = before(text, start)
+    return marks == " " and previous.lower() in ARTICLES

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
+from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.field_names import words_of
@@ -24,7 +25,8 @@ def is_placeholder(span: Span, text: str) -> bool:
     if not _OPENS.search(text, max(0, start - 3), start):
         return False
     said = words_of(text[start:end])
-    plain = all(map(ordinary, said)) and GIVEN_NAMES.isdisjoint(said)
+    plain = all(ordinary(word) or word.upper() in ACRONYMS for word in said)
+    plain = plain and GIVEN_NAMES.isdisjoint(said)
     return plain and not WORD_NAMES.issuperset(said)
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.common_words import COMMON_WORDS
@@ -22,6 +23,10 @@ from services.redaction.detectors.wordlist import words
 from services.redaction.domain.dates import MONTHS
 
 MONTH_NAMES = frozenset(MONTHS)
+PLURAL_TITLES = (
+    frozenset(f"{one}s" for one in heads.STAFF_TITLES.keys() - cues.NAME_TITLES) - GIVEN_NAMES
+)
+"""What leads several names and is part of none: "Councillors", "Drs"."""
 _WORDS = (
     COMMON_WORDS
     | EVERYDAY_WORDS
@@ -31,6 +36,7 @@ _WORDS = (
     | FORM_WORDS
     | THINGS
     | HURRIED_WORDS
+    | PLURAL_TITLES
     | (MEDICINES - GIVEN_NAMES)
     | (KIN_WORDS - GIVEN_NAMES)
 )
