@@ -88,9 +88,6 @@ _SHOP = re.compile(
     rf" (?:the )?(?P<v>{_CAP}(?: {_CAP}){{0,2}})(?=[.,;)\n]|$| (?:and|in|on|when|since|until|but|where|so|as)(?![a-z]))"
 )
 _DOOR = re.compile(rf" (?P<v>\d{{1,3}}[A-Za-z]?,? {_CAP} {_CAP})(?![A-Za-z]| [A-Z])")
-_SAINT = re.compile(
-    r" (?P<v>(?:St|Saint)\.? [A-Z][a-z]+(?:'s|s')?(?: (?:and|&) (?:St\.? )?[A-Z][a-z]+(?:'s)?)?)(?![A-Za-z])"
-)
 # "St Brannoc's", "Our Lady's Primary": nobody is called so who belongs to a family
 _PATRON = re.compile(
     r"(?P<v>[A-Z][A-Za-z]+(?:'[sS]|[sS]')(?: (?:and|&) (?:St\.? )?[A-Z][a-z]+'s)?(?: (?:food bank|Primary|Infants|Juniors|Academy|School|Church|Hospice|Hospital|Hall|hall|church|school|hospital|hospice|nursery))?)(?![A-Za-z])"
@@ -180,7 +177,6 @@ _KINDS: Mapping[str, tuple[re.Pattern[str], Category, str, float]] = {
     "the": (_THE, _C.PLACE, "Place", 0.5),
     "works": (_WORKS, _C.ORGANISATION, "Organisation", 0.5),
     "door": (_DOOR, _C.ADDRESS, "address", 0.6),
-    "saint": (_SAINT, _C.ORGANISATION, "Organisation", 0.6),
     "street": (_HEADED, _C.ADDRESS, "address", 0.7),
     "school": (_HEADED, _C.SCHOOL, "School", 0.8),
     "faith": (_HEADED, _C.ORGANISATION, "Organisation", 0.65),
@@ -268,11 +264,6 @@ _cue(
 _cue(
     "door",
     " at| to| from| of| visited| off| outside| near|address:|address| lives| attended| towards",
-)
-_cue(
-    "saint",
-    " at| to| from| near| of| attends| attended| outside| opposite| left| in| with| joined|"
-    " for| by",
 )
 _cue("street", " heol| ffordd| stryd| lon| rhodfa| clos| cwrt| maes|\nheol|\nffordd")
 _cue("school", " ysgol|(ysgol|\nysgol")
@@ -446,7 +437,6 @@ _AHEAD = {
     "venue": _CAPITALS | {"t"},
     "works": _CAPITALS | {"t"},
     "the": {"T"},
-    "saint": {"S"},
     "door": frozenset(string.digits),
     "pet-called": _CAPITALS,
     "firm": _CAPITALS,

@@ -54,18 +54,12 @@ _NO_SURNAMES = TITLES | MONTH_NAMES
 _IN_TIME = words(
     "in by since until till during of early late mid last next this every each the a an"
 )
-_KIN = cues.KIN | words("friend parents mate carer house flat")
 _ALONE = re.compile(
     r"(?:(?:^|[\n\t])(?:[ >*-]{0,4}|\[?\d{1,2}[:.]\d{2}\]? )|\d[:.]\d{2} |[-*] )([A-Z][a-z]+)$"
 )
-_IN_COMMAS = re.compile(r"([A-Z][a-z]+)[,.)\n]")
-_QUOTED = re.compile(r"\n> ?([A-Z][a-z]+)[ \t]*(?=\n|$)")
-_SIGNED = re.compile(r"\n((?:[A-Z][a-z]+ ){1,2}[A-Z][a-z]+) (?=\|)")
 _TITLED = re.compile(
     r"(?:Miss\.|Doctor)[ \n](?:(?:van|von|de|der|den|la|ap|al|el|bin|da|di) ){0,2}[A-Z][A-Za-z]+(?:[-'][A-Z][a-z]+)*(?: [A-Z][a-z]+(?:-[A-Z][a-z]+)?)?(?![A-Za-z])"
 )
-_OWNER = re.compile(r"(?<![A-Za-z'-])([A-Z][a-z]{2,}(?:-[A-Z][a-z]+)?)$")
-_NEXT_WORD = re.compile(r"([a-z]+)")
 _LOGIN = re.compile(
     r":? {1,2}([a-z]\.[a-z]{3,}[0-9]{0,2}|[A-Z]?[a-z]{3,}[0-9]{1,3}|[A-Z]{4,}[0-9]{1,3})(?![\w@-]|\.\w)"
 )
@@ -89,12 +83,11 @@ _NEAR = 34
 
 
 def linked(text: str) -> Iterator[Span]:
-    """Names whose parts a particle joins, that stand in a slot, or that an act or kin shows."""
+    """Names whose parts a particle joins, that stand in a slot, or that an act shows."""
     for start, end, kinds in standing("linked", lowered(text)):
         for cue, kind in kinds:
             if text.startswith(cue, start):
                 yield from stamped(RULES[kind], _READ[kind](text, start, end))
-    yield from stamped(RULES["placed"], _placed(text))
 
 
 def _joined(text: str, start: int, end: int) -> Iterator[Span]:
@@ -145,23 +138,6 @@ def _somebody(word: str) -> bool:
     return _word_name(word) or (word in WORD_NAMES and word not in _NOBODY)
 
 
-def _placed(text: str) -> Iterator[Span]:
-    """Names made of words, where a letter is quoted or ends."""
-    for found in _QUOTED.finditer(text) if "\n>" in text else ():
-        if found.group(1).lower() in GIVEN_NAMES:
-            yield propose_person(*found.span(1), 0.5)
-    for found in _SIGNED.finditer(text) if " |" in text else ():
-        if found.group(1).partition(" ")[0].lower() in GIVEN_NAMES:
-            yield propose_person(*found.span(1), 0.5)
-
-
-def _after_kin(text: str, start: int, end: int) -> Iterator[Span]:  # noqa: ARG001 - as the others
-    """A name made of a word that a relation leads ("her mum, Joy, said")."""
-    found = _IN_COMMAS.match(text, end)
-    if found and _word_name(found.group(1).lower()):
-        yield propose_person(*found.span(1), 0.5)
-
-
 def _after_title(text: str, start: int, end: int) -> Iterator[Span]:  # noqa: ARG001 - as the others
     found = _TITLED.match(text, start)
     if found is None:
@@ -170,16 +146,6 @@ def _after_title(text: str, start: int, end: int) -> Iterator[Span]:  # noqa: AR
     # "Senior Doctor", then "Plan" on the next line
     if not (broken and title == "Doctor" and ordinary(below.lower())):
         yield propose_person(start, found.end(), 0.9)
-
-
-def _owner(text: str, start: int, end: int) -> Iterator[Span]:
-    """Whose mother somebody is ("Samira's mum")."""
-    then = _NEXT_WORD.match(text, end)
-    if then and then.group() in _KIN:
-        owner = _OWNER.search(text, max(0, start - 24), start)
-        low = owner.group(1).lower() if owner else ""
-        if owner and (low in GIVEN_NAMES or not (ordinary(low) or low in cues.RELATIONS)):
-            yield propose_person(owner.start(), owner.end(), 0.5)
 
 
 def _login(text: str, start: int, end: int) -> Iterator[Span]:
@@ -214,21 +180,17 @@ _READ: dict[str, Callable[[str, int, int], Iterator[Span]]] = {
     "joined": _joined,
     "titled link": _titled_link,
     "act": _acting,
-    "kin": _after_kin,
     "title": _after_title,
-    "owner": _owner,
     "login": _login,
     "slot": _in_slot,
 }
-RULES = {kind: f"linked.{kind.replace(' ', '-')}" for kind in (*_READ, "placed")}
+RULES = {kind: f"linked.{kind.replace(' ', '-')}" for kind in _READ}
 """Each way to read a cue is a rule with a name of its own."""
 _CUES: dict[str, tuple[str, ...]] = {
     "joined": tuple(f" {link} " for link in _LINKS),
     "titled link": ("c an ",),
     "act": (*(f" {verb}" for verb in _ACTS), *_WILL),
-    "kin": tuple(f"{kin}, " for kin in _KIN),
     "title": ("Miss.", "Doctor"),
-    "owner": ("'s ",),
     "login": (" by ", " by: "),
     "slot": _SLOTS,
 }
