@@ -16,6 +16,7 @@ from services.redaction.detectors.ner.words import (
     has_article,
     is_acronym,
     is_alone,
+    is_cued,
     is_everyday,
     is_function_word,
     is_given_name,
@@ -100,6 +101,8 @@ def _is_written_as_word(text: str, said: Score) -> bool:
     """Whether its shape or its place says more than the model can: "RiO", "to be frank"."""
     start, end = said.start, said.end
     low = fold_word(text[start:end])
+    if is_cued(text, start, end):
+        return False
     joined = _HYPHENED.match(text, max(0, start - 2)) and len(low) > _SHORT  # "co-amoxiclav"
     if abbreviated(text[start:end]) or (joined and ordinary(low) and not is_listed_name(low)):
         return True

@@ -22,6 +22,7 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import judge
+from services.redaction.detectors.tables.function_words import DETERMINERS
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
@@ -71,6 +72,8 @@ def find_mentions(
                 continue
             alone = is_alone(text, start, end)
             believed = scores and scores.find_best(start, end).named >= _IN_SENTENCE
+            if low in DETERMINERS and not (alone or believed):
+                continue
             read = lower() if is_shouted(text, start, end) else text
             if not (
                 alone or believed or judge(read, start, end, low, FIRM, wordy=True) >= DROP_BELOW

@@ -45,10 +45,14 @@ def rank_spans(text: str, spans: Iterable[Span], scores: Scores | None) -> list[
     """The same spans. Those of the register, of patterns and of plug-ins stay as they are."""
     shown = set((_DEFINED if scores else _SMALL).findall(text))
 
+    judgment = learned.of_a_court(text)
+
     def rank(span: Span) -> Span:
         if span.detector not in _GUESSING or span.entry:
             return span
         if span.category not in _RANKED and (span.category, span.label) != learned.UNMEASURED:
+            return span
+        if _is_described(text, span, judgment=judgment):
             return span
         if _is_kind_for_person(text, span):
             return span._replace(confidence=LISTED)
@@ -67,8 +71,7 @@ def _rank(text: str, span: Span, scores: Scores, defined: Collection[str]) -> Sp
     if span.confidence >= _WEAK or span.category is Category.STAFF:
         return span
     words = list(WORD.finditer(text, span.start, span.end))
-    described = span.category is Category.ORGANISATION and not is_acronym(text, *span[:2])
-    if described or not words:
+    if not words:
         return span
     plain = all(_is_plain(text, one, scores, defined) for one in words)
     plain = plain or (said.named < DOUBTED and _is_phrase(text, span, words))
@@ -77,7 +80,11 @@ def _rank(text: str, span: Span, scores: Scores, defined: Collection[str]) -> Sp
 
 def _rank_alone(text: str, span: Span, small: Collection[str]) -> Span:
     """Without a model the text must show that it means the word: it writes it in small letters."""
-    if span.confidence >= _WEAK or span.rule != learned.NAME:
+    if (
+        span.confidence >= _WEAK
+        or span.rule != learned.NAME
+        or span.category is Category.ORGANISATION
+    ):
         return span
     words = list(WORD.finditer(text, span.start, span.end))
     lows = [fold_word(word[0]) for word in words]
@@ -86,6 +93,12 @@ def _rank_alone(text: str, span: Span, small: Collection[str]) -> Span:
     plain = plain and not (unkempt(text, span.start) or is_cued(text, *span[:2]))
     spared = plain or (has_article(text, span.start) and _is_phrase(text, span, words))
     return span._replace(confidence=LISTED) if spared else span
+
+
+def _is_described(text: str, span: Span, *, judgment: bool) -> bool:
+    """Whether words name a body by a cue, or as people who labelled judgments took them to."""
+    body = span.category is Category.ORGANISATION and not is_acronym(text, *span[:2])
+    return body and (judgment or span.rule != learned.NAME)
 
 
 def _is_kind_for_person(text: str, span: Span) -> bool:

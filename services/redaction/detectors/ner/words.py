@@ -10,6 +10,7 @@ from services.redaction.detectors.scoring.context import (
     VERBS,
     after,
     before,
+    opens_sentence,
 )
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary, surname_word
@@ -34,7 +35,7 @@ from services.redaction.detectors.text.folding import fold
 WORD = re.compile(r"(?:[^\W\d_]|[\u0300-\u036f])+")
 _ROLES = TITLES | cues.RELATIONS
 _EVERYDAY = _ROLES | ENGLISH | WORD_NAMES
-_CUES = (BEFORE_PERSON | _ROLES) - ENGLISH - PREPOSITIONS
+_CUES = (BEFORE_PERSON | _ROLES | PLURAL_TITLES) - ENGLISH - PREPOSITIONS
 _DEEDS = VERBS - AUXILIARIES | FULL_VERBS
 _TERMS = CARE_WORDS | MEDICINES | PUBLIC | RECORD_WORDS | TRADE
 _ACRONYM = re.compile(r"[A-Z]{3,5}s?")

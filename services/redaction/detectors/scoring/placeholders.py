@@ -13,6 +13,7 @@ from services.redaction.domain.spans import Span
 
 _OPENS = re.compile(r"(?:\{\{|<<|\u00ab=|\$\{) ?\Z")
 _CLOSES = re.compile(r" ?(?:\}|>>|\u00bb)")
+_CALLED = re.compile(r"[a-z]+(?:[A-Z][a-z]+)+\(")  # a function: "toUpperCase("
 _STEM = re.compile(r"([A-Za-z]{2,30})[(\[/]\Z")
 _FIELD = re.compile(r"[A-Za-z]+(?:[_.][A-Za-z]+)*(?:_?\d{1,2})?")
 
@@ -20,9 +21,10 @@ _FIELD = re.compile(r"[A-Za-z]+(?:[_.][A-Za-z]+)*(?:_?\d{1,2})?")
 def is_placeholder(span: Span, text: str) -> bool:
     """Whether a guess is all that a template's marks enclose, and is made of everyday words."""
     start, end = span.start, span.end
-    if span.entry or not (_CLOSES.match(text, end) and _FIELD.fullmatch(text, start, end)):
+    if span.entry or not _FIELD.fullmatch(text, start, end):
         return False
-    if not _OPENS.search(text, max(0, start - 3), start):
+    enclosed = _CLOSES.match(text, end) and _OPENS.search(text, max(0, start - 3), start)
+    if not (enclosed or _CALLED.match(text, start)):
         return False
     said = words_of(text[start:end])
     plain = all(ordinary(word) or word.upper() in ACRONYMS for word in said)

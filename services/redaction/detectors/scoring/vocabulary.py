@@ -24,7 +24,8 @@ from services.redaction.domain.dates import MONTHS
 
 MONTH_NAMES = frozenset(MONTHS)
 PLURAL_TITLES = (
-    frozenset(f"{one}s" for one in heads.STAFF_TITLES.keys() - cues.NAME_TITLES) - GIVEN_NAMES
+    frozenset(f"{one}s" for one in heads.STAFF_TITLES.keys() - cues.NAME_TITLES if one[-1] != "s")
+    - GIVEN_NAMES
 )
 """What leads several names and is part of none: "Councillors", "Drs"."""
 _WORDS = (

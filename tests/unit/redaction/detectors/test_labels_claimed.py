@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from services.redaction.detectors.ner.spreading import find_mentions
 from tests.unit.redaction.detectors.test_ner import PERSON, PLACE, find
 
 WITH_AND_WITHOUT = pytest.mark.parametrize("known", [(), ("the",)], ids=["rules", "model"])
@@ -99,6 +100,7 @@ def test_a_word_that_may_be_a_town_is_no_person(text, scores):
 def test_a_known_town_is_a_place_and_whoever_speaks_a_person():
     """Without the model too."""
     assert label_of("keighley", "they went to keighley and then home") == "Place"
+    assert label_of("Biscuit", "Her name is Biscuit.") == "Person"
     assert label_of("Zorvath", "Later Zorvath said that he was hungry.") == "Person"
 
 
@@ -149,3 +151,21 @@ def test_a_dictionary_word_needs_a_sentence_or_certainty_to_be_a_person():
 def test_the_model_makes_no_person_of_an_abbreviation_or_a_part_of_a_term(text, word):
     """Their shape says more than it knows."""
     assert find(text, **{word: PERSON})[0] == {}
+
+
+def test_a_word_in_small_letters_is_a_name_after_a_title():
+    """Whatever the dictionary says."""
+    assert "testy" in find("Before His Honour Judge testy.", testy=PERSON)[0]
+
+
+@pytest.mark.parametrize(
+    "text", ["The 1st applicant is John Doe.", "It names John Doe, the father, as a party."]
+)
+def test_a_famous_name_goes_where_it_is_given_to_a_party_or_to_kin(text):
+    """It is a namesake's."""
+    assert "John Doe" in find(text)[0]
+
+
+def test_a_small_word_is_not_sought_again_as_a_name():
+    """Unless the model takes it for one there."""
+    assert not list(find_mentions("CRO No: none. He is of ‘no fixed abode’.", {"no"}, []))
