@@ -5,6 +5,7 @@ The program asks its caller for each question, emits one frame for it, and ends 
 
 from __future__ import annotations
 
+import atexit
 import os
 import threading
 import weakref
@@ -110,6 +111,13 @@ _inherited: list[_Worker] = []
 def _disown_workers() -> None:
     for pool in _pools:
         pool.disown()
+
+
+@atexit.register
+def _close_pools() -> None:
+    """Later, while Python unloads its modules, a process cannot be ended in order."""
+    for pool in list(_pools):
+        pool.close()
 
 
 os.register_at_fork(after_in_child=_disown_workers)
