@@ -21,8 +21,8 @@ model = published.MODELS[published.DEFAULT.name] = write_tiny_model(folder)
 fetch_model(model, folder, folder)
 found = installed.find_installed(folder)
 sandbox = sandbox_process.ProcessSandbox((str(found.graph),))
-sys.kept = processes.ModelProcesses(found, sandbox)  # let go of last, when modules are gone
-sys.kept.ask([[1, 2]])
+published.kept = processes.ModelProcesses(found, sandbox)  # outlives the sandbox's modules
+published.kept.ask([[1, 2]])
 sys.modules_kept = list(sys.modules.values())
 """
 
