@@ -15,6 +15,7 @@ from PIL import Image, ImageDraw
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.redaction.detectors.plugged import plug_in
 from services.redaction.engine.ner_model import load_ner_model
+from services.redaction.readers.host import recognition_pool
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.images import heif
 from shared.adapters.clock_system import SystemClock
@@ -107,6 +108,7 @@ def scan_reader(settings: Settings) -> Check:
     ImageDraw.Draw(picture).text((40, 80), _PROBE_WORDS, "black", font_size=32)
     picture.save(file, "PNG", dpi=(200, 200))
     read = read_document(ProcessSandbox(), BytesSource(file.getvalue()), ocr=True).reading
+    recognition_pool.close()  # a web container has no room for it beside the name model
     if read.text == _PROBE_WORDS:
         return Check(name, OK, "pages that are pictures are read by machine")
     found = "the models cannot run, or are not the pinned ones; scans wait for a person"
