@@ -6,6 +6,7 @@
 #
 # BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans a
 # second time; libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
+# The name model comes from HF_ENDPOINT; MODEL=none leaves it out.
 # numpy and OpenCV are not stripped: their OpenBLAS does not load afterwards.
 ARG BASE_IMAGE=debian:trixie-slim
 
@@ -45,6 +46,17 @@ RUN --mount=type=cache,target=/root/.cache/pip \
     mkdir -p shared/web/static \
  && python3 -m venv /opt/node && /opt/node/bin/python deploy/assets/build.py
 
+# The cache keeps the model between builds, so that a change of code does not download it again.
+FROM requirements AS model
+ARG MODEL=default
+ARG HF_ENDPOINT=https://huggingface.co
+COPY services services
+COPY shared shared
+RUN --mount=type=cache,target=/opt/venv/share/lockgate/models,sharing=locked \
+    mkdir /opt/models \
+ && if [ "${MODEL}" != none ]; then /opt/venv/bin/python -B -m services.cli models fetch \
+ && cp /opt/venv/share/lockgate/models/ner* /opt/models; fi
+
 FROM python AS lockgate
 ARG EXTRAS=""
 RUN if [ -n "${EXTRAS}" ]; then apt-get update -qq \
@@ -56,6 +68,7 @@ RUN useradd --system --uid 10001 --home-dir /data --no-create-home --shell /usr/
       object-store openbao proxy panel store-data transparency-log; do \
       install -d -o lockgate -g lockgate -m 0700 "/prepared/$part"; done
 COPY --from=requirements /opt/venv /opt/venv
+COPY --from=model /opt/models /opt/venv/share/lockgate/models
 COPY LICENSE /opt/lockgate/LICENSE
 COPY deploy/container/ready.py /usr/local/lib/lockgate/ready.py
 COPY services /opt/lockgate/services

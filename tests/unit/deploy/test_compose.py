@@ -435,9 +435,10 @@ def test_everything_may_stand_in_the_file_of_variables(asked):
     """Also what Compose does not ask for itself: profiles, extras of the image, and how many."""
     said = asked(
         'PROFILES="clamd observability"\nEXTRAS=\nSCALE=redaction-worker=3 intake-worker=2\n'
+        "MODEL=none\n"
     )
     [build] = [one for one in said if one[0] == "build" and "lockgate" in one]
-    assert "--build-arg=EXTRAS=" in build
+    assert {"--build-arg=EXTRAS=", "--build-arg=MODEL=none"} <= set(build)
     up = [one for one in said if "up" in one][-1]
     assert up[:6] == [
         "compose", "--env-file", "own.env", "--profile=clamd", "--profile=observability", "up",
