@@ -149,8 +149,13 @@ def list_shared_late_names(review: Review, uow: UnitOfWork) -> list[Risk]:
 def _ask_about_mentions(row: FileFindings, uow: UnitOfWork) -> Iterator[tuple[int, Risk]]:
     marks = uow.tally(Proposal, ("start", "end", "detector", "state"), item=row.id)
     settled = Covered(one[:2] for one in marks if one[2:] != (BY_SENDER, ProposalState.REJECTED))
-    places = defaultdict(list)
+    runs: list[tuple[tuple[int, ...], int, int]] = []  # neighbouring words are one question
     for key, start, end in row.list_mentions():
         if not settled.touches(start, end):
-            places[key].append((start, end))
-    return ((key, make_risk(row.id, RiskKind.NAME_FOUND_LATER, places[key])) for key in places)
+            keys, first, _ = runs.pop() if runs and start - runs[-1][2] == 1 else ((), start, end)
+            runs.append(((*keys, key), first, end))
+    places = defaultdict(list)
+    for keys, start, end in runs:
+        places[keys].append((start, end))
+    kind = RiskKind.NAME_FOUND_LATER
+    return ((keys[0], make_risk(row.id, kind, its)) for keys, its in places.items())

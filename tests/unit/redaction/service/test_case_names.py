@@ -174,7 +174,7 @@ def test_the_second_reader_is_asked_about_a_name_found_after_submission(site):
         site.approve("a")
     assert (site.review("a").state, site.review("a").revision > before) == ("submitted", True)
     page = site.browser(APPROVER).get("/documents/a/release?audience=REVIEWER")
-    assert "Found as a name in Document 2" in page
+    assert page.count("Found as a name in Document 2") == 1
     site.work()
     site.do(approvals.send_back, "a")
     site.work()
