@@ -24,12 +24,12 @@ from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.rows import get_pages
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
-from services.redaction.detectors.entities.name_breaks import split_names
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
 from services.redaction.detectors.ner.abbreviations import spare_abbreviations
 from services.redaction.detectors.ner.finding import find_names
+from services.redaction.detectors.ner.name_breaks import split_names
 from services.redaction.detectors.ner.name_kinds import label_guesses
 from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.spreading import find_mentions, list_names

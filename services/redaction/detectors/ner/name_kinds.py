@@ -61,5 +61,5 @@ def _label_guess(text: str, span: Span, scores: Scores | None, places: Collectio
         return span if " ".join(words) not in places else span._replace(label="Name")
     if all(map(is_town, words)) and not (said and said.person >= DOUBTED):
         return span._replace(category=Category.PLACE, label="Place", reason=Reason.QUASI_ID)
-    whole = len(words) > 1 and (said is None or said.person >= DOUBTED)
+    whole = len(words) > 1 and (said is None or said.person >= DOUBTED or said.named < BELIEVED)
     return span if whole else span._replace(label="Name")

@@ -103,7 +103,7 @@ def _is_described(text: str, span: Span, *, judgment: bool) -> bool:
 
 def _is_kind_for_person(text: str, span: Span) -> bool:
     """Whether words for a kind of place were taken for somebody: "Primary School"."""
-    if span.rule != learned.NAME or span.category not in PEOPLE:
+    if span.rule != learned.NAME or span.category not in PEOPLE or text[span.start].islower():
         return False
     lows = text[span.start : span.end].lower().split()
     kinds = _KINDS.issuperset(lows) and not any(map(is_listed_name, lows))

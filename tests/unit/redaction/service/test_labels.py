@@ -213,9 +213,7 @@ def test_what_is_not_a_person_is_dismissed(site: Site):
     page = officer.post(ENTRY, LABELS, change="dismiss", **form)
     assert "person=" not in page
     assert "Not people" in page
-    states = [
-        [p.state for p in site.proposals(d) if p.label == "Person"] for d in ("doc-1", "doc-2")
-    ]
+    states = [[p.state for p in site.proposals(d) if p.label == "Name"] for d in ("doc-1", "doc-2")]
     assert states == [[ProposalState.ACCEPTED], [ProposalState.REJECTED]]
     assert "person=" in officer.post(ENTRY, LABELS, change="restore", **form)
 
