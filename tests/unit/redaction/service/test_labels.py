@@ -204,12 +204,12 @@ def test_a_stranger_may_be_somebody_on_the_register(shared: Site):
 
 def test_what_is_not_a_person_is_dismissed(site: Site):
     """What nobody decided stays in the document; what somebody took out stays out."""
-    text = b"Her mother works at the only bakery in the village."
+    text = b"Her mother sent the Vorquell to the village."
     site.accept("doc-1", text)
     site.decide_all("doc-1")
     site.accept("doc-2", text + b" It shut.")
-    officer, bakery = site.browser(OFFICER), people(site)["bakery"]
-    form = {"stranger": bakery["id"], "version": 1, "ask": "yes"}
+    officer, thing = site.browser(OFFICER), people(site)["Vorquell"]
+    form = {"stranger": thing["id"], "version": 1, "ask": "yes"}
     page = officer.post(ENTRY, LABELS, change="dismiss", **form)
     assert "person=" not in page
     assert "Not people" in page
