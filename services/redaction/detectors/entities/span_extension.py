@@ -294,6 +294,8 @@ def _longer(text: str, span: Span) -> Span:
     after = _LINE_END.match(text, span.end)
     if after is None or _MAIL_HEADER.match(text, after.start(2)):
         return span
+    if span.end - span.start == 1 and ordinary(after.group(2).lower()):
+        return span  # somebody signs with a letter, and a sentence begins
     last = text[span.start : span.end].rsplit(maxsplit=1)[-1].rstrip(".").lower()
     if len(last) == 1 or last in PARTICLES or after.group(1) or _wrapped(text, span, after):
         return moved(span, span.start, after.end())

@@ -9,19 +9,24 @@ import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache
 
+from services.redaction.detectors.entities.name_shape import OPENERS
+from services.redaction.detectors.entities.runs import LINKING
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.words import (
     WORD,
     fold_word,
     is_alone,
+    is_cued,
     is_everyday,
     is_function_word,
+    is_given_name,
     is_listed_name,
     is_role,
     is_shouted,
 )
 from services.redaction.detectors.scoring.allow_list import public_ranges
-from services.redaction.detectors.scoring.context import judge
+from services.redaction.detectors.scoring.context import before, judge, opens_sentence
+from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.function_words import DETERMINERS
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
@@ -34,6 +39,7 @@ FIRM = 0.6
 _SURE = 0.7
 _CONFIDENCE = 0.5  # less than firm, so that no mention vouches for another
 _IN_SENTENCE = 0.05  # of the model's score, for a word that is known to be somebody's name
+_OF_A_SENTENCE = LINKING | OPENERS  # words far more often than the surnames that they are too
 _SHORTEST = 3  # letters; anything shorter is judged in its sentence
 
 
@@ -45,6 +51,8 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
 
     def is_name(word: re.Match[str], low: str, span: Span) -> bool:
         if len(low) == 1 or is_role(low) or is_function_word(low):
+            return False
+        if low in heads.ROLE_NOUNS and is_everyday(low) and not is_listed_name(low):
             return False
         if not is_everyday(low) or (word[0].istitle() and is_listed_name(low)):
             return True
@@ -70,15 +78,24 @@ def find_mentions(
         if len(low) < _SHORTEST or is_everyday(low):
             if public_ranges(text).holds(start):
                 continue
-            alone = is_alone(text, start, end)
             believed = scores and scores.find_best(start, end).named >= _IN_SENTENCE
-            if low in DETERMINERS and not (alone or believed):
-                continue
             read = lower() if is_shouted(text, start, end) else text
             if not (
-                alone or believed or judge(read, start, end, low, FIRM, wordy=True) >= DROP_BELOW
+                believed or is_alone(text, start, end) or _reads_as_name(read, start, end, low)
             ):
                 continue
         yield made_by(NAME)(
             start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
         )
+
+
+def _reads_as_name(text: str, start: int, end: int, low: str) -> bool:
+    """Whether its sentence makes a word a name. One that no list has as a name needs a sign."""
+    if low in DETERMINERS:
+        return False
+    named = is_given_name(low) or (is_listed_name(low) and low not in _OF_A_SENTENCE)
+    if not is_listed_name(low) and is_cued(text, start, end):
+        return True
+    inside = text[start].isupper() and not opens_sentence(*before(text, start))
+    shown = named or inside or not is_everyday(low) or is_cued(text, start, end)
+    return shown and judge(text, start, end, low, FIRM, wordy=True) >= DROP_BELOW

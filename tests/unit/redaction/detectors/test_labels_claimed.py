@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.spreading import find_mentions
+from services.redaction.domain.register import Register
 from tests.unit.redaction.detectors.test_ner import PERSON, PLACE, find
 
 WITH_AND_WITHOUT = pytest.mark.parametrize("known", [(), ("the",)], ids=["rules", "model"])
@@ -169,3 +172,26 @@ def test_a_famous_name_goes_where_it_is_given_to_a_party_or_to_kin(text):
 def test_a_small_word_is_not_sought_again_as_a_name():
     """Unless the model takes it for one there."""
     assert not list(find_mentions("CRO No: none. He is of ‘no fixed abode’.", {"no"}, []))
+
+
+def test_a_sign_off_does_not_run_into_the_next_sentence():
+    """Its first word would be sought in the whole case. A surname that is a word still goes."""
+    assert not detect("Kind regards,\nX\nSee attached for more.", Register(())).names
+    assert "Dr T.\nBaker" in find("It was signed by Dr T.\nBaker on the day.")[0]
+
+
+def test_a_word_that_no_list_has_as_a_name_needs_a_sign_in_another_text():
+    """A capital inside a sentence, a deed or a line of its own; a sentence's first word is none."""
+    text = "Trolley is broken. the trolley? ask about it, trolley or not.\nWe met with Trolley there. trolley said no.\ntrolley\n"
+    found = [one.start for one in find_mentions(text, {"trolley"}, [])]
+    assert found == [
+        text.index("Trolley there"),
+        text.index("trolley said"),
+        text.rindex("trolley"),
+    ]
+
+
+def test_a_post_is_not_sought_as_a_name():
+    """It was only taken out with one."""
+    model = lambda text, _case: Scores([Score(0, 6, *PERSON)], lambda _word: False)  # noqa: E731
+    assert detect("Doctor Zorvath rang.", Register(()), model=model).names == {"zorvath"}
