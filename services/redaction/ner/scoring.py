@@ -1,6 +1,7 @@
 """What a model says of each word of a text. It is asked once for each distinct passage of a case.
 
-The model sees only the numbers of tokens, and what is remembered of a passage holds none of them.
+Plain sentences are left out. The model sees only the numbers of tokens, and what is remembered of a
+passage holds none of them.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import accumulate
 
 from services.redaction.detectors.ner.scores import Score, Scores
+from services.redaction.detectors.ner.sentences import is_plain_sentence
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.ner.wordpiece import WORD, Vocabulary
 
@@ -24,7 +26,7 @@ Ask = Callable[[Sequence[Sequence[int]]], Sequence[Answer]]
 
 _LINE = re.compile(r"[^\n]*[^\W\d_]{2}[^\n]*|[^\n]+()")
 _STOPS = frozenset(".!?\t")
-_ENOUGH, _MOST = 64, 256  # tokens of a passage: it ends at the next full stop, or anywhere
+_ENOUGH, _MOST = 64, 256  # tokens at which a passage ends with its sentence, and a sentence ends
 _AT_ONCE = 32  # passages
 _REMEMBERED = 200_000  # passages: those of some 10,000 pages
 
@@ -57,17 +59,29 @@ class Scorer:
     def _list_passages(self, text: str) -> Iterator[list[_Word]]:
         flowing = unwrapped(evened(text))
         for line in _LINE.finditer(flowing):
-            words: list[_Word] = []
-            size = 0
-            for found in WORD.finditer(flowing, *line.span()) if line[1] is None else ():
-                words.append((*found.span(), self._vocabulary.split(found)))
-                size += len(words[-1][2])
-                stops = found[0][0] in _STOPS and len(words) > 1 and not _is_short(words[-2])
-                if size >= (_ENOUGH if stops else _MOST):
-                    yield words
-                    words, size = [], 0
-            if words:
+            passage: list[_Word] = []
+            for sentence in self._list_sentences(flowing, line) if line[1] is None else ():
+                written = (flowing[start:end] for start, end, _ in sentence)
+                plain = is_plain_sentence([word for word in written if word[0].isalpha()])
+                passage += () if plain else sentence
+                if passage and (plain or sum(len(one[2]) for one in passage) >= _ENOUGH):
+                    yield passage
+                    passage = []
+            if passage:
+                yield passage
+
+    def _list_sentences(self, text: str, line: re.Match[str]) -> Iterator[list[_Word]]:
+        words: list[_Word] = []
+        size = 0
+        for found in WORD.finditer(text, *line.span()):
+            words.append((*found.span(), self._vocabulary.split(found)))
+            size += len(words[-1][2])
+            stops = found[0][0] in _STOPS and len(words) > 1 and not _is_short(words[-2])
+            if stops or size >= _MOST:
                 yield words
+                words, size = [], 0
+        if words:
+            yield words
 
     def _score_passages(self, passages: Sequence[list[_Word]], case: str) -> Iterator[Score]:
         ends = self._vocabulary.opening, self._vocabulary.closing

@@ -125,3 +125,23 @@ def test_no_passage_is_longer_than_the_model_reads():
     )
     assert max(map(len, asked)) <= 512
     assert sum(len(one) - 2 for one in asked) == sum(at.bit_length() for at in range(2, 900))
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        ("The nurse will visit the family again.", False),
+        ("The nurse will visit Ting again.", True),
+        ("The nurse will visit grace again.", True),
+        ("The nurse will visit vorquell again.", True),
+        ("Summer will visit the family again.", True),
+        ("the nurse will visit the family again.", True),
+        ("THE NURSE WILL VISIT THE FAMILY AGAIN.", True),
+    ],
+)
+def test_only_a_plain_sentence_is_kept_from_the_model(text, shown):
+    """Its capitals must show that it names nobody."""
+    asked = []
+    vocabulary = Vocabulary(["[UNK]", "[CLS]", "[SEP]"], uncased=True)
+    Scorer(vocabulary, lambda some: [asked.append(one) or [] for one in some]).score_words(text)
+    assert bool(asked) is shown
