@@ -88,7 +88,8 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
         kind, sure, plain = _PLACE, said.place, is_everyday(low) and not known
     elif (is_given_name(low) or unknown) and not acronym:
         kind, sure = _ANYTHING, said.named / 2
-        plain = unknown and is_small_among_capitals(text, start, end)
+        # Where capitals are in use, the rules have judged every unknown word.
+        plain = unknown and (text[start:end].istitle() or is_small_among_capitals(text, start, end))
     else:
         return None
     term = is_term(low) and (acronym or len(low) > _SHORT or said.person < _CERTAIN)

@@ -97,8 +97,9 @@ def _rank_alone(text: str, span: Span, small: Collection[str]) -> Span:
 
 def _is_described(text: str, span: Span, *, judgment: bool) -> bool:
     """Whether words name a body by a cue, or as people who labelled judgments took them to."""
-    body = span.category is Category.ORGANISATION and not is_acronym(text, *span[:2])
-    return body and (judgment or span.rule != learned.NAME)
+    if is_acronym(text, *span[:2]):
+        return judgment
+    return span.category is Category.ORGANISATION and (judgment or span.rule != learned.NAME)
 
 
 def _is_kind_for_person(text: str, span: Span) -> bool:
