@@ -84,7 +84,7 @@ from shared.unlocking.client import fingerprint_file, unlock_outermost
 MAX_DEPTH = 4
 MAX_PARTS = 200
 RULES_ALONE = (
-    "Names were found by rules alone, without the model, so more may be missed. To see why, run: "
+    "Names were sought by rules alone, without the model, so more may be missed. To see why, run: "
     "lockgate doctor"
 )
 _MOST_PLACES = 5

@@ -133,7 +133,7 @@ def test_a_new_passage_withdraws_and_names_the_copies_that_hold_it(site):
 @pytest.mark.usefixtures("without_ocr")
 def test_everywhere_reaches_words_that_no_detector_proposed(make_database, clock):
     """Further down, in a released document and in a later one; a kept place needs an answer."""
-    text = b"She works for Mr Harbottle at night. The harbottle shifts are long."
+    text = b"She works for Harbottle Foods at night. The harbottle shifts are long."
     site = opened(make_database, clock, text, really_prove=True)
     site.accept("doc-2", b"Late again because of the harbottle rota.")
     site.through("doc-2", "REVIEWER")
