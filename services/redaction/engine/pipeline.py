@@ -113,7 +113,6 @@ def build(
     render: Render,
     witness: Witness | None = None,
     cache: PageCache | None = None,
-    *,
     pictures: ProvedPictures | None = None,
 ) -> bytes:
     """The edition of one reading, as a file of its ``edition_type``.

@@ -287,7 +287,7 @@ def _build(
         if workshop.verifier:
             witness.shown = workshop.verifier.open_pages(job.item, job.reading, _BUILDER)
     render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
-    return pipeline.build(job.reading, wanted, labeller, render, witness, pictures=pictures)
+    return pipeline.build(job.reading, wanted, labeller, render, witness, None, pictures)
 
 
 def _stop(
