@@ -57,7 +57,7 @@ from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.decisions import Covered
-from services.redaction.domain.overlap import LISTED, adopt, moved, resolve
+from services.redaction.domain.overlap import DROP_BELOW, LISTED, adopt, moved, resolve
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Findings, Span, stamped
 from shared.heap import collector_paused
@@ -118,12 +118,26 @@ def detect(
         spans = rank_spans(text, spans, scores)
         if scores is not None:
             spans += split_names(text, find_names(text, spans, scores))
+        spans += rank_spans(text, _list_outranked(found, spans), scores)
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
         names = list_names(text, spans, scores)
         proposed = resolve([*spans, *find_mentions(text, names, spans, scores)], text)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)
+
+
+def _list_outranked(found: Sequence[Span], spans: Sequence[Span]) -> list[Span]:
+    """The proposals that lost to a span which is only listed after all."""
+    listed = {(*one[:2], one.rule) for one in spans if one.confidence == LISTED}
+    freed = Covered(one[:2] for one in listed)
+    return [
+        one
+        for one in (found if listed else ())
+        if one.confidence >= DROP_BELOW
+        and freed.touches(one.start, one.end)
+        and (*one[:2], one.rule) not in listed
+    ]
 
 
 def unresolved(text: str, register: Register) -> list[Span]:

@@ -244,7 +244,14 @@ class _Table:
         end = start + len(cell)
         if said.holds is Holds.BIRTH:
             self._births[start:end] = b"\x01" * len(cell)
-        if len(cell) > _LONGEST or self._taken.find(0, start, end) < 0:
+        if len(cell) > _LONGEST:
+            return
+        if self._taken.find(0, start, end) < 0:
+            if said.holds in {Holds.NAME, Holds.PART_OF_NAME} and self._people[start]:
+                # It loses to what is there, and stands if that is a guess which is not proposed.
+                self._more.append(
+                    _span(start, end, _C.PERSON, "Person", Reason.THIRD_PARTY, DROP_BELOW)
+                )
             return
         if said.holds is Holds.AGE:
             if _YEARS.fullmatch(cell):

@@ -6,10 +6,11 @@ import re
 
 import pytest
 
-from services.redaction.detectors.base import detect
+from services.redaction.detectors.base import DEFAULT, detect
 from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.spreading import find_mentions
 from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 
@@ -145,3 +146,25 @@ def test_only_a_plain_sentence_is_kept_from_the_model(text, shown):
     vocabulary = Vocabulary(["[UNK]", "[CLS]", "[SEP]"], uncased=True)
     Scorer(vocabulary, lambda some: [asked.append(one) or [] for one in some]).score_words(text)
     assert bool(asked) is shown
+
+
+def test_a_heading_vouches_for_a_weak_guess_under_it():
+    """The model doubts them all, and each is an everyday word."""
+    text = "Surname\tLives at home\tSeen\nPark\tyes\tno\nGarden\tyes\tno\nChurch\tyes\tno"
+    people = dict.fromkeys(("Park", "Garden", "Church"), "Person")
+    assert find(text, known=["park", "garden", "church"]) == (people, [])
+
+
+def test_a_guess_that_is_listed_takes_no_other_finding_with_it():
+    """Here that of an operator's recogniser, which lost to it."""
+    text = "We sent the Guaranty to them."
+
+    class Brought:
+        name = "brought"
+
+        def find(self, _text, _register):
+            return [Span(12, 20, Category.PERSON, "Person", Reason.DIRECT_ID, self.name, 0.3)]
+
+    scores = Scores([], {"guaranty"}.__contains__)
+    found = detect(text, Register(()), (*DEFAULT, Brought()), lambda *_: scores)
+    assert ([one.detector for one in found], found.listed) == (["brought"], [])
