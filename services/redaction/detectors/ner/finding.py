@@ -7,8 +7,9 @@ a person's. Where it knows only that a word is a name, the label says no more.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
 from services.redaction.detectors.ner.words import (
     WORD,
@@ -25,9 +26,11 @@ from services.redaction.detectors.ner.words import (
     is_role,
     is_small_among_capitals,
     is_term,
+    is_verb,
 )
 from services.redaction.detectors.scoring.allow_list import public_ranges
-from services.redaction.detectors.scoring.context import judge
+from services.redaction.detectors.scoring.context import before, judge
+from services.redaction.detectors.scoring.language import foreign_sentences
 from services.redaction.detectors.scoring.placeholders import is_optional_ending
 from services.redaction.detectors.scoring.vocabulary import abbreviated, ordinary
 from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, HOME, PEOPLES
@@ -61,8 +64,12 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
         if not taken.touches(one.start, one.end)
         and WORD.fullmatch(text, one.start, one.end)
         and fold_word(text[one.start : one.end]) not in _KEPT
+        and not _is_said_of(text, one, taken)
     ]
     found = {span.start: span for span in (_judge_word(text, one, scores) for one in free) if span}
+    found |= {
+        one.start: one._replace(confidence=LISTED) for one in _list_untaught(text, found, scores)
+    }
     people = [
         span
         for span in (*proposed, *found.values())
@@ -71,6 +78,29 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
     found |= {span.start: span for span in _find_beside(text, free, people)}
     names = _join_words(text, sorted(found.values()))
     return [one for one in names if text[one.start : one.end].lower() not in _KEPT]
+
+
+def _is_said_of(text: str, word: Score, taken: Covered) -> bool:
+    """Whether an everyday word lacks the capital of the name before it: "Amelia seen"."""
+    written = text[word.start : word.end]
+    previous, marks = before(text, word.start)
+    named = marks == " " and previous.istitle() and taken.touches(word.start - 2, word.start - 1)
+    return named and written.islower() and ordinary(written) and not is_listed_name(written)
+
+
+def _list_untaught(text: str, found: Mapping[int, Span], scores: Scores) -> Iterator[Span]:
+    """Those of its finds that stand where it learned nothing: in headings, or another language."""
+    if not found:
+        return
+    headings = Covered((row.start, row.end) for row in rows_of(text) if row.header)
+    sentences = foreign_sentences(text)
+    foreign, openings = Covered(sentences), {start for start, _ in sentences}
+    for span in found.values():
+        word = text[span.start : span.end]
+        if headings.touches(*span[:2]) and scores.find_best(*span[:2]).person < _CERTAIN:
+            yield span
+        elif foreign.touches(*span[:2]) and not is_given_name(fold_word(word)):
+            yield from [span] if word.islower() or span.start in openings else ()
 
 
 def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
@@ -82,7 +112,7 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
         return None
     acronym, listed = is_acronym(text, start, end), is_listed_name(low)
     if said.person >= (_POSSIBLE if listed else BELIEVED):
-        kind, sure, plain = _PERSON, said.person, is_function_word(low)
+        kind, sure, plain = _PERSON, said.person, is_function_word(low) or is_verb(low)
     elif said.place >= BELIEVED and (low in TOWNS or not listed):
         known = (low in TOWNS or low in CITIES) and not is_function_word(low)
         kind, sure, plain = _PLACE, said.place, is_everyday(low) and not known
@@ -127,6 +157,8 @@ def _find_beside(text: str, free: Iterable[Score], people: Sequence[Span]) -> It
         follows = said.start - 1 in ends and text[said.start - 1] in " -"
         leads = said.end + 1 in starts and text[said.end] in " -" and not is_role(low)
         if said.start in starts or not (follows or leads) or is_function_word(low) or is_term(low):
+            continue
+        if is_verb(low):
             continue
         named = said.named >= _POSSIBLE and (is_listed_name(low) or text[said.start].isupper())
         if named or said.person >= DOUBTED:

@@ -84,6 +84,11 @@ def is_term(low: str) -> bool:
     return not is_listed_name(low) and (low in _TERMS or low.upper() in ACRONYMS)
 
 
+def is_verb(low: str) -> bool:
+    """Whether a word says what somebody does, and no list has it as a name."""
+    return low in _DEEDS and not is_listed_name(low)
+
+
 def is_role(low: str) -> bool:
     """Whether a word is a title or a relationship, which stands before a name."""
     return low in _ROLES or low in PLURAL_TITLES

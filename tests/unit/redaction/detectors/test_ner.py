@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
 import pytest
 
 from services.redaction.detectors.base import DEFAULT, detect
+from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.spreading import find_mentions
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
+from tests.unit.redaction.chronology.test_accounting import make_reading
 
 PERSON, PLACE, BODY = (0.98, 0, 0, 0), (0, 0.98, 0, 0), (0, 0, 0.98, 0)
 
@@ -168,3 +171,21 @@ def test_a_guess_that_is_listed_takes_no_other_finding_with_it():
     scores = Scores([], {"guaranty"}.__contains__)
     found = detect(text, Register(()), (*DEFAULT, Brought()), lambda *_: scores)
     assert ([one.detector for one in found], found.listed) == (["brought"], [])
+
+
+def test_the_model_makes_nobody_of_a_verb_or_of_another_language():
+    """A capital amid a foreign sentence is still a sign of a name."""
+    assert find("Health\trang", rang=PERSON) == ({}, ["rang"])
+    assert set(find("Date\tMr Holdcroft seen", seen=PERSON)[0]) == {"Mr Holdcroft"}
+    welsh = "Mae eich plentyn wedi bod yn absennol gyda Ping am dri diwrnod yr wythnos hon."
+    assert set(find(welsh, eich=PERSON, wythnos=BODY, ping=PERSON)[0]) == {"Ping"}
+
+
+def test_the_model_must_be_certain_of_a_name_among_a_tables_headings():
+    """Below them it need not be."""
+    reading = make_reading(["Date|Session|Mark|Comment", "03/03/2026|AM|L|Late bus"])
+    head, row = reading.blocks
+    text = with_cells(replace(reading, blocks=(replace(head, header=True), row)))
+    doubtful = (0.3, 0, 0, 0)
+    assert find(text, mark=doubtful) == ({"03/03/2026": "date"}, ["Mark"])
+    assert "mark" in find("we think mark", mark=doubtful)[0]
