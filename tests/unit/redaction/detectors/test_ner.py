@@ -183,9 +183,9 @@ def test_the_model_makes_nobody_of_a_verb_or_of_another_language():
 
 def test_the_model_must_be_certain_of_a_name_among_a_tables_headings():
     """Below them it need not be."""
-    reading = make_reading(["Date|Session|Mark|Comment", "03/03/2026|AM|L|Late bus"])
+    reading = make_reading(["Date|Pupil|Mark|Comment", "03/03/2026|Jo Platt|L|Late"])
     head, row = reading.blocks
     text = with_cells(replace(reading, blocks=(replace(head, header=True), row)))
     doubtful = (0.3, 0, 0, 0)
-    assert find(text, mark=doubtful) == ({"03/03/2026": "date"}, ["Mark"])
+    assert find(text, mark=doubtful) == ({"03/03/2026": "date", "Jo Platt": "Person"}, ["Mark"])
     assert "mark" in find("we think mark", mark=doubtful)[0]
