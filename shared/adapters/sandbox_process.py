@@ -247,6 +247,7 @@ class _Child:
         self._ended = self._reaped = False
         self._status = 0
         self._first_peak_bytes = self._peak_bytes = 0
+        self._greeted = False
         self._scratch: Scratch | None = None
         try:
             try:
@@ -317,6 +318,7 @@ class _Child:
             raise _unavailable(step)
         walls: dict[str, int | bool] = json.loads(payload)
         self._first_peak_bytes = walls.pop(wire.PEAK) * 1024
+        self._greeted = True
         return walls
 
     def end(self) -> None:
@@ -405,7 +407,7 @@ class _Child:
             self._left -= time.monotonic() - began
 
     def _some(self, most: int) -> bytes:
-        if self._scratch:
+        if self._scratch and self._greeted:
             self._watch(self._scratch)
         if self._left <= 0:
             raise refusal("sandbox-timeout")

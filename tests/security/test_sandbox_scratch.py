@@ -65,6 +65,14 @@ def test_a_program_that_fills_it_is_ended():
     assert refused.value.code == "sandbox-memory"
 
 
+def test_a_folder_that_is_full_before_the_greeting_is_read_refuses_the_file(monkeypatch):
+    """On a busy machine the program is that far ahead; the sandbox is not at fault."""
+    monkeypatch.setattr("shared.adapters.sandbox_scratch.Scratch.exceeds", lambda *_: True)
+    with pytest.raises(Invalid) as refused:
+        list(scribble(fill=8))
+    assert refused.value.code == "sandbox-memory"
+
+
 def test_a_folder_in_use_is_not_swept_and_goes_with_a_killed_caller():
     """The fork server removes it when the caller dies by kill -9."""
     script = (
