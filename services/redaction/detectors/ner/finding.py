@@ -156,9 +156,9 @@ def _find_beside(text: str, free: Iterable[Score], people: Sequence[Span]) -> It
         low = fold_word(text[said.start : said.end])
         follows = said.start - 1 in ends and text[said.start - 1] in " -"
         leads = said.end + 1 in starts and text[said.end] in " -" and not is_role(low)
-        if said.start in starts or not (follows or leads) or is_function_word(low) or is_term(low):
+        if said.start in starts or not (follows or leads):
             continue
-        if is_verb(low):
+        if is_function_word(low) or is_term(low) or is_verb(low):
             continue
         named = said.named >= _POSSIBLE and (is_listed_name(low) or text[said.start].isupper())
         if named or said.person >= DOUBTED:

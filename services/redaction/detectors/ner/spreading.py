@@ -93,9 +93,10 @@ def _reads_as_name(text: str, start: int, end: int, low: str) -> bool:
     """Whether its sentence makes a word a name. One that no list has as a name needs a sign."""
     if low in DETERMINERS:
         return False
-    named = is_given_name(low) or (is_listed_name(low) and low not in _OF_A_SENTENCE)
-    if not is_listed_name(low) and is_cued(text, start, end):
+    listed, cued = is_listed_name(low), is_cued(text, start, end)
+    if cued and not listed:
         return True
+    named = is_given_name(low) or (listed and low not in _OF_A_SENTENCE)
     inside = text[start].isupper() and not opens_sentence(*before(text, start))
-    shown = named or inside or not is_everyday(low) or is_cued(text, start, end)
+    shown = named or inside or not is_everyday(low) or cued
     return shown and judge(text, start, end, low, FIRM, wordy=True) >= DROP_BELOW
