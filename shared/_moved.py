@@ -38,6 +38,27 @@ MODULES = {
         "folding layout windows watched>keyword_index sought>multisearch again>rescan "
         "spoken>spoken_numbers alike>phonetics"
     ),
+    ("services.redaction.handlers", "services.redaction.handlers.reading"): (
+        "readings rereading unlocked_copies copies carrying_over ambiguous_names registers "
+        "reviews open_files"
+    ),
+    ("services.redaction.handlers", "services.redaction.handlers.deciding"): (
+        "changes proposals case_decisions marks undo_log page_views labels relabelling renaming "
+        "strangers withholding case_places case_secrets secret_origins secret_search file_titles "
+        "forecast"
+    ),
+    ("services.redaction.handlers", "services.redaction.handlers.approving"): (
+        "approvals clearance second_reading secret_questions authorship decision_hashes "
+        "work_queue deadlines withdrawals outdated text_checker title_checker answer_texts "
+        "decision_texts"
+    ),
+    ("services.redaction.handlers", "services.redaction.handlers.building"): (
+        "editions action_dates schedules reader case_reading"
+    ),
+    ("services.redaction.handlers", "services.redaction.handlers.chronology"): (
+        "chronology_checks chronology_copies chronology_files chronology_filters chronology_marks "
+        "chronology_views"
+    ),
     ("services.storage", "services.storage.web"): (
         "api pages schemas downloads words desk bundles packaging public_log vault_api "
         "package_api package_pages key_desk key_pages seen_desk seen_pages scrub_pages "

@@ -17,28 +17,21 @@ from services.redaction.domain.spans import Detect
 from services.redaction.engine import pipeline
 from services.redaction.engine.signing import SignPdf
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import (
+from services.redaction.handlers.approving import (
     answer_texts,
     authorship,
-    case_reading,
-    chronology_copies,
-    chronology_files,
     deadlines,
     decision_texts,
-    editions,
-    name_search,
     outdated_copies,
-    readings,
-    registers,
     requesters,
-    rereading,
-    reviews,
-    secret_origins,
-    secret_search,
 )
-from services.redaction.handlers.checked_pages import reopen_twins
-from services.redaction.handlers.title_checker import TitleChecker
-from services.redaction.handlers.verifier_readings import VerifierReadings
+from services.redaction.handlers.approving.title_checker import TitleChecker
+from services.redaction.handlers.building import case_reading, editions
+from services.redaction.handlers.chronology import chronology_copies, chronology_files
+from services.redaction.handlers.deciding import secret_origins, secret_search
+from services.redaction.handlers.deciding.checked_pages import reopen_twins
+from services.redaction.handlers.reading import name_search, readings, registers, rereading, reviews
+from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
 from services.redaction.web import api, chronology_api, labels_api, pages, workbench_api

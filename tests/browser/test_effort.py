@@ -22,7 +22,7 @@ from werkzeug.serving import make_server
 
 from services.commands.demo.cast import REGISTER
 from services.redaction.domain.records import EditionState, ReviewState
-from services.redaction.handlers.page_views import unseen
+from services.redaction.handlers.deciding.page_views import unseen
 from shared.web import assets
 from tests.browser import approval_steps
 from tests.browser.visitor import DESKTOP, Visitor

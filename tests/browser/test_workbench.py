@@ -11,7 +11,7 @@ from services.commands.demo import files
 from services.commands.demo.cast import REGISTER
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import ProposalState, Region, Review, ReviewState
-from services.redaction.handlers.proposals import decide
+from services.redaction.handlers.deciding.proposals import decide
 from shared.web import assets
 from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import (

@@ -30,7 +30,7 @@ from services.panel_gateway.store import Receiver
 from services.redaction.bootstrap import RECORDS as REDACTION
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.engine import pipeline
-from services.redaction.handlers import approvals
+from services.redaction.handlers.approving import approvals
 from services.redaction.readers.host.client import ReadResult, read_document
 from services.storage.domain.records import LogLeaf
 from services.storage.fsck.log import LogKey, verify_rows

@@ -28,8 +28,8 @@ class PageCopy:
 
     ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
     after another. ``checked_by`` submitted the other file, if this page was spared a look for
-    that; ``handlers.checked_pages`` says whether it still is. ``stretches`` are threes too, of a
-    page that is the ``same``; release 0.3.0 kept none.
+    that; ``handlers.deciding.checked_pages`` says whether it still is. ``stretches`` are threes
+    too, of a page that is the ``same``; release 0.3.0 kept none.
     """
 
     id: str

@@ -14,7 +14,7 @@ from services.redaction.domain.residual import Answer
 from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.handlers.clearance import MAX_NOTE, Answered, Clearance
+from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, Clearance
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import SPOT_NAMES
 from services.redaction.web.views import previewed

@@ -14,12 +14,12 @@ from services.redaction.chronology.columns import Column
 from services.redaction.chronology.export import COLUMNS, TYPES, as_row
 from services.redaction.chronology.merged import Event
 from services.redaction.domain.records import Item
-from services.redaction.handlers import chronology_checks as checks
-from services.redaction.handlers import chronology_marks as marks
-from services.redaction.handlers import chronology_views as views
-from services.redaction.handlers.chronology_files import confirm
-from services.redaction.handlers.chronology_filters import FIELDS, filter_of
-from services.redaction.handlers.editions import Workshop
+from services.redaction.handlers.building.editions import Workshop
+from services.redaction.handlers.chronology import chronology_checks as checks
+from services.redaction.handlers.chronology import chronology_marks as marks
+from services.redaction.handlers.chronology import chronology_views as views
+from services.redaction.handlers.chronology.chronology_files import confirm
+from services.redaction.handlers.chronology.chronology_filters import FIELDS, filter_of
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.ports.releases import Releases

@@ -26,25 +26,19 @@ from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Reason, Replacement
 from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange, PageCopy
-from services.redaction.handlers import (
-    approvals,
+from services.redaction.handlers.approving import approvals, clearance, relatives, requesters
+from services.redaction.handlers.approving.authorship import addressee_of, writers_of
+from services.redaction.handlers.building import editions
+from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
+from services.redaction.handlers.deciding.case_secrets import get_version, refuse_secret_labels
+from services.redaction.handlers.reading import (
     carrying_over,
-    changes,
-    clearance,
-    editions,
     name_search,
-    page_views,
-    proposals,
     reading_requests,
     registers,
-    relatives,
-    requesters,
-    strangers,
 )
-from services.redaction.handlers.authorship import addressee_of, writers_of
-from services.redaction.handlers.case_secrets import get_version, refuse_secret_labels
-from services.redaction.handlers.open_files import OpenFiles
-from services.redaction.handlers.reviews import (
+from services.redaction.handlers.reading.open_files import OpenFiles
+from services.redaction.handlers.reading.reviews import (
     current_items,
     current_proposals,
     current_spots,

@@ -8,7 +8,7 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.redaction.handlers import forecast, relabelling
+from services.redaction.handlers.deciding import forecast, relabelling
 from services.redaction.web.api import RegisterSchema
 from services.redaction.web.desk import Desk
 from shared.domain.policy import Action

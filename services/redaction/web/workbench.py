@@ -35,16 +35,17 @@ from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
-from services.redaction.handlers import case_places, changes, listed_words
-from services.redaction.handlers.copies import CopiedPage, describe_copies
-from services.redaction.handlers.labels import open_labels
-from services.redaction.handlers.marks import Marks
-from services.redaction.handlers.open_files import MINUTE, Cache, OpenFile, OpenFiles
-from services.redaction.handlers.page_views import views_of
-from services.redaction.handlers.registers import open_register
-from services.redaction.handlers.reviews import current_spots
-from services.redaction.handlers.secret_questions import describe_repeats
-from services.redaction.handlers.withholding import passages_of
+from services.redaction.handlers.approving.secret_questions import describe_repeats
+from services.redaction.handlers.deciding import case_places, changes
+from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.deciding.marks import Marks
+from services.redaction.handlers.deciding.page_views import views_of
+from services.redaction.handlers.deciding.withholding import passages_of
+from services.redaction.handlers.reading import listed_words
+from services.redaction.handlers.reading.copies import CopiedPage, describe_copies
+from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
+from services.redaction.handlers.reading.registers import open_register
+from services.redaction.handlers.reading.reviews import current_spots
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,

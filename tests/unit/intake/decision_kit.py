@@ -19,7 +19,8 @@ from services.intake.people.records import Person
 from services.intake.review.handlers.decisions import current_decision
 from services.redaction.bootstrap import RECORDS
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import answer_texts, decision_texts, registers
+from services.redaction.handlers.approving import answer_texts, decision_texts
+from services.redaction.handlers.reading import registers
 from shared.contracts.envelope import Event, from_bytes
 from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.ids import new_id

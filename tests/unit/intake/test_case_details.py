@@ -13,7 +13,7 @@ from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.case_details import load_case_details
 from services.redaction import bootstrap
 from services.redaction.domain.records import CaseRegister
-from services.redaction.handlers import registers
+from services.redaction.handlers.reading import registers
 from shared.domain.policy import Role
 from shared.ports.vault import Actor
 from tests.unit.intake.room import LA, MANAGER, START

@@ -16,7 +16,8 @@ from services.redaction import bootstrap
 from services.redaction.domain.records import CaseRegister
 from services.redaction.engine import pipeline
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import answer_texts, registers
+from services.redaction.handlers.approving import answer_texts
+from services.redaction.handlers.reading import registers
 from shared.contracts.envelope import from_bytes
 from shared.domain.policy import Role
 from tests.plain_words import jargon_in, said

@@ -12,7 +12,7 @@ from services.intake.domain.national import PoolReviewer
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.redaction import bootstrap
-from services.redaction.handlers import registers
+from services.redaction.handlers.reading import registers
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext

@@ -12,9 +12,9 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
-from services.redaction.handlers import approvals, second_reading
-from services.redaction.handlers.page_views import list_checked_elsewhere, unseen
-from services.redaction.handlers.second_reading import Change, Copies
+from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving.second_reading import Change, Copies
+from services.redaction.handlers.deciding.page_views import list_checked_elsewhere, unseen
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import release, sides

@@ -19,10 +19,10 @@ from services.redaction.chronology.export import TYPES, when_said
 from services.redaction.chronology.merged import Event, Filter
 from services.redaction.chronology.timeline import timeline
 from services.redaction.domain.chronology_records import AskedServices
-from services.redaction.handlers import chronology_marks as marks
-from services.redaction.handlers import chronology_views as views
-from services.redaction.handlers.chronology_filters import FIELDS, LONGEST, filter_of
-from services.redaction.handlers.editions import Workshop
+from services.redaction.handlers.building.editions import Workshop
+from services.redaction.handlers.chronology import chronology_marks as marks
+from services.redaction.handlers.chronology import chronology_views as views
+from services.redaction.handlers.chronology.chronology_filters import FIELDS, LONGEST, filter_of
 from services.redaction.web.pages import chronology_files
 from services.redaction.web.pages.read import VIEWS
 from shared.domain.errors import Conflict, Corrupt, Invalid

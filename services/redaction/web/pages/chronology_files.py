@@ -12,9 +12,13 @@ from services.redaction.chronology.columns import CALLED, Column
 from services.redaction.chronology.export import template
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review
-from services.redaction.handlers import chronology_checks as checks
-from services.redaction.handlers.chronology_files import check_columns, confirm, current_files
-from services.redaction.handlers.editions import Workshop
+from services.redaction.handlers.building.editions import Workshop
+from services.redaction.handlers.chronology import chronology_checks as checks
+from services.redaction.handlers.chronology.chronology_files import (
+    check_columns,
+    confirm,
+    current_files,
+)
 from shared.domain.policy import Action, Target
 from shared.web.downloads import download
 from shared.web.forms import Form

@@ -10,8 +10,12 @@ from werkzeug.wrappers import Response
 from services.redaction.domain.file_titles import normalise_title
 from services.redaction.domain.records import Review, ReviewState
 from services.redaction.domain.spans import Category
-from services.redaction.handlers.file_titles import TitledFile, list_titled_files, save_titles
-from services.redaction.handlers.title_checker import TitleChecker
+from services.redaction.handlers.approving.title_checker import TitleChecker
+from services.redaction.handlers.deciding.file_titles import (
+    TitledFile,
+    list_titled_files,
+    save_titles,
+)
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import audience_named, documents_named, recipients_of
 from shared.contracts.marks import LIKE_WITHHELD, REGISTERED, WITHHELD, Mark

@@ -10,8 +10,8 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.strangers import Stranger, next_label
-from services.redaction.handlers import relabelling
-from services.redaction.handlers.strangers import stranger_of, with_names, with_stranger
+from services.redaction.handlers.deciding import relabelling
+from services.redaction.handlers.deciding.strangers import stranger_of, with_names, with_stranger
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import withdrawing
 from services.redaction.web.pages.named import documents_named

@@ -10,8 +10,8 @@ from flask import Blueprint, Response, render_template, request, url_for
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Region
 from services.redaction.engine import pipeline
-from services.redaction.handlers import editions
-from services.redaction.handlers.edition_plans import wanted_for
+from services.redaction.handlers.building import editions
+from services.redaction.handlers.building.edition_plans import wanted_for
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import (
     audience_named,

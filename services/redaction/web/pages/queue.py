@@ -8,10 +8,15 @@ from datetime import date
 from flask import Blueprint, render_template
 
 from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Review, ReviewState
-from services.redaction.handlers.authorship import writers_of
-from services.redaction.handlers.deadlines import FOI, SUBJECT_ACCESS, is_running, next_deadline
-from services.redaction.handlers.reviews import document_authors
-from services.redaction.handlers.work_queue import Progress, Work, progress_of, work_on
+from services.redaction.handlers.approving.authorship import writers_of
+from services.redaction.handlers.approving.deadlines import (
+    FOI,
+    SUBJECT_ACCESS,
+    is_running,
+    next_deadline,
+)
+from services.redaction.handlers.approving.work_queue import Progress, Work, progress_of, work_on
+from services.redaction.handlers.reading.reviews import document_authors
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named
 from shared.domain.calendar import local_date

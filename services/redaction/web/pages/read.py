@@ -8,8 +8,8 @@ from typing import Any
 
 from flask import Blueprint, Response, render_template, request, url_for
 
-from services.redaction.handlers import reader
-from services.redaction.handlers.reader import Offer, View
+from services.redaction.handlers.building import reader
+from services.redaction.handlers.building.reader import Offer, View
 from services.redaction.web.desk import Desk
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target

@@ -23,7 +23,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import ReviewState
 from services.redaction.domain.residual import Answer, RiskKind
 from services.redaction.domain.spans import Replacement
-from services.redaction.handlers.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
+from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import withhold

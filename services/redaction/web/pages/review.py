@@ -36,22 +36,23 @@ from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.kept_values import select_registered
-from services.redaction.handlers import listed_words, page_views
-from services.redaction.handlers.approvals import sent_back_note
-from services.redaction.handlers.case_places import describe_reach, show_places
-from services.redaction.handlers.changes import find_new_secrets
-from services.redaction.handlers.copies import describe_copies
-from services.redaction.handlers.found_names import describe_origins, list_shared_late_names
-from services.redaction.handlers.proposals import (
+from services.redaction.handlers.approving.approvals import sent_back_note
+from services.redaction.handlers.approving.second_reading import take
+from services.redaction.handlers.deciding import page_views
+from services.redaction.handlers.deciding.case_places import describe_reach, show_places
+from services.redaction.handlers.deciding.changes import find_new_secrets
+from services.redaction.handlers.deciding.proposals import (
     find_labelled,
     find_named,
     new_region_id,
     open_review,
 )
-from services.redaction.handlers.reading_requests import can_read_again
-from services.redaction.handlers.registers import open_register
-from services.redaction.handlers.reviews import current_items, name_documents
-from services.redaction.handlers.second_reading import take
+from services.redaction.handlers.reading import listed_words
+from services.redaction.handlers.reading.copies import describe_copies
+from services.redaction.handlers.reading.found_names import describe_origins, list_shared_late_names
+from services.redaction.handlers.reading.reading_requests import can_read_again
+from services.redaction.handlers.reading.registers import open_register
+from services.redaction.handlers.reading.reviews import current_items, name_documents
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight

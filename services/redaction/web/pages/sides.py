@@ -14,7 +14,7 @@ from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Item, ProposalState, Region, SpotState
 from services.redaction.domain.spans import Category, Replacement
-from services.redaction.handlers.second_reading import Change
+from services.redaction.handlers.approving.second_reading import Change
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.preview import is_paged, list_boxes

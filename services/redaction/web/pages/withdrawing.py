@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from flask import abort, make_response, render_template, request, url_for
 
 from services.redaction.domain.records import Edition
-from services.redaction.handlers.forecast import would_withdraw
+from services.redaction.handlers.deciding.forecast import would_withdraw
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import audience_named, documents_named
 from shared.ports.vault import Actor

@@ -14,12 +14,12 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, TO_THE_END, Passage, repeats
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
-from services.redaction.handlers import withholding
-from services.redaction.handlers.case_places import describe_reach
-from services.redaction.handlers.relatives import list_relatives
-from services.redaction.handlers.reviews import current_items
-from services.redaction.handlers.secret_questions import describe_repeats
-from services.redaction.handlers.secret_search import apply_secrets
+from services.redaction.handlers.approving.relatives import list_relatives
+from services.redaction.handlers.approving.secret_questions import describe_repeats
+from services.redaction.handlers.deciding import withholding
+from services.redaction.handlers.deciding.case_places import describe_reach
+from services.redaction.handlers.deciding.secret_search import apply_secrets
+from services.redaction.handlers.reading.reviews import current_items
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of

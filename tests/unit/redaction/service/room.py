@@ -32,18 +32,11 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.signing import signed_pdf
-from services.redaction.handlers import (
-    approvals,
-    clearance,
-    decision_texts,
-    editions,
-    proposals,
-    readings,
-    registers,
-    rereading,
-    reviews,
-)
-from services.redaction.handlers.clearance import Answered, Clearance
+from services.redaction.handlers.approving import approvals, clearance, decision_texts
+from services.redaction.handlers.approving.clearance import Answered, Clearance
+from services.redaction.handlers.building import editions
+from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.reading import readings, registers, rereading, reviews
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.readers.host.client import Attachment, ReadResult
 from shared.adapters.uow_sql import SqlUnits

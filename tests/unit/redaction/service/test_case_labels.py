@@ -13,7 +13,7 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.records import EditionState
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import readings
+from services.redaction.handlers.reading import readings
 from shared.domain.policy import Role
 from tests.unit.redaction.service.room import CASE
 from tests.unit.redaction.service.site import OFFICER, make_site

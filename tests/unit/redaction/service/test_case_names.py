@@ -10,7 +10,8 @@ import pytest
 from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.records import EditionState, ProposalState, ReviewState
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import approvals, name_search, readings, rereading, reviews
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.reading import name_search, readings, rereading, reviews
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.vault import Actor, ObjectContext
 from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER, paragraphs, worded_pages

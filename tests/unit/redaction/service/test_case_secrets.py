@@ -9,8 +9,10 @@ from docx import Document
 
 from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.engine.secret_matching import SecretMatcher
-from services.redaction.handlers import approvals, proposals, reviews, secret_search, withholding
-from services.redaction.handlers.case_secrets import find_in_typed_text
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.deciding import proposals, secret_search, withholding
+from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
+from services.redaction.handlers.reading import reviews
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Unavailable
 from tests.builders import files

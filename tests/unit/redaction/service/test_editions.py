@@ -23,7 +23,9 @@ from services.redaction.domain.records import (
 )
 from services.redaction.editions.kept import KeptMention
 from services.redaction.engine import pipeline
-from services.redaction.handlers import approvals, editions, proposals
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.building import editions
+from services.redaction.handlers.deciding import proposals
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.vault import Actor, ObjectContext

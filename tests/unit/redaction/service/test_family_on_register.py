@@ -10,7 +10,7 @@ from services.redaction.domain.policy import may_stay
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import Entry, EntryKind
 from services.redaction.domain.spans import Category
-from services.redaction.handlers import registers
+from services.redaction.handlers.reading import registers
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, ObjectContext

@@ -10,7 +10,8 @@ import pytest
 
 from services.redaction.domain.file_titles import make_standard_titles
 from services.redaction.domain.records import EditionState
-from services.redaction.handlers import approvals, file_titles, withholding
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.deciding import file_titles, withholding
 from shared.domain.errors import Refused
 from shared.edition_titles import read_title, seal_title
 from shared.ports.vault import Actor

@@ -10,8 +10,8 @@ import pytest
 
 from services.redaction.domain.records import Edition, EditionState, ProposalState, RiskAnswer
 from services.redaction.domain.residual import RiskKind, make_risk
-from services.redaction.handlers import withholding
-from services.redaction.handlers.kept_values import shows_unexplained_value
+from services.redaction.handlers.approving.kept_values import shows_unexplained_value
+from services.redaction.handlers.deciding import withholding
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.unit.redaction.service.room import CASE

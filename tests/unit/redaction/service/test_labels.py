@@ -17,7 +17,7 @@ from services.redaction.domain.records import EditionState, ProposalState
 from services.redaction.domain.register import Register, load_register
 from services.redaction.engine import pipeline
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import readings
+from services.redaction.handlers.reading import readings
 from services.redaction.proof.register import read_values
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid

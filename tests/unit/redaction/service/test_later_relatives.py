@@ -3,7 +3,7 @@
 import pytest
 
 from services.redaction.domain.records import EditionState
-from services.redaction.handlers.case_secrets import find_in_typed_text
+from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER

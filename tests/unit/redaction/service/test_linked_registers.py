@@ -7,7 +7,7 @@ import pypdfium2
 import pytest
 
 from services.redaction.domain.records import CaseRegister, EditionState, Proposal
-from services.redaction.handlers import registers
+from services.redaction.handlers.reading import registers
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
 from tests.unit.redaction.service.room import CASE

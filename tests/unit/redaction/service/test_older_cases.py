@@ -10,7 +10,8 @@ from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import CaseRegister, EditionState, ReviewState
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers import checked_pages, readings, secret_files
+from services.redaction.handlers.deciding import checked_pages, secret_files
+from services.redaction.handlers.reading import readings
 from tests.unit.redaction.service import test_checked_pages as twins
 from tests.unit.redaction.service import test_withheld_files as parts
 from tests.unit.redaction.service.site import make_site, reading_site

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.redaction.domain.records import CaseRegister
-from services.redaction.handlers import registers
+from services.redaction.handlers.reading import registers
 from tests.unit.redaction.service.room import CASE
 
 LISTED = "register.people-listed"

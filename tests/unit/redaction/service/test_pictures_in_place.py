@@ -11,7 +11,9 @@ from openpyxl.drawing.image import Image as SheetImage
 from PIL import Image
 
 from services.redaction.domain.records import Edition, EditionState, Region
-from services.redaction.handlers import approvals, editions, proposals, withdrawals
+from services.redaction.handlers.approving import approvals, withdrawals
+from services.redaction.handlers.building import editions
+from services.redaction.handlers.deciding import proposals
 from shared.domain.errors import Corrupt
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen

@@ -22,7 +22,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Span
 from services.redaction.domain.spans import Reason as Why
 from services.redaction.engine import pipeline
-from services.redaction.handlers.searchable_guesses import keep_searchable_guesses
+from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
 from shared.domain.audience import Audience
 from shared.edition_guesses import NOTES, read_guesses
 from shared.ports.vault import Actor

@@ -12,7 +12,7 @@ from PIL import Image
 
 import services
 from services.commands.demo.files import school_chronology
-from services.redaction.handlers.withholding import withhold
+from services.redaction.handlers.deciding.withholding import withhold
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from tests.builders.files import docx, eml, paragraph, pdf_text

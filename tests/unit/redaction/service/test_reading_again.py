@@ -8,8 +8,8 @@ import pytest
 
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import EditionState, Item, Proposal, Region, ReviewState
-from services.redaction.handlers import readings
-from services.redaction.handlers.reviews import open_reading, source_context
+from services.redaction.handlers.reading import readings
+from services.redaction.handlers.reading.reviews import open_reading, source_context
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
 from tests.unit.redaction.service.handwritten import (

@@ -8,10 +8,10 @@ from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import Spot, SpotKind
 from services.redaction.domain.records import EditionState, ProposalState, Region, Review, SpotState
 from services.redaction.domain.records import Spot as SpotRecord
-from services.redaction.handlers.approvals import approve, send_back
-from services.redaction.handlers.clearance import Clearance
-from services.redaction.handlers.proposals import decide_spots, remove_region
-from services.redaction.handlers.reviews import current_spots
+from services.redaction.handlers.approving.approvals import approve, send_back
+from services.redaction.handlers.approving.clearance import Clearance
+from services.redaction.handlers.deciding.proposals import decide_spots, remove_region
+from services.redaction.handlers.reading.reviews import current_spots
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.unit.redaction.service.room import CASE, REGISTER, worded_pages

@@ -6,7 +6,7 @@ import pytest
 
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.second_reading import EditionSummary
-from services.redaction.handlers import withholding
+from services.redaction.handlers.deciding import withholding
 from tests.builders.files import pdf_text, zip_of
 from tests.unit.redaction.service.room import CASE
 from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site

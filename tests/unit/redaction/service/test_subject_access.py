@@ -11,8 +11,8 @@ import pytest
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.handlers import approvals
-from services.redaction.handlers.decision_hashes import is_as_approved
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.approving.decision_hashes import is_as_approved
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
 from tests.journeys.test_unnamed_newborn import words_of

@@ -24,7 +24,8 @@ from services.redaction.domain.reading import (
 from services.redaction.domain.records import EditionState, ProposalState, ReviewState, SpotState
 from services.redaction.domain.register import load_register
 from services.redaction.engine import shown_pages
-from services.redaction.handlers import editions, readings, reviews, verifier_readings
+from services.redaction.handlers.building import editions
+from services.redaction.handlers.reading import readings, reviews, verifier_readings
 from services.redaction.readers.host.client import ReadResult
 from shared.domain.audience import Audience
 from shared.ports.vault import Actor

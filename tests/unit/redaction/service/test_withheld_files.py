@@ -12,7 +12,8 @@ from PIL import Image
 
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.records import EditionState, SpotState
-from services.redaction.handlers import proposals, reviews
+from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.reading import reviews
 from shared.domain.errors import Conflict
 from tests.unit.redaction.service.room import APPROVER, OFFICER
 from tests.unit.redaction.service.site import make_site

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from services.redaction.handlers import withholding
+from services.redaction.handlers.deciding import withholding
 from tests.unit.redaction.service.room import APPROVER, OFFICER
 from tests.unit.redaction.service.test_withholding import FATHER, MOTHER, SECRET, TEXT, opened
 

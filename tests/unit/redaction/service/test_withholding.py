@@ -11,7 +11,8 @@ from services.redaction.domain.passages import EVERY_RELATIVE, TO_THE_END
 from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.domain.residual import RiskKind
 from services.redaction.engine import pipeline
-from services.redaction.handlers import proposals, reviews, withholding
+from services.redaction.handlers.deciding import proposals, withholding
+from services.redaction.handlers.reading import reviews
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor

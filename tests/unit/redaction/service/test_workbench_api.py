@@ -14,7 +14,7 @@ from services.redaction.domain.reading import Block, BlockKind, Spot, SpotKind
 from services.redaction.domain.records import EditionState
 from services.redaction.domain.register import load_register
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers import page_views
+from services.redaction.handlers.deciding import page_views
 from shared.domain.policy import Role
 from tests.plain_words import said
 from tests.unit.redaction.service.room import paragraphs, worded_pages

@@ -1,0 +1,1 @@
+"""The second reading: who waits for what, the questions, approvals, and their withdrawal."""

@@ -1,0 +1,159 @@
+"""Where a document stands with its second reader: recipients, their copies, and the last look."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from services.redaction.domain.records import (
+    Edition,
+    EditionState,
+    ProposalState,
+    Region,
+    Review,
+)
+from services.redaction.domain.second_reading import Approval, Holder, Look
+from services.redaction.handlers.deciding.withholding import passages_of
+from services.redaction.handlers.reading.reviews import (
+    current_items,
+    current_proposals,
+    find_typed_titles,
+)
+from shared.domain.audience import AudienceKind
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork
+
+_LIVE = frozenset({EditionState.APPROVED, EditionState.PROVED})
+
+
+@dataclass(frozen=True, slots=True)
+class Copies:
+    """The recipients of a document: ``wanted`` at its last approval, and what became of theirs.
+
+    ``earlier`` hold a copy that was approved before the document was last sent on.
+    """
+
+    wanted: tuple[str, ...] = ()
+    released: tuple[str, ...] = ()
+    being_made: tuple[str, ...] = ()
+    earlier: tuple[str, ...] = ()
+
+    @property
+    def approved(self) -> bool:
+        """Whether nothing is left for the second reader to do."""
+        return bool(self.wanted) and len(self.wanted) == len(self.released + self.being_made)
+
+
+def copies_of(review: Review, uow: UnitOfWork) -> Copies:
+    """Of the version under review. For an approval of release 0.1.0, its editions say for whom."""
+    editions = uow.find(Edition, document=review.id, version=review.version)
+    if not editions:
+        return Copies()
+    files = {item.id for item in current_items(review, uow) if item.state == "read"}
+    wanted = tuple(sorted({one.audience for one in editions}))
+    sent_on = review.submitted_at
+    stands = sent_on is not None and any(one.approved_at >= sent_on for one in editions)
+    for approval in uow.find(Approval, id=review.id):
+        wanted, stands = approval.audiences, approval.stands and sent_on is not None
+
+    def whole(states: frozenset[EditionState]) -> set[str]:
+        have = {(one.audience, one.item) for one in editions if one.state in states}
+        return {whom for whom in wanted if stands and all((whom, one) in have for one in files)}
+
+    released, live = whole(frozenset({EditionState.PROVED})), whole(_LIVE)
+    held = {one.audience for one in editions if one.state is EditionState.PROVED}
+    return Copies(wanted, *(tuple(sorted(one)) for one in (released, live - released, held - live)))
+
+
+def remembered(case: str, uow: UnitOfWork) -> tuple[str, ...]:
+    """For whom the last of the agencies' documents in a case was approved; never the public."""
+    last = uow.find(
+        Approval, case=case, is_return=True, order_by="approved_at", descending=True, limit=1
+    )
+    return tuple(one for one in last[0].audiences if one != AudienceKind.PUBLIC) if last else ()
+
+
+def take(review: Review, person: str, uow: UnitOfWork) -> None:
+    """Note who has opened a document to work on it."""
+    holder = Holder(review.id, review.case, person, str(review.state))
+    known = uow.find(Holder, id=review.id)
+    if not known:
+        uow.add(holder)
+    elif known[0] != holder:
+        uow.save(holder)
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A decision that is there now and was not at the last look, or (not ``added``) the reverse.
+
+    ``kind`` is ``words``, ``passage``, ``whole``, ``box`` (``start`` is its page), ``title`` or
+    ``register``.
+    """
+
+    kind: str
+    item: str
+    start: int
+    end: int
+    detail: str
+    added: bool
+
+
+def decisions_of(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
+    """All that shapes the copies, a line each: kind, item, start, end and detail."""
+    items = tuple(item.id for item in current_items(review, uow))
+    lines = [f"register||0|0|{review.register_version}"]
+    lines += [
+        f"words|{one.item}|{one.start}|{one.end}|{one.label}"
+        for one in current_proposals(review, uow)
+        if one.state is ProposalState.ACCEPTED
+    ]
+    lines += [
+        f"box|{one.item}|{one.page}|0|{one.x0:.0f},{one.y0:.0f},{one.x1:.0f},{one.y1:.0f}"
+        + (f",{one.entry}" if one.entry else "")
+        for one in uow.find(Region, item=items)
+    ]
+    lines += [
+        f"{'whole' if one.whole else 'passage'}|{one.item}|{one.start}|{one.end}|"
+        + ",".join(one.audiences)
+        for one in passages_of(review, uow)
+    ]
+    lines += [f"title|{one.id}|0|0|{one.digest}" for one in find_typed_titles(review, uow)]
+    return tuple(sorted(lines))
+
+
+def digest_of(decisions: Sequence[str]) -> str:
+    """What a form carries, so that nobody approves other decisions than they were shown."""
+    return hashlib.sha256("\n".join(decisions).encode()).hexdigest()
+
+
+def look_again(
+    review: Review, now: tuple[str, ...], person: str, *, uow: UnitOfWork, clock: Clock
+) -> list[Change] | None:
+    """Note what a second reader is shown, and say how it differs from their look before.
+
+    None at their first look. A look lasts until the document changes or is sent on again, so
+    loading the page again gives the same answer.
+    """
+    key = f"{review.id}.{review.version}.{hashlib.sha256(person.encode()).hexdigest()[:16]}"
+    look = Look(key, review.id, review.case, person, now, (), clock.now())
+    known = uow.find(Look, id=key)
+    if not known:
+        uow.add(look)
+    elif known[0].seen != now or known[0].looked_at < (review.submitted_at or clock.now()):
+        look = replace(look, before=known[0].seen, revision=known[0].revision)
+        uow.save(look)
+    else:
+        look = known[0]
+    if not look.before:
+        return None
+    seen, before = set(look.seen), set(look.before)
+    changes = [_change(line, added=line in seen) for line in seen ^ before]
+    kept = [one for one in changes if one.added or one.kind != "register"]
+    return sorted(kept, key=lambda one: (one.added, one.item, one.start, one.kind))
+
+
+def _change(line: str, *, added: bool) -> Change:
+    kind, item, start, end, detail = line.split("|", 4)
+    return Change(kind, item, int(start), int(end), detail, added)

@@ -1,0 +1,108 @@
+"""The one check of typed text, which leaves word for word: it is marked, never changed."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+
+from services.redaction.domain.records import CaseRegister
+from services.redaction.domain.register import Register
+from services.redaction.domain.signed_texts import Finding, findings, make_finding, without
+from services.redaction.domain.spans import Detect
+from services.redaction.handlers.building.editions import Prove
+from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
+from services.redaction.handlers.reading.registers import linked_part, open_register
+from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.errors import Unavailable
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Actor, Vault
+
+Texts = Sequence[tuple[str, str]]
+"""Each is the name of a field and its text."""
+_UNPLACED = Mark("text", 0, 0, REGISTERED)
+
+
+@dataclass(frozen=True, slots=True)
+class TextChecker:
+    """Checks texts for one audience against the register and secrets, linked cases' included."""
+
+    record: CaseRegister
+    registers: Sequence[Register]
+    audience: Audience
+    units: UnitOfWorkFactory
+    vault: Vault
+    detect: Detect
+    prove: Prove
+
+    def find_words(self, texts: Texts) -> list[Finding]:
+        """What the audience's copy of a document would lose, and what resembles a secret."""
+        found = []
+        for field, text in texts:
+            for index, register in enumerate(self.registers):
+                own = findings(field, text, self.detect(text, register), register, self.audience)
+                found += [one for one in own if not (index and one.mark.passable)]
+            for place in find_in_typed_text(
+                self.record.id, text, self.audience, units=self.units, vault=self.vault
+            ):
+                category = WITHHELD if place.certain else LIKE_WITHHELD
+                found.append(make_finding(Mark(field, place.start, place.end, category), text))
+        return list({one.mark: one for one in found}.values())
+
+    def list_marks(
+        self, texts: Texts, found: Sequence[Finding], passed: Collection[bytes] | None = None
+    ) -> list[Mark]:
+        """What holds the texts back, with a mark for each value that only the verifier sees.
+
+        ``passed`` are the settings that a second reader passed. Where there is no second reader
+        (None), the verifier also reads the words that the writer could pass.
+        """
+        marks = [one.mark for one in found if one.setting not in (passed or ())]
+        named = [one for one in found if one.mark.category not in {WITHHELD, LIKE_WITHHELD}]
+        if passed is None:
+            more = min(
+                1, self._count_values(texts, [one for one in named if not one.mark.passable])
+            )
+        else:
+            more = self._count_values(texts, [one for one in named if one.setting in passed])
+            if more and marks:  # it does not say where, so it is asked again without what is marked
+                more = self._count_values(texts, named)
+        if passed is None and len(marks) >= MAX_MARKS:  # those that an event cannot hold
+            return [*marks[: MAX_MARKS - 1], _UNPLACED]
+        return [*marks, *[_UNPLACED] * more]
+
+    def _count_values(self, texts: Texts, but: Sequence[Finding]) -> int:
+        rest = without(texts, [one.mark for one in but]).encode()
+        reports = (self.prove("text.txt", rest, one, self.audience) for one in self.registers)
+        # The verifier reads a file in several ways, and reports a value once for each.
+        counts = (
+            len({one if one.entry < 0 else (one.entry, one.kind) for one in report.findings})
+            for report in reports
+        )
+        return max(counts, default=0)
+
+
+def open_checker(
+    case: str,
+    audience: Audience,
+    actor: Actor,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    detect: Detect,
+    prove: Prove,
+) -> TextChecker:
+    """The check as the case stands now. Raises Unavailable while the case is not heard of.
+
+    An agency (``OWN``) may read the register's values, and no secret that is kept from anybody.
+    """
+    with units() as uow:
+        known = uow.find(CaseRegister, id=case)
+    if not known:
+        raise Unavailable("register-missing", "Nothing has been heard of this case yet.")
+    register = open_register(known[0], vault, actor).register
+    linked = linked_part(known[0], register, audience)
+    registers = [register, linked] if linked else [register]
+    if audience.kind is AudienceKind.OWN:
+        registers, audience = [], Audience(AudienceKind.PUBLIC)
+    return TextChecker(known[0], registers, audience, units, vault, detect, prove)

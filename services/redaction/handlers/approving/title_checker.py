@@ -1,0 +1,70 @@
+"""Puts typed titles through the check of typed text, and takes back those that come to fail it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from services.redaction.domain.records import Edition, EditionState
+from services.redaction.domain.spans import Detect
+from services.redaction.handlers.approving.text_checker import open_checker
+from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
+from services.redaction.handlers.building.editions import Prove
+from services.redaction.handlers.deciding.file_titles import PURPOSE
+from shared.contracts.marks import Mark
+from shared.domain.audience import Audience
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Actor, Vault
+from shared.sealed_text import ignore_destroyed_key
+
+_CHECKER = Actor("redaction", "check-title")
+
+
+@dataclass(frozen=True, slots=True)
+class TitleChecker:
+    """Any mark holds a title back: it is short enough to be put in other words."""
+
+    units: UnitOfWorkFactory
+    vault: Vault
+    detect: Detect
+    prove: Prove
+
+    def find_marks(self, case: str, audience: str, titles: Mapping[str, str]) -> dict[str, Mark]:
+        """The first mark in each of the titles that the audience may not read, by their keys."""
+        if not titles:
+            return {}
+        checker = open_checker(
+            case, Audience.parse(audience), _CHECKER,
+            units=self.units, vault=self.vault, detect=self.detect, prove=self.prove,
+        )  # fmt: skip
+        marks = {one.mark.field: one.mark for one in checker.find_words([*titles.items()])[::-1]}
+        rest = [one for one in titles.items() if one[0] not in marks]
+        # The verifier is slow and gives no places: ask about each only if it objects to them all.
+        if rest and checker.list_marks(rest, ()):
+            marks |= {one[0]: mark for one in rest for mark in checker.list_marks([one], ())}
+        return marks
+
+    def is_readable(self, case: str, audience: str, title: str) -> bool:
+        """Whether the audience may read the title as the case is now."""
+        return not self.find_marks(case, audience, {"title": title})
+
+    def withdraw_failing(self, case: str) -> None:
+        """Withdraw a document from each audience that has a title of it which now fails.
+
+        All its files go, so that they return in order and keep their citations.
+        """
+        with self.units() as uow:
+            proved = uow.find(Edition, case=case, state=EditionState.PROVED)
+        titled = [one for one in proved if one.sealed_title]
+        for audience in sorted({one.audience for one in titled}):
+            sealed = {one.id: one.sealed_title or b"" for one in titled if one.audience == audience}
+            with ignore_destroyed_key():
+                opened = map(
+                    bytes.decode, self.vault.open_values(case, PURPOSE, [*sealed.values()])
+                )
+                failing = self.find_marks(case, audience, dict(zip(sealed, opened, strict=True)))
+                if documents := [one.document for one in titled if one.id in failing]:
+                    with self.units() as uow:
+                        live = uow.find(Edition, document=documents, audience=audience, state=LIVE)
+                        withdraw_for_approval(live, uow)
+                        uow.commit()

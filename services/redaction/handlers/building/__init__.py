@@ -1,0 +1,1 @@
+"""From an approval to a proved edition, and what is read or listed of editions."""

@@ -1,0 +1,128 @@
+"""The documents for a subject access or freedom of information request, and their schedule.
+
+No document is opened, so this works after the sources are destroyed. Reasons for withholding stay
+in this service: the schedule says in which ways each copy differs, and no more than it shows.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from services.redaction.domain.passages import concerns
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Edition,
+    EditionState,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.handlers.approving.authorship import addressee_of
+from services.redaction.handlers.approving.decision_hashes import is_requesters_copy
+from services.redaction.handlers.approving.requesters import is_requester
+from services.redaction.handlers.approving.second_reading import copies_of
+from services.redaction.handlers.building.edition_summaries import find_taken_out
+from services.redaction.handlers.deciding.withholding import passages_of
+from services.redaction.handlers.reading.reviews import current_items, current_proposals
+from shared.domain.audience import Audience
+from shared.domain.document_names import REQUEST_ANSWER
+from shared.domain.taken_out import TakenOut
+from shared.ports.unit_of_work import UnitOfWork
+from shared.web.titles import titles_of
+
+
+@dataclass(frozen=True, slots=True)
+class ScheduleRow:
+    """One document as a requester would get it.
+
+    ``editions`` is empty until all of it is approved and proved for them. ``reasons`` counts the
+    passages withheld from them. ``unread`` says that some file in it could not be searched.
+    ``taken_out`` has the ways in which those editions differ from the original, none if they give
+    nothing of it. ``blurred`` says that a requester's were made for them as a relative.
+    """
+
+    review: Review
+    mentions: int
+    unread: bool
+    reasons: Counter[str]
+    wholly_withheld: bool
+    editions: tuple[str, ...]
+    taken_out: tuple[str, ...] = ()
+    blurred: bool = False
+
+
+def list_rows(
+    case: str, audience: Audience, register: Register, uow: UnitOfWork
+) -> list[ScheduleRow]:
+    """Every document in force but answers to requests; first those that mention the person."""
+    states = (*UNDER_REVIEW, ReviewState.WAITING, ReviewState.QUARANTINED)
+    reviews = uow.find(Review, case=case, state=states, order_by="number")
+    titles = titles_of([one.id for one in reviews], uow)
+    rows = [
+        _make_row(one, audience, register, uow)
+        for one in reviews
+        if titles[one.id].purpose != REQUEST_ANSWER
+    ]
+    return sorted(rows, key=lambda one: not one.mentions)
+
+
+def _make_row(
+    review: Review, audience: Audience, register: Register, uow: UnitOfWork
+) -> ScheduleRow:
+    marks = current_proposals(review, uow) if audience.label else []
+    passages = [one for one in passages_of(review, uow) if concerns(one, audience, register)]
+    files = current_items(review, uow)
+    released = str(audience) in copies_of(review, uow).released
+    editions = uow.find(
+        Edition,
+        document=review.id,
+        audience=str(audience),
+        state=EditionState.PROVED,
+        order_by="item",
+    )
+    editions = editions if released else []
+    each = [find_taken_out(one, register, uow) for one in editions]
+    nothing_given = bool(each) and all(TakenOut.FILES in one for one in each)
+    ways = {way for one in each for way in one}
+    if editions and any(one.state == "quarantined" for one in files):
+        ways.add(TakenOut.FILES)
+    return ScheduleRow(
+        review,
+        mentions=sum(
+            audience.label in ((one.entry,) if one.entry else one.candidates) for one in marks
+        ),
+        unread=not files or any(one.state == "quarantined" for one in files),
+        reasons=Counter(one.reason for one in passages),
+        wholly_withheld=nothing_given or any(one.whole for one in passages),
+        editions=tuple(one.id for one in editions),
+        taken_out=() if nothing_given else tuple(str(way) for way in TakenOut if way in ways),
+        blurred=is_requester(review.case, audience, uow)
+        and not addressee_of(review.id, uow)
+        and not all(is_requesters_copy(one, uow) for one in editions),
+    )
+
+
+def send_schedule(
+    case: str,
+    request: str,
+    audience: Audience,
+    given: Sequence[ScheduleRow],
+    left_out: Sequence[ScheduleRow],
+    *,
+    person: str,
+    uow: UnitOfWork,
+) -> None:
+    """Tell intake which copies answer a request, and which documents the manager must know of."""
+    body = {
+        "request": request,
+        "audience": str(audience),
+        "person": person,
+        "editions": [edition for one in given for edition in one.editions],
+        "partly_withheld": [one.review.id for one in given if one.taken_out or one.wholly_withheld],
+        "wholly_withheld": [one.review.id for one in given if one.wholly_withheld],
+        "left_out": [one.review.id for one in left_out],
+        "taken_out": [f"{one.review.id}.{way}" for one in given for way in one.taken_out],
+    }
+    uow.emit("schedule.listed", case=case, aggregate=f"{request}.schedule", body=body)

@@ -1,0 +1,1 @@
+"""A case's chronology: found in files, made for each audience, read and marked."""

@@ -1,0 +1,1 @@
+"""What officers decide: marks, labels, withheld passages, and the secrets that follow."""

@@ -1,0 +1,538 @@
+"""Every decision of an officer: it takes effect once, whole or not at all, and can be undone.
+
+A change names the state in which the officer saw each mark. Where somebody else has decided it
+otherwise since, their decision stands and the change reports a conflict.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any, cast
+
+from services.redaction.domain.boxes import is_handwritten
+from services.redaction.domain.decisions import (
+    by_hand,
+    is_overtaken,
+    reaches,
+    relabelled,
+)
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.passages import TO_THE_END, Passage
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    PageCheck,
+    Proposal,
+    ProposalState,
+    Region,
+    Review,
+    Spot,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
+from services.redaction.domain.workbench_records import AppliedChange, CaseDecision
+from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
+from services.redaction.handlers.deciding import (
+    case_decisions,
+    labels,
+    page_views,
+    proposals,
+    renaming,
+    withholding,
+)
+from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
+from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
+from services.redaction.handlers.deciding.secret_search import apply_secrets
+from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
+from services.redaction.handlers.reading import ambiguous_names
+from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.open_files import OpenFile
+from services.redaction.handlers.reading.registers import SALT
+from services.redaction.handlers.reading.reviews import current_items
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+Change = Mapping[str, Any]
+"""``key``, ``op`` and the arguments of that operation, checked by the caller."""
+_SECRET_ORIGINS = (Passage.__name__, CaseDecision.__name__)
+_MOST_ASKED = 1000  # ids in one query
+
+
+@dataclass(frozen=True, slots=True)
+class Officer:
+    """Who makes changes, and with what."""
+
+    person: str
+    vault: Vault
+    clock: Clock
+    open: Callable[[Item], OpenFile]
+    register: Callable[[CaseRegister], Register]
+
+
+@dataclass(slots=True)
+class _Work:
+    """One change on its way."""
+
+    by: Officer
+    review: Review
+    uow: UnitOfWork
+    conflicts: list[str] = field(default_factory=list)
+    renamed: list[Image] = field(default_factory=list)
+
+    def open_register(self) -> Register:
+        return self.by.register(self.uow.get(CaseRegister, self.review.case))
+
+    def start_renaming(self) -> renaming.Renaming:
+        by, record = self.by, self.uow.get(CaseRegister, self.review.case)
+        return renaming.Renaming(
+            record, by.register(record), by.person, by.open, self.uow, by.vault
+        )
+
+    def items(self) -> list[Item]:
+        return [one for one in current_items(self.review, self.uow) if one.state == "read"]
+
+    def file(self, item: str) -> OpenFile:
+        for found in self.items():
+            if found.id == item:
+                return self.by.open(found)
+        raise Invalid("item-missing", "There is no such file in this document.")
+
+    def marks(self, ids: Sequence[str]) -> list[Proposal]:
+        usable = {one.id for one in self.items()}
+        found = [one for one in self.uow.find(Proposal, id=tuple(ids)) if one.item in usable]
+        if not found:
+            raise Invalid("proposal-missing", "These marks are not in this document any more.")
+        self.conflicts += sorted(set(ids) - {one.id for one in found})
+        return found
+
+    def theirs(self, mark: Proposal) -> bool:
+        return mark.decided_by not in {"", self.by.person}
+
+
+def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> AppliedChange:
+    """Make a change in a transaction of its own; a repeat answers as the first time.
+
+    Raises Invalid or Conflict when it cannot be made; nothing of it stands then.
+    """
+    key, op = f"{document}.{change['key']}", change["op"]
+    if change.get("label"):
+        _check_label(change["label"], document, by, units)
+    with units() as uow:
+        for known in uow.find(AppliedChange, id=key):
+            return known
+        review = uow.get(Review, document) if op == "seen" else proposals.open_review(document, uow)
+        log = UndoLog(uow)
+        work = _Work(by, review, cast(UnitOfWork, log))
+        changed = _OPERATIONS[op](work, change)
+        applied = AppliedChange(
+            key, document, review.case, by.person, by.clock.now(), changed,
+            tuple(work.conflicts), (*log.entries(), *work.renamed),
+        )  # fmt: skip
+        uow.add(applied)
+        if touched := log.list_documents():
+            withdraw_showing_more(review.case, touched, uow)
+        if _changes_kept_names(applied, uow):
+            announce_names(review.case, document, uow)
+        secrets_changed = any(row["kind"] in _SECRET_ORIGINS for row in applied.rows)
+        if secrets_changed and op == "undo":
+            announce_secrets(review.case, uow)
+        uow.commit()
+    if secrets_changed:  # a worker does it too, but the officer waits to see the places
+        apply_secrets(review.case, units, by.vault)
+    return applied
+
+
+def _changes_kept_names(made: AppliedChange, uow: UnitOfWork) -> bool:
+    """Whether a change may have kept an unregistered person's name, or ceased to keep one."""
+    ids = tuple(
+        row["id"]
+        for row in made.rows
+        if row["kind"] == Proposal.__name__
+        and ProposalState.REJECTED
+        in {(row[side] or {}).get("state") for side in ("before", "after")}
+    )
+    return len(ids) > _MOST_ASKED or bool(uow.count(Proposal, id=ids, category=tuple(PEOPLE)))
+
+
+def _check_label(label: str, document: str, by: Officer, units: UnitOfWorkFactory) -> None:
+    with units() as uow:
+        record = uow.get(CaseRegister, uow.get(Review, document).case)
+    labels.check_label(label, by.register(record))
+    if not by.register(record).entry(label):
+        refuse_secret_labels(record.id, [label], "label-identifies", units, by.vault)
+
+
+def find_new_secrets(made: AppliedChange, uow: UnitOfWork) -> list[str]:
+    """The ids of the secrets that a change gave its case."""
+    origins = {row["id"] for row in made.rows if row["kind"] in _SECRET_ORIGINS}
+    return (
+        [one.id for one in list_secrets(made.case, uow) if one.origin in origins] if origins else []
+    )
+
+
+def _decide(work: _Work, change: Change) -> int:
+    seen, state, by = change["marks"], change["state"], work.by
+    named = work.marks(list(seen))
+    wanted = []
+    for mark in named:
+        if is_overtaken(mark, seen[mark.id], state, by.person):
+            work.conflicts.append(mark.id)
+        else:
+            wanted.append(mark)
+    if change["everywhere"]:
+        lost = set(work.conflicts)
+        values = {p.fingerprint for p in wanted} - {p.fingerprint for p in named if p.id in lost}
+        wanted += _elsewhere(work, values, seen, state)
+        case_decisions.remember(
+            work.review.case, values, state, person=by.person, at=by.clock.now(), uow=work.uow
+        )
+    return proposals.set_state(wanted, state, by.person, work.uow, by.clock)
+
+
+def _elsewhere(
+    work: _Work, values: set[str], named: Mapping[str, Any], state: ProposalState
+) -> list[Proposal]:
+    """The other mentions of these values in open documents, but for those that others decided."""
+    case, uow = work.review.case, work.uow
+    same = uow.find(Proposal, case=case, fingerprint=tuple(values))
+    reached = [
+        one
+        for one in proposals.in_open_reviews(same, case, uow)
+        if one.id not in named and one.state is not state and reaches(state, one)
+    ]
+    work.conflicts += [one.id for one in reached if work.theirs(one)]
+    return [one for one in reached if not work.theirs(one)]
+
+
+def _label(work: _Work, change: Change) -> int:
+    """Relabel marks. An unregistered person or place is renamed in the whole case.
+
+    Unless ``everywhere`` says otherwise, naming only some mentions of a value parts them from it.
+    """
+    label, by, register = change["label"], work.by, work.open_register()
+    marks, everywhere = work.marks(change["marks"]), change.get("everywhere")
+    if any(one.detector == BY_SENDER for one in marks):
+        raise Invalid(
+            "label-fixed", "What the sender hid has no other label. Take it out or keep it."
+        )
+    if label == labels.REMOVED:
+        everywhere = False
+    elif everywhere is None:
+        values, items = {one.fingerprint for one in marks}, tuple(one.id for one in work.items())
+        everywhere = work.uow.count(Proposal, item=items, fingerprint=tuple(values)) == len(marks)
+    changed, in_case = 0, []
+    for mark in marks:
+        if work.theirs(mark) and mark.state is ProposalState.REJECTED:
+            work.conflicts.append(mark.id)
+        elif everywhere and labels.has_case_label(mark, register) and not register.entry(label):
+            in_case.append(mark)
+            # Also if it was out already: whoever gives a label may not approve the document.
+            decided = replace(mark, decided_by=by.person, decided_at=by.clock.now())
+            work.uow.save(replace(decided, state=ProposalState.ACCEPTED))
+        else:
+            work.uow.save(relabelled(mark, label, by.person, by.clock.now()))
+            changed += 1
+    if in_case:
+        was, ask = change.get("was", ""), change.get("ask_first", False)
+        work.renamed += work.start_renaming().rename(in_case, label, was, ask=ask)
+    return changed + len(in_case)
+
+
+def _describe(work: _Work, change: Change) -> int:
+    """Label words that were taken out without a kind: as typed, or else by the kind given now.
+
+    Words that were taken out everywhere get the label in open and later documents too, unless it
+    is the register's, which would show them to that person.
+    """
+    uow, marks = work.uow, work.marks(change["marks"])
+    first, record = marks[0], uow.get(CaseRegister, work.review.case)
+    kind = replace(first, category=change["category"], entry="")
+    label = change["label"] or _new_label(work, kind, work.file(first.item).reading.text, record)
+    same: dict[str, Any] = {
+        "case": record.id,
+        "fingerprint": first.fingerprint,
+        "category": Category.OTHER,
+    }
+    if not work.open_register().entry(label):
+        for decision in uow.find(CaseDecision, take_out=True, **same):
+            uow.save(replace(decision, label=label))
+            marks += uow.find(Proposal, detector=BY_HAND, state=ProposalState.ACCEPTED, **same)
+    changed = 0
+    for mark in proposals.in_open_reviews({p.id: p for p in marks}.values(), record.id, uow):
+        if (mark.detector, mark.category) != (BY_HAND, Category.OTHER):
+            raise Invalid("kind-known", "These words have a kind already. Change their label.")
+        if work.theirs(mark) and mark.state is ProposalState.REJECTED:
+            work.conflicts.append(mark.id)
+        else:
+            uow.save(relabelled(mark, label, work.by.person, work.by.clock.now()))
+            changed += 1
+    return changed
+
+
+def _identify(work: _Work, change: Change) -> int:
+    changed, conflicts = ambiguous_names.identify_marks(
+        work.marks(list(change["marks"])), change["marks"], change["entry"], work.open_register(),
+        person=work.by.person, uow=work.uow, clock=work.by.clock,
+    )  # fmt: skip
+    work.conflicts += conflicts
+    return changed
+
+
+def _select(work: _Work, change: Change) -> int:
+    file, by, uow = work.file(change["item"]), work.by, work.uow
+    text = file.reading.text
+    start, end = _selection(text, change)
+    words, category = text[start:end], change["category"]
+    if change["everywhere"] and len(words) > proposals.MAX_WORDS:
+        raise Invalid(
+            "words-length",
+            f"Select at most {proposals.MAX_WORDS} characters to take them out everywhere.",
+        )
+    record = uow.get(CaseRegister, work.review.case)
+    salt = by.vault.open_value(record.id, SALT, record.sealed_salt)
+    [first] = by_hand(file.item, text, [(start, end)], category, "", salt)
+    label = change["label"] or _new_label(work, first, text, record)
+    first = relabelled(first, label, by.person, by.clock.now())
+    made = [first]
+    if change["everywhere"]:
+        case_decisions.remember_words(first, words, uow=uow, vault=by.vault)
+        same = uow.find(Proposal, case=record.id, fingerprint=first.fingerprint)
+        for one in proposals.in_open_reviews((p for p in same if p.id != first.id), record.id, uow):
+            if work.theirs(one) and one.state is ProposalState.REJECTED:
+                work.conflicts.append(one.id)
+            elif label == labels.REMOVED and one.category in NAMED:
+                made.append(one)  # a person or place keeps its own label
+            else:
+                made.append(relabelled(one, label, by.person, by.clock.now()))
+    return sum(proposals.add_accepted(one, by.person, uow, by.clock) for one in made)
+
+
+def _new_label(work: _Work, mark: Proposal, text: str, record: CaseRegister) -> str:
+    """For words that were given no label: their kind, or for a name its label in the case."""
+    kind = mark.category.replace("-", " ")
+    if mark.category not in NAMED:
+        return labels.REMOVED if mark.category == Category.OTHER else kind
+    found = replace(mark, detector="", label=kind.title())
+    labeller = labels.open_labels(record, work.by.vault)
+    label = labels.proposal_labels(text, [found], work.by.register(record), labeller)[found.id]
+    work.uow.save(labels.with_labels(record, labeller, work.by.vault))
+    return label
+
+
+def _selection(text: str, change: Change) -> tuple[int, int]:
+    """The selected range without the white space at its ends."""
+    start, end = change["start"], change["end"]
+    words = text[start:end]
+    if end > len(text) or not words.strip():
+        raise Invalid("selection-empty", "Select some words of the document first.")
+    return end - len(words.lstrip()), start + len(words.rstrip())
+
+
+def _region(work: _Work, change: Change) -> Region:
+    """The box that a change names, cut to its page; the whole page if it names none."""
+    file, number = work.file(change["item"]), change["page"]
+    if number > len(file.reading.pages):
+        raise Invalid("region-page", "This page is text. Select the words to take them out.")
+    page = file.reading.pages[number - 1]
+    return Region(
+        id=change.get("id", change["key"]),
+        item=file.item.id,
+        document=work.review.id,
+        case=work.review.case,
+        page=number,
+        x0=max(0.0, change.get("x0", 0.0)),
+        y0=max(0.0, change.get("y0", 0.0)),
+        x1=min(page.width, change.get("x1", page.width)),
+        y1=min(page.height, change.get("y1", page.height)),
+        label=change.get("label", "Withheld"),
+        drawn_by=work.by.person,
+        drawn_at=work.by.clock.now(),
+    )
+
+
+def _box(work: _Work, change: Change) -> int:
+    box = _name_box(work, _region(work, change))
+    if change.get("mark"):
+        box = _replace_mark(work, box, change["mark"])
+    proposals.draw_region(box, uow=work.uow)
+    return 1
+
+
+def _name_box(work: _Work, box: Region) -> Region:
+    """The box as that of the register's entry whose label it has, if any."""
+    entry = work.open_register().entry(box.label) if box.label else None
+    return replace(box, entry=entry.label if entry else None)
+
+
+def _replace_mark(work: _Work, box: Region, key: str) -> Region:
+    """The box as the cover of a mark on handwriting, which is thereby taken out."""
+    [mark], file = work.marks([key]), work.file(box.item)
+    here = (mark.item, file.pagination.number_at(mark.start)) == (box.item, box.page)
+    if not here or not is_handwritten(mark, file.reading):
+        raise Invalid(
+            "mark-not-handwritten",
+            "A box can take the place only of a mark on handwriting on the same page.",
+        )
+    if work.theirs(mark) and mark.state is ProposalState.REJECTED:
+        raise Conflict("box-changed", "A colleague has kept these words. Look at them again.")
+    proposals.set_state([mark], ProposalState.ACCEPTED, work.by.person, work.uow, work.by.clock)
+    work.uow.remove(PageCheck, proposals.check_id(box.item, box.page))
+    return replace(box, mark=mark.id, label="", entry=None)
+
+
+def _find_box(work: _Work, change: Change) -> Region:
+    for box in work.uow.find(Region, id=change["box"], document=work.review.id):
+        return box
+    raise Conflict("box-changed", "This box was moved or removed meanwhile. Look at it again.")
+
+
+def _label_box(work: _Work, change: Change) -> int:
+    """Give a box a label; one that took the place of a mark has the mark's."""
+    box, by = _find_box(work, change), work.by
+    if box.mark and work.uow.count(Proposal, id=box.mark, item=box.item):
+        return _label(work, {"marks": [box.mark], "label": change["label"], "everywhere": False})
+    labelled = replace(box, label=change["label"], drawn_by=by.person, drawn_at=by.clock.now())
+    work.uow.save(_name_box(work, labelled))
+    return 1
+
+
+def _move_box(work: _Work, change: Change) -> int:
+    """Put a box with other edges, whose id is the change's key, in the place of one."""
+    old = _find_box(work, change)
+    new = _region(work, {**change, "item": old.item, "page": old.page, "label": old.label})
+    _unbox(work, change)
+    proposals.draw_region(replace(new, entry=old.entry, mark=old.mark), uow=work.uow)
+    return 1
+
+
+def _cover(work: _Work, change: Change) -> int:
+    _box(work, change)
+    if change["page"] in work.file(change["item"]).item.pages_to_check:
+        _checked(work, change)
+    return 1
+
+
+def _withhold_page(work: _Work, change: Change) -> int:
+    proposals.withhold_page(_region(work, change), uow=work.uow, clock=work.by.clock)
+    return 1
+
+
+def _unbox(work: _Work, change: Change) -> int:
+    if not work.uow.count(Region, id=change["box"], document=work.review.id):
+        return 0
+    proposals.remove_region(work.review.id, change["box"], uow=work.uow)
+    return 1
+
+
+def _spots(work: _Work, change: Change) -> int:
+    state, seen = change["state"], change.get("seen")
+    found = work.uow.find(Spot, id=tuple(change["spots"]), document=work.review.id)
+    lost = {one.id for one in found if is_overtaken(one, seen, state, work.by.person)}
+    work.conflicts += sorted(lost)
+    return proposals.decide_spots(
+        work.review.id, [key for key in change["spots"] if key not in lost], state,
+        person=work.by.person, uow=work.uow, clock=work.by.clock,
+    )  # fmt: skip
+
+
+def _decide_label(work: _Work, change: Change) -> int:
+    marks = proposals.find_labelled(work.review.case, change["under"], work.uow)
+    changed, work.conflicts = proposals.decide_marks(
+        marks, change.get("seen"), change["state"], work.by.person, work.uow, work.by.clock
+    )
+    return changed
+
+
+def _accept_rest(work: _Work, _change: Change) -> int:
+    by = work.by
+    return proposals.accept_rest(work.review.id, person=by.person, uow=work.uow, clock=by.clock)
+
+
+def _add_words(work: _Work, change: Change) -> int:
+    by, record = work.by, work.uow.get(CaseRegister, work.review.case)
+    return proposals.add_words(
+        work.review.id, change["words"],
+        category=change["category"], label=change["label"], reason=change["reason"],
+        readings=change["readings"], salt=by.vault.open_value(record.id, SALT, record.sealed_salt),
+        person=by.person, uow=work.uow, clock=by.clock,
+    )  # fmt: skip
+
+
+def _checked(work: _Work, change: Change) -> int:
+    proposals.check_page(
+        work.review.id, work.file(change["item"]).item.id, change["page"],
+        person=work.by.person, uow=work.uow, clock=work.by.clock,
+    )  # fmt: skip
+    return 1
+
+
+def _seen(work: _Work, change: Change) -> int:
+    file = work.file(change["item"])
+    return page_views.mark_seen(file.item, file.reading, change["pages"], uow=work.uow)
+
+
+def _withhold(work: _Work, change: Change) -> int:
+    start = end = 0
+    if not change["whole"]:
+        text = work.file(change["item"]).reading.text
+        to_the_end = change["end"] == TO_THE_END
+        start, end = (change["start"], change["end"]) if to_the_end else _selection(text, change)
+    return withholding.withhold(
+        change["key"], work.review.id, item=change["item"], start=start, end=end,
+        whole=change["whole"], audiences=change["audiences"], reason=change["reason"],
+        person=work.by.person, uow=work.uow, clock=work.by.clock, shown_to=change.get("shown_to"),
+    )  # fmt: skip
+
+
+def _unwithhold(work: _Work, change: Change) -> int:
+    withholding.unwithhold(work.review.id, change["passage"], person=work.by.person, uow=work.uow)
+    return 1
+
+
+def _undo(work: _Work, change: Change) -> int:
+    key = f"{work.review.id}.{change['change']}"
+    found = work.uow.find(AppliedChange, id=key, person=work.by.person)
+    if not found:
+        raise Invalid("change-missing", "You made no such change to this document.")
+    for row in found[0].rows:
+        if row["kind"] == Passage.__name__ and row["before"]:  # it withdraws editions, too
+            return _withhold(work, {**row["before"], "key": row["id"]})
+        if row["kind"] == renaming.UNDO_KIND:
+            work.renamed += work.start_renaming().undo(row)
+    if all(row["kind"] != PageCheck.__name__ for row in found[0].rows):
+        drawn = (
+            r["after"] for r in found[0].rows if r["kind"] == Region.__name__ and not r["before"]
+        )
+        for box in drawn:  # the page was confirmed with it
+            work.uow.remove(PageCheck, proposals.check_id(box["item"], box["page"]))
+    changed, left = undo((r for r in found[0].rows if r["kind"] != renaming.UNDO_KIND), work.uow)
+    work.conflicts += left
+    return changed
+
+
+_OPERATIONS: Mapping[str, Callable[[_Work, Change], int]] = {
+    "decide": _decide,
+    "label": _label,
+    "describe": _describe,
+    "identify": _identify,
+    "select": _select,
+    "box": _box,
+    "move-box": _move_box,
+    "label-box": _label_box,
+    "cover": _cover,
+    "unbox": _unbox,
+    "spots": _spots,
+    "decide-label": _decide_label,
+    "accept-rest": _accept_rest,
+    "add-words": _add_words,
+    "withhold-page": _withhold_page,
+    "checked": _checked,
+    "seen": _seen,
+    "withhold": _withhold,
+    "unwithhold": _unwithhold,
+    "undo": _undo,
+}

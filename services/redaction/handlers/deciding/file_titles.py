@@ -1,0 +1,95 @@
+"""Keeps the titles that officers type, and chooses the title of each edition."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+from services.redaction.domain.file_titles import FileTitle, make_standard_titles
+from services.redaction.domain.passages import Passage, concerns
+from services.redaction.domain.records import Edition, Review
+from services.redaction.handlers.deciding.proposals import open_review
+from services.redaction.handlers.reading.reviews import current_items, find_typed_titles
+from shared.domain.audience import Audience
+from shared.domain.document_names import add_reference
+from shared.domain.errors import Conflict
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.web.titles import titles_of
+
+PURPOSE = "redaction-file-title"
+
+CheckTitle = Callable[[str, str, str], bool]
+"""Given a case, an audience and a typed title: whether the audience may read it."""
+
+
+@dataclass(frozen=True, slots=True)
+class TitledFile:
+    """A readable file with its standard title, and the typed one if it has any."""
+
+    item: str
+    standard: str
+    typed: str
+
+
+def list_titled_files(review: Review, units: UnitOfWorkFactory, vault: Vault) -> list[TitledFile]:
+    """The readable files of the version under review, in order."""
+    with units() as uow:
+        name = titles_of([review.id], uow)[review.id]
+        standard = make_standard_titles(current_items(review, uow), name.reference, name.purpose)
+        sealed = {one.id: one.sealed for one in find_typed_titles(review, uow)}
+    opened = vault.open_values(review.case, PURPOSE, list(sealed.values())) if sealed else []
+    typed = dict(zip(sealed, opened, strict=True))
+    return [TitledFile(key, one, typed.get(key, b"").decode()) for key, one in standard.items()]
+
+
+def save_titles(
+    document: str,
+    version: int,
+    titles: Mapping[str, str],
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """Keep new titles, by item; an empty one brings back the standard title.
+
+    Raises Conflict ``review-not-open``, or ``version-changed`` if they are for an earlier version.
+    """
+    review = open_review(document, uow)
+    if review.version != version:
+        raise Conflict("version-changed", "A new version has arrived. Check the titles again.")
+    uow.save(review)  # conflicts with a submission at the same moment
+    for item, title in titles.items():
+        uow.remove(FileTitle, item)
+        if title:
+            sealed = vault.seal_value(review.case, PURPOSE, title.encode())
+            uow.add(FileTitle(item, document, review.case, version, sealed, person))
+
+
+def choose_title(
+    edition: Edition, review: Review, check: CheckTitle, units: UnitOfWorkFactory, vault: Vault
+) -> tuple[str, bytes | None]:
+    """What an edition's recipients see it called and, if that was typed, the sealed words.
+
+    A typed title that fails the ``check`` gives way to the standard one, which is empty until the
+    document's reference is known. So does that of a file from which a passage is withheld: no
+    check can tell whether it says the same in other words.
+    """
+    with units() as uow:
+        name = titles_of([review.id], uow)[review.id]
+        standard = make_standard_titles(current_items(review, uow), name.reference, name.purpose)
+        reader, passages = (
+            Audience.parse(edition.audience),
+            uow.find(Passage, document=review.id, item=edition.item),
+        )
+        typed = (
+            []
+            if any(concerns(one, reader) for one in passages)
+            else uow.find(FileTitle, id=edition.item)
+        )
+    for one in typed:
+        title = vault.open_value(one.case, PURPOSE, one.sealed).decode()
+        if check(edition.case, edition.audience, title):
+            return add_reference(title, name.reference, name.purpose), one.sealed
+    return standard.get(edition.item, "") if name.reference else "", None

@@ -1,0 +1,86 @@
+"""What a change of the register would withdraw, worked out before it is saved.
+
+Only the register's own values are sought, which is quick enough for a page. Reading the documents
+again with every detector, after saving, has the last word.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.registered.matcher import REGISTERED
+from services.redaction.detectors.registered.naming import NAME
+from services.redaction.domain.decisions import Covered, accepted_spans
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.person_labels import make_way, owned
+from services.redaction.domain.records import CaseRegister, Edition, EditionState
+from services.redaction.domain.register import Entry, Register
+from services.redaction.domain.spans import Span
+from services.redaction.engine.verifier_matches import with_disputed
+from services.redaction.handlers.approving.outdated import (
+    SharedFile,
+    labelled_otherwise,
+    shared_files,
+)
+from services.redaction.handlers.approving.withdrawals import showing_more
+from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.reading.registers import checked_register, open_register
+from services.redaction.handlers.reading.reviews import open_reading
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Actor, Vault
+
+_REGISTERED = with_disputed(partial(detect, detectors=(REGISTERED,)))
+
+
+def would_withdraw(
+    case: str,
+    untrusted_text: str,
+    base_version: int,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    actor: Actor,
+) -> list[Edition]:
+    """The editions that saving this register would withdraw or stop. Raises as saving does."""
+    with units() as uow:
+        record = uow.get(CaseRegister, case)
+    before = open_register(record, vault, actor).register
+    after = checked_register(untrusted_text, record, before, base_version)
+    with units() as uow:
+        files = shared_files(uow, case=case)
+        found = showing_more(case, before, after, uow)
+    found += [one for file in files for one in file.editions if one.state is EditionState.APPROVED]
+    labels = open_labels(record, vault)
+    moved = Labeller(labels.assigned)
+    make_way(moved, after)
+    found += labelled_otherwise(files, after, labels, moved, vault, actor)
+    if _sought(before) != _sought(after):
+        for file in files:
+            text = open_reading(file.item, vault, actor).text
+            spans = _spans_after(file, text, before, after)
+            found += file.written_otherwise(text, after, moved, spans=spans)
+    return list({one.id: one for one in found}.values())
+
+
+def _sought(register: Register) -> set[Entry]:
+    return {replace(entry, keep_for=(), name_for=()) for entry in register.entries}
+
+
+def _spans_after(file: SharedFile, text: str, before: Register, after: Register) -> list[Span]:
+    """What is out of a file, with the matches of the new register in place of the old one's."""
+    old, new = (
+        {span for span in _REGISTERED(text, register) if span.detector == NAME}
+        for register in (before, after)
+    )
+    same = {(*span[:4], span.entry) for span in old} & {(*span[:4], span.entry) for span in new}
+    gained = sorted(span for span in new if (*span[:4], span.entry) not in same)
+    lost = Covered(span[:2] for span in old if (*span[:4], span.entry) not in same)
+    taken = [
+        span._replace(entry="", detector="", label=span.category.title())
+        if span.detector == NAME and lost.touches(span.start, span.end)
+        else span
+        for span in accepted_spans(file.proposals)
+    ]
+    return sorted([*gained, *owned(taken, gained)])

@@ -1,0 +1,152 @@
+"""An officer says that two labels are one person, that one is two people, or that it is nobody.
+
+Editions that would then read otherwise are withdrawn and wait for the approver; the rest stay.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from services.redaction.domain import person_labels
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.records import (
+    CaseRegister,
+    Edition,
+    Proposal,
+    ProposalState,
+    Region,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.strangers import Stranger
+from services.redaction.handlers.approving.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.approving.withdrawals import withdraw_for_approval
+from services.redaction.handlers.deciding.labels import open_labels, with_labels
+from services.redaction.handlers.deciding.proposals import in_open_reviews, set_state
+from services.redaction.handlers.deciding.strangers import stranger_of
+from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.registers import open_register
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, LogEntry, Vault
+
+CHANGES = ("join", "part", "dismiss", "restore")
+_DISMISSED = "label-dismissed"
+
+
+@dataclass(frozen=True, slots=True)
+class Relabelling:
+    """One change to the labels of a case: whom it is about, its kind on the log, and the change."""
+
+    of: Stranger
+    kind: str
+    apply: Callable[[Labeller], object]
+
+
+def said(
+    found: Sequence[Stranger], stranger: str, change: str, into: str, names: Sequence[str]
+) -> Relabelling:
+    """One of the ``CHANGES`` to the stranger with this id.
+
+    Raises Invalid ``stranger-missing``, ``labels-into`` or ``labels-names``.
+    """
+    one = stranger_of(found, stranger)
+    if change == "join":
+        return _joining(one, next((other for other in found if other.id == into), one))
+    if change == "part":
+        return _parting(one, names)
+    dismissed = change == "dismiss"
+    return Relabelling(
+        one,
+        _DISMISSED if dismissed else "label-restored",
+        lambda known: person_labels.set_dismissed(known, one.label, dismissed=dismissed),
+    )
+
+
+def _joining(one: Stranger, into: Stranger) -> Relabelling:
+    if one is into:
+        raise Invalid("labels-into", "Choose who they are")
+
+    def apply(labeller: Labeller) -> None:
+        if person_labels.in_use(labeller, into.label) != into.label:
+            raise Conflict("labels-changed", "Somebody changed these labels meanwhile. Look again.")
+        person_labels.join(labeller, one.label, into.label)
+
+    return Relabelling(one, "labels-joined", apply)
+
+
+def _parting(one: Stranger, names: Sequence[str]) -> Relabelling:
+    going = {form for name, form in one.forms if name in names}
+    if not going or not set(names) <= set(one.names) or going == {form for _, form in one.forms}:
+        raise Invalid("labels-names", "Choose the names that are somebody else's, but not all")
+    return Relabelling(
+        one, "labels-parted", lambda known: person_labels.part(known, one.label, going, "Person")
+    )
+
+
+def would_withdraw(
+    case: str, change: Relabelling, *, person: str, uow: UnitOfWork, vault: Vault
+) -> list[Edition]:
+    """The editions that the change would withdraw."""
+    return _outcome(uow.get(CaseRegister, case), change, person, uow, vault)[1]
+
+
+def relabel(
+    case: str, change: Relabelling, *, person: str, uow: UnitOfWork, vault: Vault, clock: Clock
+) -> list[Edition]:
+    """Make the change and answer the editions that it withdrew.
+
+    Of what is not a person, the mentions that nobody has decided are left in their documents.
+    """
+    record = uow.get(CaseRegister, case)
+    labels, outdated = _outcome(record, change, person, uow, vault)
+    save_labels(record, labels, change.of.documents, outdated, uow, vault)
+    if change.kind == _DISMISSED:
+        mentions = set(change.of.proposals)
+        waiting = uow.find(Proposal, document=change.of.documents, state=ProposalState.OPEN)
+        undecided = in_open_reviews((one for one in waiting if one.id in mentions), case, uow)
+        if set_state(undecided, ProposalState.REJECTED, person, uow, clock):
+            announce_names(case, undecided[0].document, uow)
+    facts: dict[str, str | int] = {"by": person, "person": change.of.id, "withdrawn": len(outdated)}
+    log_relabelling(record, change.kind, facts, vault)
+    return outdated
+
+
+def save_labels(
+    record: CaseRegister,
+    labels: Labeller,
+    documents: tuple[str, ...],
+    outdated: Sequence[Edition],
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """Put changed labels in force for these documents, and withdraw the outdated editions."""
+    uow.save(with_labels(record, labels, vault))
+    for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
+        uow.save(review)  # an approval that is under way was given for the old labels
+    withdraw_for_approval(outdated, uow)
+
+
+def log_relabelling(
+    record: CaseRegister, kind: str, facts: dict[str, str | int], vault: Vault
+) -> None:
+    """Put a change of labels on the log; a repeated attempt makes no second entry."""
+    digest = hashlib.sha256(repr(facts).encode()).hexdigest()[:16]
+    vault.log(LogEntry(f"{record.id}.{record.revision}.{kind}.{digest}", kind, record.id, facts))
+
+
+def _outcome(
+    record: CaseRegister, change: Relabelling, person: str, uow: UnitOfWork, vault: Vault
+) -> tuple[Labeller, list[Edition]]:
+    actor = Actor(person, "register-change")
+    register = open_register(record, vault, actor).register
+    before = open_labels(record, vault)
+    after = Labeller(before.assigned)
+    after.avoid(entry.label for entry in register.entries)
+    change.apply(after)
+    boxed = uow.tally(Region, ("document",), case=record.id)  # a box may have anybody's label
+    files = shared_files(uow, document=(*change.of.documents, *(key for (key,) in boxed)))
+    return after, labelled_otherwise(files, register, before, after, vault, actor)

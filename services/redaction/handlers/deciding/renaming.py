@@ -1,0 +1,134 @@
+"""Giving an unregistered person or place another label in the whole case, and undoing that.
+
+Editions that would read otherwise are withdrawn and wait for the approver; the rest stay.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from services.redaction.domain import person_labels
+from services.redaction.domain.boxes import get_label
+from services.redaction.domain.labels import Labeller, normal
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    Proposal,
+    Region,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.handlers.approving.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.deciding.labels import open_labels, proposal_labels
+from services.redaction.handlers.deciding.relabelling import log_relabelling, save_labels
+from services.redaction.handlers.deciding.undo_log import Image
+from services.redaction.handlers.reading.open_files import OpenFile
+from services.redaction.handlers.reading.reviews import current_items
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, Vault
+
+UNDO_KIND = "Labels"
+_UNDO = "redaction-labels-undo"
+
+
+@dataclass(frozen=True, slots=True)
+class Renaming:
+    """One officer's change to the labels of a case, inside one transaction."""
+
+    record: CaseRegister
+    register: Register
+    person: str
+    open: Callable[[Item], OpenFile]
+    uow: UnitOfWork
+    vault: Vault
+
+    def rename(self, marks: Sequence[Proposal], label: str, was: str, *, ask: bool) -> list[Image]:
+        """Give ``label`` to all that share a label with these marks; return the undo entries.
+
+        Raises Conflict ``labels-changed`` unless one is labelled ``was`` (if given), with ``ask``
+        Conflict ``label-withdraws`` in place of withdrawing, and Invalid ``label-given-up``.
+        """
+        before = open_labels(self.record, self.vault)
+        shown: dict[str, str] = {}
+        for item in self.uow.find(Item, id=tuple({one.item for one in marks})):
+            shown |= self._read_labels(item, before)
+            text = self.open(item).reading.text
+            for mark in marks:
+                if mark.item == item.id and mark.category not in PEOPLE:
+                    # A place is looked up under its mark's label, which is about to be the new one.
+                    before.keep(f"{label}|{normal(text[mark.start : mark.end])}", shown[mark.id])
+        old = {shown[one.id] for one in marks}
+        if was and old.isdisjoint({was, label}):
+            raise Conflict("labels-changed", "Somebody changed this label meanwhile. Look again.")
+        if person_labels.in_use(before, label) not in {label, *old}:
+            raise Invalid("label-given-up", "This label stood for somebody else. Choose another.")
+        after = Labeller(before.assigned)
+        for one in sorted(old - {label}):
+            person_labels.join(after, one, label)
+        entries = self._save(before, after, ask=ask)
+        if entries:
+            for mark in self.uow.find(Proposal, id=tuple(one.id for one in marks)):
+                self.uow.save(replace(mark, label=label, entry=mark.entry and label))
+        return entries
+
+    def undo(self, entry: Image) -> list[Image]:
+        """Take a renaming back; return the entries that redo it. Raises Conflict."""
+        sealed = bytes.fromhex(entry["sealed"])
+        before = open_labels(self.record, self.vault)
+        assigned = dict(before.assigned)
+        for key, was, now in json.loads(self.vault.open_value(self.record.id, _UNDO, sealed)):
+            if assigned.pop(key, "") != now:
+                raise Conflict("changed-since", "This cannot be undone: the label changed since.")
+            if was:
+                assigned[key] = was
+        return self._save(before, Labeller(assigned), ask=False)
+
+    def _save(self, before: Labeller, after: Labeller, *, ask: bool) -> list[Image]:
+        case, uow, vault = self.record.id, self.uow, self.vault
+        keys = sorted({key for key, _ in before.assigned.items() ^ after.assigned.items()})
+        changes = [(k, before.assigned.get(k, ""), after.assigned.get(k, "")) for k in keys]
+        if not changes:
+            return []
+        files = shared_files(uow, case=case)
+        submitted = uow.find(Review, case=case, state=ReviewState.SUBMITTED)
+        items = {one.item for one in files}.union(*(current_items(one, uow) for one in submitted))
+        documents = set(self._find_affected(items, before, after))
+        outdated = labelled_otherwise(
+            (one for one in files if one.item.document in documents),
+            self.register, before, after, vault, Actor(self.person, "register-change"),
+        )  # fmt: skip
+        if outdated and ask:
+            copies = f"{len(outdated)} approved {'copy' if len(outdated) == 1 else 'copies'}"
+            raise Conflict(
+                "label-withdraws",
+                f"Changing this label withdraws {copies} until the second reader approves again.",
+            )
+        save_labels(self.record, after, tuple(documents), outdated, uow, vault)
+        log_relabelling(
+            self.record, "label-changed", {"by": self.person, "withdrawn": len(outdated)}, vault
+        )
+        sealed = vault.seal_value(case, _UNDO, json.dumps(changes).encode())  # the keys hold names
+        return [{"kind": UNDO_KIND, "id": case, "sealed": sealed.hex()}]
+
+    def _find_affected(
+        self, items: Collection[Item], before: Labeller, after: Labeller
+    ) -> Iterator[str]:
+        """The documents of the files in which some label differs."""
+        for item in items:
+            if item.state == "read":
+                was, now = (
+                    self._read_labels(item, Labeller(one.assigned)) for one in (before, after)
+                )
+                if was != now:
+                    yield item.document
+
+    def _read_labels(self, item: Item, labeller: Labeller) -> dict[str, str]:
+        found = self.uow.find(Proposal, item=item.id)
+        labels = proposal_labels(self.open(item).reading.text, found, self.register, labeller)
+        boxes = self.uow.find(Region, item=item.id)
+        return labels | {box.id: get_label(box, labeller) for box in boxes}

@@ -1,0 +1,261 @@
+"""Withholding a passage from chosen recipients, giving it back, and keeping it in a new version.
+
+The officer withholds while a document is open. The second reader may withhold more while it waits
+for them, and take back only that: so nobody alone shows a recipient what another person withheld.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from services.redaction.domain.passages import (
+    EVERY_RELATIVE,
+    REASONS,
+    TO_THE_END,
+    Passage,
+    concerns,
+    list_unnamed,
+    repeats,
+    withheld_in,
+)
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Edition,
+    Item,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.secret_records import SecretKind, SecretSearch
+from services.redaction.domain.spans import Replacement
+from services.redaction.handlers.approving.relatives import list_relatives
+from services.redaction.handlers.approving.withdrawals import (
+    LIVE,
+    withdraw_edition,
+    withdraw_for_approval,
+)
+from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
+from services.redaction.handlers.reading.reviews import current_items
+from shared.contracts.envelope import canonical
+from shared.domain.audience import Audience
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+
+MOST_AUDIENCES = 50
+
+
+def withhold(
+    passage_id: str,
+    document: str,
+    *,
+    item: str = "",
+    start: int = 0,
+    end: int = 0,
+    whole: bool = False,
+    audiences: Sequence[str | Audience],
+    reason: str,
+    person: str,
+    uow: UnitOfWork,
+    clock: Clock,
+    at_approval: bool = False,
+    shown_to: Sequence[str] | None = None,
+) -> int:
+    """Withhold a range of a file, or the whole document; return 0 if it was done already.
+
+    Editions that these audiences have, or are about to get, are withdrawn at once. If one of them
+    is a relative, it is withheld from all relatives but those ``shown_to``: by default, the others
+    who are on the case now.
+
+    Raises Conflict ``review-not-open``; Invalid ``withhold-reason``, ``withhold-audiences``,
+    ``audience-unknown``, ``item-missing`` or ``passage-range``.
+    """
+    review = _changeable(document, uow, at_approval=at_approval)
+    if reason not in REASONS:
+        raise Invalid("withhold-reason", "Choose why it is withheld.")
+    if not 0 < len(audiences) <= MOST_AUDIENCES:
+        raise Invalid("withhold-audiences", "Choose whom it is withheld from.")
+    named = {
+        one if one == EVERY_RELATIVE else str(Audience.parse(one)) for one in map(str, audiences)
+    }
+    files = [one.id for one in current_items(review, uow) if one.state == "read"]
+    if whole and files:
+        item, start, end = files[0], 0, 0
+    if item not in files:
+        raise Invalid("item-missing", "There is no such file in this document.")
+    if not whole and not 0 <= start < end <= TO_THE_END:
+        raise Invalid("passage-range", "Choose the words to withhold.")
+    if uow.count(Passage, id=passage_id):
+        return 0
+    relatives = list_relatives(review.case, uow) if shown_to is None else shown_to
+    passage = Passage(
+        passage_id, item, document, review.case, review.version, start, end, whole,
+        tuple(sorted(named)), reason, person, clock.now(), at_approval,
+        shown_to=None if relatives is None else list_unnamed(named, relatives),
+    )  # fmt: skip
+    uow.add(passage)
+    announce_secrets(review.case, uow)
+    for edition in uow.find(Edition, document=document, state=LIVE):
+        if _names(passage, edition.audience):
+            withdraw_edition(replace(edition, withdrawn_for=passage_id), "replaced", uow)
+    return 1
+
+
+def unwithhold(
+    document: str, passage_id: str, *, person: str, uow: UnitOfWork, at_approval: bool = False
+) -> Passage:
+    """Stop withholding a passage and return it. Editions show it once they are approved again.
+
+    Raises Conflict ``review-not-open``; Invalid ``passage-missing``.
+    """
+    review = _changeable(document, uow, at_approval=at_approval)
+    found = uow.find(Passage, id=passage_id, document=document, version=review.version)
+    if not found:
+        raise Invalid("passage-missing", "This passage is not withheld in this document.")
+    if found[0].implied:
+        raise Conflict(
+            "passage-repeated",
+            "This repeats another passage of this document. Stop withholding that one.",
+        )
+    if at_approval and not (found[0].at_approval and found[0].withheld_by == person):
+        raise Conflict(
+            "review-not-open", "Somebody else withheld this. Send the document back to change it."
+        )
+    uow.remove(Passage, passage_id)
+    announce_secrets(review.case, uow)
+    return found[0]
+
+
+def list_added_later(passage: Passage, relatives: Iterable[str]) -> list[str]:
+    """Those of the relatives from whom a passage is withheld though nobody named them."""
+    return [one for one in relatives if one not in passage.audiences and _names(passage, one)]
+
+
+def lift(document: str, passage_id: str, audience: str, *, person: str, uow: UnitOfWork) -> None:
+    """Let one relative whom nobody named read a passage, wherever it is in the case.
+
+    They read it in a document only once another person has given a reason and approved it again.
+    Raises Conflict ``review-not-open`` or ``passage-named``; Invalid ``passage-missing``.
+    """
+    review = _changeable(document, uow, at_approval=True)
+    found = uow.find(Passage, id=passage_id, document=document, version=review.version)
+    if not found:
+        raise Invalid("passage-missing", "This passage is not withheld in this document.")
+    if audience not in list_added_later(found[0], list_relatives(review.case, uow) or ()):
+        raise Conflict(
+            "passage-named",
+            "This can be lifted only for a relative who was not named when it was withheld.",
+        )
+    secret = found[0].secret or found[0].id
+    same = [one for one in uow.find(Passage, case=review.case) if secret in {one.id, one.secret}]
+    for one in same:
+        uow.save(replace(one, lifted={**(one.lifted or {}), audience: person}))
+    documents = {one.document for one in same}
+    for other in uow.find(Review, id=tuple(documents), state=UNDER_REVIEW):
+        uow.save(other)  # an approval made from an earlier look at it is refused
+    theirs = uow.find(Edition, document=tuple(documents), audience=audience, state=LIVE)
+    withdraw_for_approval(theirs, uow)
+
+
+def _changeable(document: str, uow: UnitOfWork, *, at_approval: bool) -> Review:
+    review = uow.get(Review, document)
+    if review.state not in (UNDER_REVIEW if at_approval else (ReviewState.PROPOSED,)):
+        raise Conflict("review-not-open", "This document is not open for decisions.")
+    if at_approval:
+        uow.save(review)  # an approval made from an earlier look at it is refused
+    return review
+
+
+def _names(passage: Passage, audience: str) -> bool:
+    return concerns(passage, Audience.parse(audience))
+
+
+def passages_of(review: Review, uow: UnitOfWork) -> list[Passage]:
+    """What is withheld in the version under review, in the order of the text."""
+    found = uow.find(Passage, document=review.id, version=review.version)
+    return sorted(found, key=lambda one: (not one.whole, one.item, one.start, one.id))
+
+
+def is_withheld(review: Review, audience: str, uow: UnitOfWork) -> bool:
+    """Whether anything in the version under review is withheld from an audience, or may be.
+
+    It may be while one of its files has not been searched for a passage withheld from them.
+    """
+    if any(_names(one, audience) for one in passages_of(review, uow)):
+        return True
+    theirs = [
+        one
+        for one in list_secrets(review.case, uow)
+        if one.kind is not SecretKind.WORDS and concerns(one, Audience.parse(audience))
+    ]
+    files = (
+        tuple(one.id for one in current_items(review, uow) if one.state == "read") if theirs else ()
+    )
+    return bool(files) and len(files) > sum(
+        not any(map(one.lacks, theirs)) for one in uow.find(SecretSearch, id=files)
+    )
+
+
+def withheld_hash(review: Review, audience: str, uow: UnitOfWork) -> tuple[str, ...]:
+    """What to add to the hash of decisions for one audience: nothing if nothing is withheld."""
+    body = sorted(
+        [one.item, one.start, one.end, one.whole, one.reason]
+        for one in passages_of(review, uow)
+        if _names(one, audience) and not one.implied
+    )
+    return (
+        (f"withheld-{hashlib.sha256(canonical({'passages': body})).hexdigest()}",) if body else ()
+    )
+
+
+def withheld_from(
+    audience: Audience,
+    item: str,
+    passages: Sequence[Passage],
+    register: Register,
+    text_of: Callable[[str], str],
+) -> list[Replacement]:
+    """What an audience does not get of one file; ``text_of`` opens a file's text by its id."""
+    theirs = [one for one in passages if concerns(one, audience, register)]
+    if not theirs:
+        return []
+    files = {item, *(one.item for one in theirs if not one.whole)}
+    return withheld_in(item, theirs, audience, {one: text_of(one) for one in files})
+
+
+def carried_passages(
+    earlier: Sequence[Item],
+    now: Sequence[tuple[Item, str]],
+    *,
+    units: UnitOfWorkFactory,
+    text_of: Callable[[Item], str],
+) -> list[Passage]:
+    """The passages of the ``earlier`` files, placed in those of a new version, given with texts.
+
+    Where the words cannot be found again, the whole document is withheld from the same recipients.
+    """
+    with units() as uow:
+        known = [(item, uow.find(Passage, item=item.id, repeat=False)) for item in earlier]
+    made: dict[str, Passage] = {}
+    for item, passages in known:
+        text = text_of(item) if any(not one.whole for one in passages) else ""
+        for passage in passages:
+            made |= {one.id: one for one in _placed(passage, text, now)}
+    return list(made.values())
+
+
+def _placed(passage: Passage, before: str, now: Sequence[tuple[Item, str]]) -> Iterator[Passage]:
+    words = before[passage.start : passage.end]
+    places = [(item, *place) for item, text in now for place in repeats(words, text)]
+    if passage.end == TO_THE_END:
+        places = [(item, 0, TO_THE_END) for item, _, _ in places]
+    lost = passage.lost or not (places or passage.whole)
+    for item, start, end in places or [(now[0][0], 0, 0)]:
+        named = f"{item.id}|{start}|{end}|{passage.audiences}|{passage.reason}"
+        yield replace(
+            passage, id=f"passage-{hashlib.sha256(named.encode()).hexdigest()[:32]}", item=item.id,
+            document=item.document, version=item.version, start=start, end=end, whole=not places,
+            lost=lost, secret="" if passage.whole and not lost else passage.secret or passage.id,
+        )  # fmt: skip

@@ -1,0 +1,161 @@
+"""Which names a case has, derived from what was found and decided in the documents under review.
+
+A file gives a name until an officer has kept all its proposals of it.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
+
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.found_names import BY_CASE, FileFindings, unpack_numbers
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.passages import TO_THE_END, Passage, concerns
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Edition,
+    Proposal,
+    ProposalState,
+    Review,
+    RiskAnswer,
+)
+from services.redaction.domain.residual import Risk, RiskKind, make_risk
+from services.redaction.domain.spans import BY_SENDER
+from services.redaction.handlers.approving.withdrawals import LIVE
+from shared.domain.audience import Audience
+from shared.ports.unit_of_work import UnitOfWork
+
+_ELSEWHERE = "another document"
+NameDocuments = Callable[[], Mapping[str, str]]
+"""Gives what the documents of a case are called, by id."""
+
+
+class CaseNames:
+    """The keys of a case's names, as they are now. ``new`` are findings that are not stored yet."""
+
+    def __init__(self, case: str, uow: UnitOfWork, new: Iterable[FileFindings] = ()) -> None:
+        reviews = uow.tally(Review, ("number", "id", "version"), case=case, state=UNDER_REVIEW)
+        order = {(document, version): number for number, document, version in reviews}
+        kept = defaultdict(set)
+        for item, start in uow.tally(
+            Proposal, ("item", "start"), case=case, state=ProposalState.REJECTED,
+            category=tuple(PEOPLE),
+        ):  # fmt: skip
+            kept[item].add(start)
+        rows = uow.tally(FileFindings, ("document", "version", "id", "names"), case=case)
+        current = sorted((order[row[:2]], *row) for row in rows if row[:2] in order)
+        files = [(document, item, names) for _, document, _, item, names in current]
+        self._given: dict[str, tuple[str, set[int]]] = {}
+        self._files: Counter[int] = Counter()
+        for document, item, names in (*files, *((one.document, one.id, one.names) for one in new)):
+            flat, gone = unpack_numbers(names), kept[item]
+            keys = {key for key, at in zip(flat[::2], flat[1::2], strict=True) if at not in gone}
+            self._given[item] = document, keys
+            self._files.update(keys)
+
+    def select_for(self, item: str, keys: Iterable[int]) -> set[int]:
+        """Those of the keys that another file than ``item`` gives."""
+        _, own = self._given.get(item, ("", set()))
+        return {key for key in self._files.keys() & keys if self._files[key] > (key in own)}
+
+    def find_origin(self, item: str, key: int) -> str:
+        """The first document in which another file than ``item`` gives a name, if any does."""
+        givers = (
+            doc for other, (doc, keys) in self._given.items() if other != item and key in keys
+        )
+        return next(givers, "")
+
+
+def announce_names(case: str, document: str, uow: UnitOfWork) -> None:
+    """Have the case searched for its names, after a change to one of its documents."""
+    uow.emit("names.changed", case=case, aggregate=f"{document}.names", body={"document": document})
+
+
+def announce_reopened(review: Review, uow: UnitOfWork) -> None:
+    """Have the names proposed that were found while a document was not open."""
+    if uow.count(FileFindings, document=review.id, waiting=True):
+        announce_names(review.case, review.id, uow)
+
+
+def describe_origins(
+    proposals: Iterable[Proposal], name_documents: NameDocuments, uow: UnitOfWork
+) -> dict[str, str]:
+    """By id, the document in which the name was found, for the proposals that come from one."""
+    spread = [one for one in proposals if one.detector == BY_CASE]
+    if not spread:
+        return {}
+    names, called = CaseNames(spread[0].case, uow), name_documents()
+    rows = uow.find(FileFindings, id=tuple({one.item for one in spread}))
+    keys = {(row.id, start): key for row in rows for key, start, _ in row.list_mentions()}
+    find_origin, found = cache(names.find_origin), {}
+    for one in spread:
+        inside = (keys.get((one.item, at)) for at in range(one.start, one.end))
+        document = find_origin(one.item, next(filter(None, inside), 0))
+        found[one.id] = called.get(document, _ELSEWHERE)
+    return found
+
+
+def list_late_names(
+    review: Review, uow: UnitOfWork, name_documents: NameDocuments | None = None
+) -> list[Risk]:
+    """A question for each name that was found after a document was sent on, and is not proposed.
+
+    With ``name_documents``, each says where its name was found.
+    """
+    rows = uow.find(FileFindings, document=review.id, version=review.version, waiting=True)
+    late = [(key, risk) for row in rows for key, risk in _ask_about_mentions(row, uow)]
+    if not late or name_documents is None:
+        return [risk for _, risk in late]
+    names, called = CaseNames(review.case, uow), name_documents()
+    origins = (called.get(names.find_origin(risk.item, key), _ELSEWHERE) for key, risk in late)
+    return [
+        replace(risk, source=f"Found as a name in {origin}")
+        for (_, risk), origin in zip(late, origins, strict=True)
+    ]
+
+
+def is_readable(risk: Risk, withheld: Sequence[tuple[int, int]]) -> bool:
+    """Whether any place of a question lies outside the withheld ranges."""
+    return not all(any(a <= start and end <= b for a, b in withheld) for start, end in risk.places)
+
+
+def list_shared_late_names(review: Review, uow: UnitOfWork) -> list[Risk]:
+    """Those that can be read in a copy, for whose recipient no second reader has answered them."""
+    late = list_late_names(review, uow)
+    if not late:
+        return []
+    copies = uow.tally(Edition, ("item", "audience"), state=LIVE, document=review.id)
+    answers = uow.tally(RiskAnswer, ("risk", "audience"), document=review.id)
+    passages = uow.find(Passage, document=review.id, version=review.version)
+
+    def is_shared(risk: Risk, audience: str) -> bool:
+        withheld = [
+            (0, TO_THE_END) if one.whole else (one.start, one.end)
+            for one in passages
+            if (one.whole or one.item == risk.item) and concerns(one, Audience.parse(audience))
+        ]
+        return (risk.id, audience) not in answers and is_readable(risk, withheld)
+
+    return [
+        risk
+        for risk in late
+        if any(item == risk.item and is_shared(risk, to) for item, to in copies)
+    ]
+
+
+def _ask_about_mentions(row: FileFindings, uow: UnitOfWork) -> Iterator[tuple[int, Risk]]:
+    marks = uow.tally(Proposal, ("start", "end", "detector", "state"), item=row.id)
+    settled = Covered(one[:2] for one in marks if one[2:] != (BY_SENDER, ProposalState.REJECTED))
+    runs: list[tuple[tuple[int, ...], int, int]] = []  # neighbouring words are one question
+    for key, start, end in row.list_mentions():
+        if not settled.touches(start, end):
+            keys, first, _ = runs.pop() if runs and start - runs[-1][2] == 1 else ((), start, end)
+            runs.append(((*keys, key), first, end))
+    places = defaultdict(list)
+    for keys, start, end in runs:
+        places[keys].append((start, end))
+    kind = RiskKind.NAME_FOUND_LATER
+    return ((keys[0], make_risk(row.id, kind, its)) for keys, its in places.items())

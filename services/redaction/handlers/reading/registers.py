@@ -1,0 +1,372 @@
+"""The case identity register: kept sealed, versioned, and the start of every detection."""
+
+from __future__ import annotations
+
+import hashlib
+import secrets
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from services.redaction.domain.decisions import fingerprint
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.linked import LinkedRegister, copies
+from services.redaction.domain.person_labels import make_way
+from services.redaction.domain.records import CaseRegister
+from services.redaction.domain.register import (
+    EntryKind,
+    Register,
+    check_labels,
+    check_relatives,
+    dump_register,
+    load_register,
+)
+from services.redaction.domain.register_merge import merge_registers
+from services.redaction.handlers.approving.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.approving.withdrawals import (
+    withdraw_for_approval,
+    withdraw_outdated,
+)
+from services.redaction.handlers.deciding import labels
+from shared.contracts.envelope import Event
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.errors import Conflict, Invalid, Unavailable
+from shared.domain.ids import NATIONAL
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
+from shared.sealed_text import ignore_destroyed_key
+
+SALT = "redaction-salt"
+LABELS = labels.LABELS
+MOST_LISTED = 300
+"""As many labels as fit into an event."""
+_LINKER = Actor("redaction", "link-registers")
+_LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
+
+
+@dataclass(frozen=True, slots=True)
+class CaseSecrets:
+    """A case's register in force, with the key of its fingerprints."""
+
+    register: Register
+    version: int
+    salt: bytes
+
+
+def register_object(case: str, version: int, salt: bytes, text: str) -> str:
+    """The vault id of one version of a case's register.
+
+    It carries a keyed hash of the content: an attempt that died between sealing and commit leaves
+    an object that no other content will be mistaken for.
+    """
+    return f"register.{case}.v{version}.{fingerprint(salt, text)[:16]}"
+
+
+def context(case: str, version: int) -> ObjectContext:
+    """What a sealed register is bound to."""
+    return ObjectContext(case=case, document="register", version=version, kind="register")
+
+
+def on_case_opened(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
+    """Start an empty register for a new case, or give one that was started its reference."""
+    reference = event.body["reference"]
+    for known in uow.find(CaseRegister, id=event.case):
+        uow.save(replace(known, reference=reference))
+        return
+    started = new_register(event.case, vault, event.occurred_at)
+    uow.add(replace(started, reference=reference))
+
+
+def on_case_linked(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
+    """Copy the registers of a national review's cases into its own."""
+    if uow.count(LinkedRegister, review=event.case):
+        return
+    registers = {}
+    for number, case in enumerate(event.body["cases"], 1):
+        record = _started(case, event.occurred_at, uow, vault)
+        uow.save(record)  # a change of it meanwhile would not see the link: one of the two fails
+        uow.add(LinkedRegister(f"{event.case}.{number}", event.case, case, number))
+        registers[case] = open_register(record, vault, _LINKER).register
+    review = _started(event.case, event.occurred_at, uow, vault)
+    _copy_into(review, _stored(review, vault, _LINKER), registers, event.occurred_at, uow, vault)
+
+
+def on_details_entered(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
+    """Add the people and the day that a manager chose from the referral or the notification."""
+    sealed, person = event.body["object"], event.body["by"]
+    actor = Actor(person, "register-change")
+    with ignore_destroyed_key():
+        details = vault.read(sealed, ObjectContext(event.case, sealed, 1, "register"), actor)
+        record = _started(event.case, event.occurred_at, uow, vault)
+        before = own_part(record, open_register(record, vault, actor).register)
+        after = merge_registers(before, load_register(details))
+        if after != before:
+            save_register(
+                event.case,
+                dump_register(after),
+                base_version=record.version,
+                person=person,
+                uow=uow,
+                vault=vault,
+                clock=clock,
+            )
+
+
+def _started(case: str, at: datetime, uow: UnitOfWork, vault: Vault) -> CaseRegister:
+    if not uow.count(CaseRegister, id=case):
+        uow.add(new_register(case, vault, at))
+    return uow.get(CaseRegister, case)
+
+
+def _copy_into(
+    record: CaseRegister,
+    before: CaseSecrets,
+    changed: Mapping[str, Register],
+    at: datetime,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """A new version of a national review's register, with these cases' entries as they are now."""
+    old = before.register.entries
+    entries, start = old[: record.entries], record.entries
+    taken = {one.label.casefold() for one in entries}
+    for link in uow.find(LinkedRegister, review=record.id, order_by="number"):
+        theirs = old[start : start + link.entries]
+        start += link.entries
+        if link.case in changed:
+            theirs = copies(changed[link.case].entries, link.number, taken)
+            uow.save(replace(link, entries=len(theirs)))
+        entries += theirs
+    if entries != old or not record.version:
+        register = load_register(dump_register(replace(before.register, entries=entries)))
+        _put_in_force(replace(record, changed_at=at), before, register, _LINKER, uow, vault)
+
+
+def own_part(record: CaseRegister, register: Register) -> Register:
+    """What people may see and edit: the register without the copies from linked cases."""
+    return replace(register, entries=register.entries[: record.entries])
+
+
+def linked_part(record: CaseRegister, register: Register, audience: Audience) -> Register | None:
+    """The copies from linked cases, where they need a proof of their own.
+
+    The verifier lets by what any entry keeps for the audience. Only for a relative, who reads
+    their own name, may a national review keep what a linked case hides.
+    """
+    theirs = register.entries[record.entries :]
+    keeps = any(audience in entry.keep_for for entry in register.entries)
+    needed = theirs and keeps and audience.kind is not AudienceKind.FAMILY
+    return replace(register, entries=theirs) if needed else None
+
+
+def on_register_changed(
+    event: Event,
+    _uow: UnitOfWork,
+    *,
+    documents: Callable[[Event], None],
+    texts: Callable[[Event], None],
+) -> None:
+    """Read what was read before against the newest register: documents, and texts to sign.
+
+    Each keeps what it found in transactions of its own, and neither waits until the other succeeds.
+    """
+    try:
+        texts(event)
+    finally:
+        documents(event)
+
+
+def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
+    """The record of a case whose register is still empty."""
+    vault.create_case(case)
+    return CaseRegister(
+        id=case,
+        version=0,
+        object="",
+        entries=0,
+        sealed_salt=vault.seal_value(case, SALT, secrets.token_bytes(32)),
+        sealed_labels=b"",
+        changed_by="",
+        changed_at=at,
+        listed=True,
+        relatives=(),
+        copies_checked=True,
+    )
+
+
+def open_register(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets:
+    """The register in force; empty before its first version. The opening is logged.
+
+    Raises Unavailable ``links-missing`` for a national review whose cases are not heard of yet.
+    """
+    if not record.version and record.reference.startswith(f"{NATIONAL}-"):
+        raise Unavailable(
+            "links-missing", "The registers of the linked cases are on their way. Try again soon."
+        )
+    return _stored(record, vault, actor)
+
+
+def _stored(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets:
+    salt = vault.open_value(record.id, SALT, record.sealed_salt)
+    if not record.version:
+        return CaseSecrets(Register(case=record.id), 0, salt)
+    register = vault.read(record.object, context(record.id, record.version), actor)
+    return CaseSecrets(load_register(register), record.version, salt)
+
+
+def save_register(
+    case: str,
+    untrusted_text: str | bytes,
+    *,
+    base_version: int,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+    clock: Clock,
+) -> int:
+    """Put a new version of the register in force and return its number.
+
+    Every document of the case is read against it again; decisions already made stay. Editions that
+    show their audience what the register now hides from it are withdrawn at once. Raises Invalid
+    for a register that does not fit, Conflict ``register-stale`` when somebody else changed it
+    since ``base_version``. National reviews that link the case change in the same transaction.
+    """
+    record = uow.get(CaseRegister, case)
+    actor = Actor(person, "register-change")
+    before = open_register(record, vault, actor)
+    register = checked_register(untrusted_text, record, before.register, base_version)
+    own = len(register.entries) - len(before.register.entries[record.entries :])
+    changed = replace(record, entries=own, changed_by=person, changed_at=clock.now())
+    _put_in_force(changed, before, register, actor, uow, vault)
+    for link in uow.find(LinkedRegister, case=case):
+        review = uow.get(CaseRegister, link.review)
+        if theirs := _unless_destroyed(review, vault, _LINKER):
+            _copy_into(review, theirs, {case: register}, changed.changed_at, uow, vault)
+    return record.version + 1
+
+
+def _put_in_force(
+    record: CaseRegister,
+    before: CaseSecrets,
+    register: Register,
+    actor: Actor,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    case, person = record.id, actor.id
+    version, text = record.version + 1, dump_register(register)
+    sealed = vault.seal(
+        register_object(case, version, before.salt, text),
+        context(case, version),
+        [text.encode()],
+        actor,
+    )
+    saved = replace(record, version=version, object=sealed.object, listed=True)
+    saved = replace(saved, relatives=own_part(saved, register).relatives)
+    uow.save(_making_way(saved, register, actor, uow, vault))
+    _list_people(saved, register, uow)
+    uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
+    withdraw_outdated(case, before.register, register, uow)
+    vault.log(
+        LogEntry(
+            f"{sealed.object}.changed.{hashlib.sha256(person.encode()).hexdigest()[:8]}",
+            "register-changed",
+            case,
+            {"by": person, "version": version},
+        )
+    )
+    _log_names(saved, before.register, register, vault)
+
+
+def checked_register(
+    untrusted_text: str | bytes, record: CaseRegister, before: Register, base_version: int
+) -> Register:
+    """The register that would follow ``before``. Raises as ``save_register`` does."""
+    register = replace(load_register(untrusted_text), case=record.id)
+    if record.version != base_version:
+        raise Conflict(
+            "register-stale",
+            "Somebody changed the register while you were editing it. Open it again.",
+            version=record.version,
+        )
+    check_relatives(register, before)
+    check_labels(register, before)
+    theirs = before.entries[record.entries :]
+    if not theirs:
+        return register
+    taken = {entry.label.casefold() for entry in theirs}
+    if any(entry.label.casefold() in taken for entry in register.entries):
+        raise Invalid("register-label-twice", "A linked case uses this label. Choose another.")
+    return load_register(dump_register(replace(register, entries=register.entries + theirs)))
+
+
+def _making_way(
+    record: CaseRegister, register: Register, actor: Actor, uow: UnitOfWork, vault: Vault
+) -> CaseRegister:
+    """The record with new labels for those whose label the register gives to somebody else."""
+    before = labels.open_labels(record, vault)
+    after = Labeller(before.assigned)
+    make_way(after, register)
+    if after.assigned == before.assigned:
+        return record
+    files = shared_files(uow, case=record.id)
+    withdraw_for_approval(labelled_otherwise(files, register, before, after, vault, actor), uow)
+    return labels.with_labels(record, after, vault)
+
+
+def _log_names(record: CaseRegister, before: Register, after: Register, vault: Vault) -> None:
+    """Log each relative who may read a child's name from this version on, or no longer."""
+    was, now = (
+        {(entry.label, str(one)) for entry in register.entries for one in entry.name_for}
+        for register in (before, after)
+    )
+    for child, audience in sorted(was ^ now):
+        kind = "child-name-shown" if (child, audience) in now else "child-name-hidden"
+        facts: dict[str, str | int] = {
+            "by": record.changed_by,
+            "version": record.version,
+            "child": child,
+            "audience": audience,
+        }
+        digest = hashlib.sha256(repr(facts).encode()).hexdigest()[:16]
+        vault.log(LogEntry(f"{record.object}.{kind}.{digest}", kind, record.id, facts))
+
+
+def list_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Tell intake the people of the registers that an earlier release kept, each once."""
+    with units() as uow:
+        unlisted = uow.find(CaseRegister, listed=None)
+    for record in unlisted:
+        actor = Actor("redaction", "list-people")
+        opened = _unless_destroyed(record, vault, actor) if record.version else None
+        with units() as uow:
+            current = uow.get(CaseRegister, record.id)
+            if current.listed:
+                continue
+            uow.save(replace(current, listed=True))
+            if opened:
+                _list_people(current, opened.register, uow)
+            uow.commit()
+
+
+def _unless_destroyed(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets | None:
+    with ignore_destroyed_key():
+        return open_register(record, vault, actor)
+    return None
+
+
+def _list_people(record: CaseRegister, register: Register, uow: UnitOfWork) -> None:
+    people = [one for one in own_part(record, register).entries if one.kind is EntryKind.PERSON]
+    people.sort(key=lambda entry: _LISTED_AS.get(entry.role, 2))
+    uow.emit(
+        "register.people-listed",
+        case=record.id,
+        aggregate=f"{record.id}.people",
+        body={
+            "version": record.version,
+            "object": record.object,
+            "changed_at": record.changed_at.isoformat(),
+            "labels": [entry.label for entry in people[:MOST_LISTED]],
+        },
+    )

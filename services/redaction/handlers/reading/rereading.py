@@ -1,0 +1,351 @@
+"""When the register changes: every document of the case is searched once more.
+
+What people decided stays; what is new is proposed, and the editions whose text would now be
+another are withdrawn. So are those whose kept words now need a second reader's reason. The others
+stay, and count as approved under the new register.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from services.redaction.domain.decisions import Covered, carry_forward, span_of
+from services.redaction.domain.found_names import BY_CASE, FileFindings
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.person_labels import owned
+from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    CaseRegister,
+    Edition,
+    EditionState,
+    Item,
+    Proposal,
+    ProposalState,
+    Region,
+    Review,
+    ReviewState,
+    Spot,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_HAND, Detect, Span
+from services.redaction.handlers.approving.decision_hashes import (
+    hash_decisions,
+    is_as_approved,
+    is_requesters_copy,
+    mark_for_requester,
+)
+from services.redaction.handlers.approving.kept_values import shows_unexplained_value
+from services.redaction.handlers.approving.outdated import SharedFile, shared_files
+from services.redaction.handlers.approving.withdrawals import SHOWS_LESS, withdraw_for_approval
+from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.name_search import describe_findings, renew_findings
+from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
+from services.redaction.handlers.reading.registers import CaseSecrets, open_register
+from services.redaction.handlers.reading.reviews import (
+    current_proposals,
+    open_reading,
+)
+from services.redaction.handlers.reading.verifier_readings import (
+    VerifierReadings,
+    add_new_spots,
+    propose_missed,
+)
+from services.redaction.ner.processes import FAILED as MODEL_FAILED
+from shared.contracts.envelope import Event
+from shared.domain.errors import Corrupt, Invalid, Unavailable
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+_PASSING = "plug-in-failed"  # a model's own error: it may have been out of memory, or away
+
+
+@dataclass(frozen=True, slots=True)
+class _Found:
+    """A document searched again: its files as they are now, their texts by id, the proposals."""
+
+    items: list[Item]
+    texts: dict[str, str]
+    proposals: list[Proposal]
+    register: Register
+    spots: list[Spot]
+    findings: list[FileFindings]
+
+
+def read_again(
+    event: Event,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    detect: Detect,
+    verifier: VerifierReadings | None = None,
+) -> None:
+    """Read every document of the case against the newest register again.
+
+    Each is read first and then changed in a transaction of its own, so that nobody waits meanwhile;
+    an attempt that is made again goes on with those that are left. Where a plug-in or the model
+    failed, the file is held back and the document is among them: Unavailable ``plug-in-failed``
+    after all others.
+    With ``verifier``, its own reading of scanned pages is searched too.
+    """
+    with units() as early:
+        record = early.get(CaseRegister, event.case)
+        stale = [
+            review
+            for review in early.find(Review, case=event.case, state=UNDER_REVIEW)
+            if review.register_version < record.version
+        ]
+        items = {r.id: early.find(Item, document=r.id, version=r.version) for r in stale}
+    secrets = open_register(record, vault, READER)
+    failed = False
+    for review in stale:
+        found = _search_again(items[review.id], secrets, vault, detect, verifier)
+        changed = [item for item in found.items if item not in items[review.id]]
+        left = any(item.reason == _PASSING for item in found.items)
+        version = review.register_version if left else record.version
+        with units() as uow:
+            _propose_again(review, changed, found, version, uow, vault)
+            renew_findings(found.findings, uow)
+            if review is stale[-1]:
+                announce_names(event.case, review.id, uow)
+            uow.commit()
+        failed = failed or left
+    if failed:
+        raise Unavailable(
+            _PASSING, "A recogniser failed. The files that it did not look at are held back."
+        )
+
+
+def _search_again(
+    items: Sequence[Item],
+    secrets: CaseSecrets,
+    vault: Vault,
+    detect: Detect,
+    verifier: VerifierReadings | None,
+) -> _Found:
+    """The files as they are now, held back or not, and what is proposed in those that are not.
+
+    A file held back here keeps its reading, so that the next attempt finds it.
+    """
+    looked_at: list[Item] = []
+    texts: dict[str, str] = {}
+    fresh: list[Proposal] = []
+    spots: list[Spot] = []
+    findings: list[FileFindings] = []
+    for item in items:
+        if not item.reading or item.state == "container":
+            continue
+        now = replace(item, state="read", reason="")
+        try:
+            reading = open_reading(item, vault, READER)
+            entry = add_findings(ReadItem(item, reading), secrets, detect)
+            own = propose(entry, secrets, detect)
+            more, places = _search_verifiers(item, reading, own, secrets, detect, verifier)
+            fresh += [*own, *more]
+            spots += places
+            texts[item.id] = reading.text
+            assert entry.findings is not None
+            findings.append(describe_findings(item, reading, entry.findings, secrets.salt))
+        except (Invalid, Corrupt) as refusal:
+            now = replace(item, state="quarantined", reason=refusal.code)
+        except Unavailable as failure:
+            if failure.code != MODEL_FAILED:
+                raise
+            now = replace(item, state="quarantined", reason=_PASSING)
+        looked_at.append(now)
+    return _Found(looked_at, texts, fresh, secrets.register, spots, findings)
+
+
+def _search_verifiers(
+    item: Item,
+    reading: Reading,
+    fresh: Sequence[Proposal],
+    secrets: CaseSecrets,
+    detect: Detect,
+    verifier: VerifierReadings | None,
+) -> tuple[list[Proposal], list[Spot]]:
+    """What only the verifier's reading has, and nobody has taken out or covered."""
+    if verifier is None or not (readings := verifier.list_readings(item, reading, READER)):
+        return [], []
+    with verifier.units() as uow:
+        known = uow.find(Proposal, item=item.id)
+        boxes = uow.find(Region, item=item.id)
+    marks = list(_merged(fresh, known).values())
+    return propose_missed(item, reading, readings, marks, secrets, detect, boxes)
+
+
+def _propose_again(
+    review: Review,
+    changed: Sequence[Item],
+    found: _Found,
+    register_version: int,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """Swap the proposals of a document, keeping what people decided to take out.
+
+    What is still to be decided opens a submitted document again, and so does a file that is held
+    back or comes back. That withdraws all its editions; otherwise only those go that would now
+    be written otherwise, and where nothing is to be decided the approver is told.
+    """
+    current = uow.get(Review, review.id)
+    if current.version != review.version or current.state not in UNDER_REVIEW:
+        return
+    files = shared_files(uow, document=review.id)
+    as_decided = {one.id for file in files for one in file.editions if is_as_approved(one, uow)}
+    requested = {one.id for file in files for one in file.editions if is_requesters_copy(one, uow)}
+    for item in changed:
+        uow.save(item)
+    known = current_proposals(review, uow)
+    merged = _merged(found.proposals, known)
+    spotted = {one.item for one in add_new_spots(found.spots, uow)}
+    new = _swap(known, merged, uow) or bool(changed or spotted)
+    open_again = bool(changed or spotted) or any(
+        p.state is ProposalState.OPEN for p in merged.values()
+    )
+    reopened = current.state is ReviewState.SUBMITTED and open_again
+    current = replace(
+        current,
+        state=ReviewState.PROPOSED if open_again else current.state,
+        register_version=register_version,
+        submitted_by="" if reopened else current.submitted_by,
+        submitted_at=None if reopened else current.submitted_at,
+    )
+    uow.save(current)
+    outdated: list[Edition] = []
+    for file in files:
+        now = [one for one in merged.values() if one.item == file.item.id]
+        comparable = as_decided - requested
+        whole = changed or file.item.id in spotted
+        gone = file.editions if whole else _outdated(file, now, comparable, found, uow, vault)
+        for edition in file.editions:
+            if edition in gone or shows_unexplained_value(
+                edition, uow, vault, READER, found.register
+            ):
+                outdated.append(edition)
+            elif edition.id in as_decided:
+                _carry(edition, file.item, current, uow, requested=edition.id in requested)
+    withdraw_for_approval(outdated, uow)
+    if new and open_again:
+        uow.emit(
+            "document.proposed",
+            case=review.case,
+            aggregate=review.id,
+            body={"document": review.id, "version": review.version, "proposals": len(merged)},
+        )
+
+
+def _swap(known: Sequence[Proposal], merged: Mapping[str, Proposal], uow: UnitOfWork) -> bool:
+    """Store the merged proposals in place of those known.
+
+    Answers whether any of them is new: unknown before, or kept by a person before and no longer.
+    """
+    stored = {p.id: p for p in known}
+    for old in known:
+        if old.id not in merged:
+            uow.remove(Proposal, old.id)
+    new = False
+    for proposal in merged.values():
+        before = stored.get(proposal.id)
+        if before is None:
+            uow.add(proposal)
+        else:
+            uow.save(replace(proposal, revision=before.revision))
+        shown = before is None or before.state is ProposalState.REJECTED
+        new = new or (shown and proposal.state is not ProposalState.REJECTED)
+    return new
+
+
+def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, Proposal]:
+    """Fresh proposals with the decisions so far, and whatever else was taken out.
+
+    A name that was out before its bearer was registered is theirs now, and is not asked about.
+    One that another file gave away stays as it is, unless it is proposed anew or registered.
+    """
+    merged = {p.id: p for p in carry_forward(fresh, known)}
+    for item in {one.item for one in known}:
+        matches = sorted(
+            (p for p in merged.values() if p.item == item and p.entry and p.category in PEOPLE),
+            key=lambda p: p.start,
+        )
+        out = [p for p in known if p.item == item and p.state is ProposalState.ACCEPTED]
+        names = {at: p for p in out if p.category in PEOPLE for at in range(p.start, p.end)}
+        for match in matches:
+            before = names.get(match.start)
+            if before and match.end <= before.end and match.state is ProposalState.OPEN:
+                merged[match.id] = replace(
+                    match,
+                    state=before.state,
+                    decided_by=before.decided_by,
+                    decided_at=before.decided_at,
+                )
+        places = {(p.start, p.end) for p in matches if merged[p.id].state is ProposalState.ACCEPTED}
+        left = [
+            p
+            for p in out
+            if p.id not in merged and (p.detector == BY_HAND or (p.start, p.end) not in places)
+        ]
+        registered = Covered((p.start, p.end) for p in matches)
+        merged |= {
+            p.id: p
+            for p in known
+            if (p.item, p.detector) == (item, BY_CASE)
+            and p.state is not ProposalState.ACCEPTED
+            and p.id not in merged
+            and not registered.touches(p.start, p.end)
+        }
+        spans = owned(map(span_of, left), [span_of(p) for p in matches])
+        for one, span in zip(left, spans, strict=True):
+            merged[one.id] = replace(
+                one, label=span.label, entry=span.entry, detector=span.detector
+            )
+    return merged
+
+
+def _outdated(
+    file: SharedFile,
+    now: Iterable[Proposal],
+    comparable: set[str],
+    found: _Found,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> list[Edition]:
+    """The editions of a file that its proposals outdate; what is open counts as taken out.
+
+    Any change outdates one that is not ``comparable``: the text of one that was made by earlier
+    decisions, or for a subject access requester, is not known here.
+    """
+    spans = _out(now)
+    if file.item.id not in found.texts:
+        return list(file.editions)
+    if _without_doubt(spans) == _without_doubt(_out(file.proposals)):
+        return []
+    labels = open_labels(uow.get(CaseRegister, file.item.case), vault)
+    text = found.texts[file.item.id]
+    differ = list(file.written_otherwise(text, found.register, labels, spans=spans))
+    return [one for one in file.editions if one in differ or one.id not in comparable]
+
+
+def _out(proposals: Iterable[Proposal]) -> list[Span]:
+    return sorted(span_of(one) for one in proposals if one.state is not ProposalState.REJECTED)
+
+
+def _without_doubt(spans: Iterable[Span]) -> list[Span]:
+    return [span._replace(confidence=1.0) for span in spans]
+
+
+def _carry(
+    edition: Edition, item: Item, review: Review, uow: UnitOfWork, *, requested: bool
+) -> None:
+    """Let an edition that the change left as it is stand for the decisions as they are now.
+
+    Approving the document again then builds it no second time. Its certificate and the log keep
+    the hash and the register's version that it was approved and proved with.
+    """
+    if edition.state is EditionState.PROVED and edition.reason != SHOWS_LESS:
+        plain = hash_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+        decisions = mark_for_requester(plain) if requested else plain
+        uow.save(replace(edition, decisions=decisions, register_version=review.register_version))

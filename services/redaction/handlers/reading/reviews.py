@@ -1,0 +1,181 @@
+"""The version of a document under review: its files, what was found in them, and its end."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from services.redaction.domain.decisions import authors
+from services.redaction.domain.file_titles import FileTitle
+from services.redaction.domain.passages import Passage
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading_json import from_bytes
+from services.redaction.domain.records import (
+    Edition,
+    Item,
+    PageCheck,
+    Proposal,
+    Region,
+    Review,
+    ReviewState,
+    Spot,
+)
+from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_editions
+from services.redaction.handlers.deciding.checked_pages import reopen_twins
+from services.redaction.handlers.reading.found_names import announce_names
+from shared.contracts.envelope import Event
+from shared.domain.policy import Role
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, ObjectContext, Vault
+from shared.web import projection
+from shared.web.titles import DocumentTitle
+
+_WAITS_FOR: dict[str, ReviewState] = {
+    Role.REDACTION_OFFICER: ReviewState.PROPOSED,
+    Role.REDACTION_APPROVER: ReviewState.SUBMITTED,
+}
+"""The state in which a document waits for each role."""
+
+
+def reading_context(item: Item) -> ObjectContext:
+    """What a sealed reading is bound to."""
+    return ObjectContext(item.case, f"{item.document}.{item.path}", item.version, "reading")
+
+
+def source_context(item: Item) -> ObjectContext:
+    """What the sealed file of an item is bound to."""
+    if item.path == "0":
+        return ObjectContext(item.case, item.document, item.sent_version or item.version, item.kind)
+    return ObjectContext(item.case, f"{item.document}.{item.path}", item.version, item.kind)
+
+
+def open_reading(item: Item, vault: Vault, actor: Actor) -> Reading:
+    """The reading of an item; the opening is logged."""
+    return from_bytes(vault.read(item.reading, reading_context(item), actor))
+
+
+def current_items(review: Review, uow: UnitOfWork) -> list[Item]:
+    """The files of the version under review, in order."""
+    return uow.find(Item, document=review.id, version=review.version, order_by="path")
+
+
+def find_typed_titles(review: Review, uow: UnitOfWork) -> list[FileTitle]:
+    """The titles that officers gave the files of the version under review."""
+    return uow.find(FileTitle, document=review.id, version=review.version, order_by="id")
+
+
+def name_documents(case: str, uow: UnitOfWork) -> dict[str, str]:
+    """By id, ``H-03 Health return``; ``Document 3`` until intake has told its name."""
+    numbered = {one.id: f"Document {one.number}" for one in uow.find(Review, case=case)}
+    return numbered | {one.id: one.called for one in uow.find(DocumentTitle, case=case)}
+
+
+def _readable(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
+    """The ids of those files that can be shared: not held back, and not mere containers."""
+    return tuple(item.id for item in current_items(review, uow) if item.state == "read")
+
+
+def current_spots(review: Review, uow: UnitOfWork) -> list[Spot]:
+    """The regions without words that were pointed out in those files."""
+    items = _readable(review, uow)
+    return uow.find(Spot, item=items, order_by="id") if items else []
+
+
+def current_proposals(review: Review, uow: UnitOfWork) -> list[Proposal]:
+    """The proposals in those files, in order; those of earlier versions are history."""
+    items = _readable(review, uow)
+    return uow.find(Proposal, item=items, order_by="start") if items else []
+
+
+def document_authors(review: Review, uow: UnitOfWork) -> set[str]:
+    """Whose work the version under review is."""
+    items = tuple(item.id for item in current_items(review, uow))
+    withheld = uow.find(Passage, document=review.id, version=review.version)
+    others = {one.withheld_by for one in withheld if not one.at_approval and not one.repeat}
+    others |= {person for one in withheld for person in (one.lifted or {}).values()}
+    others |= {one.typed_by for one in find_typed_titles(review, uow)}
+    copies = uow.find(PageCopy, document=review.id, same=True)
+    others |= {one.checked_by for one in copies if one.checked_by and one.item in items}
+    return others | authors(
+        review,
+        current_proposals(review, uow),
+        uow.find(Region, item=items) if items else [],
+        uow.find(PageCheck, item=items) if items else [],
+        current_spots(review, uow),
+    )
+
+
+def unreadable(items: Sequence[Item]) -> str:
+    """Why a document holds nothing that can be shared; empty when it does."""
+    main = items[0]
+    if main.state == "quarantined":
+        return main.reason
+    if any(item.state == "read" for item in items):
+        return ""
+    return next((item.reason for item in items if item.reason), "file-empty")
+
+
+def on_membership_granted(event: Event, uow: UnitOfWork) -> None:
+    """Note who joins a case, and tell them when documents wait for them already."""
+    projection.on_membership_granted(event, uow)
+    person, role = event.body["person"], event.body["role"]
+    if role in _WAITS_FOR and _is_waiting(event.case, _WAITS_FOR[role], uow):
+        body = {"membership": event.body["membership"], "person": person}
+        uow.emit("review.waiting", case=event.case, aggregate=event.case, body=body)
+
+
+def _is_waiting(case: str, state: ReviewState, uow: UnitOfWork) -> bool:
+    """Whether a document of the case waits in a state; one that was approved waits for nobody."""
+    approved = uow.find(Edition, case=case, state=LIVE)
+    done = {one.document for one in approved} if state is ReviewState.SUBMITTED else set()
+    return any(one.id not in done for one in uow.find(Review, case=case, state=state))
+
+
+def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:
+    """Close a document at once, even if nothing has been heard of it yet."""
+    document, reason = event.body["document"], event.body["reason"]
+    known = uow.find(Review, id=document)
+    if not known:
+        uow.add(_never_read(document, reason, event))
+    for review in known:
+        uow.save(replace(review, state=ReviewState.WITHDRAWN, reason=reason))
+    withdraw_editions(document, "withdrawn", uow)
+    reopen_twins(event.case, uow, [document])
+    if known:
+        announce_names(event.case, document, uow)
+
+
+def on_document_replaced(event: Event, uow: UnitOfWork) -> None:
+    """Close a document as soon as its correction is accepted, long before that may be read."""
+    for review in uow.find(Review, id=event.body["document"]):
+        supersede(review, uow)
+
+
+def supersede(review: Review, uow: UnitOfWork) -> None:
+    """Close a document that has a later version, and withdraw its editions."""
+    if review.state not in {ReviewState.WITHDRAWN, ReviewState.SUPERSEDED}:
+        uow.save(replace(review, state=ReviewState.SUPERSEDED))
+        withdraw_editions(review.id, "replaced", uow)
+        reopen_twins(review.case, uow, [review.id])
+
+
+def _never_read(document: str, reason: str, event: Event) -> Review:
+    """A review that only says: withdrawn. Its acceptance, when heard of, changes nothing."""
+    return Review(
+        id=document,
+        case=event.case,
+        agency="",
+        version=0,
+        object="",
+        sha256="",
+        file_type="",
+        state=ReviewState.WITHDRAWN,
+        reason=reason,
+        number=0,
+        register_version=0,
+        replaces="",
+        submitted_by="",
+        submitted_at=None,
+        received_at=event.occurred_at,
+    )
