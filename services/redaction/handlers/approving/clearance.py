@@ -18,14 +18,12 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from services.redaction.domain.decisions import require_other_person
-from services.redaction.domain.likeness import NEAR, Compared, Seen, likeness, visible_elsewhere
-from services.redaction.domain.pagination import Pagination
+from services.redaction.domain.likeness import Seen, visible_elsewhere
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
-    ItemPrint,
     Proposal,
     ProposalState,
     Review,
@@ -44,9 +42,13 @@ from services.redaction.domain.residual import (
     require_answered,
     residual_risks,
 )
-from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.reported_speech import reported
+from services.redaction.handlers.approving.near_copies import (
+    CaseFile,
+    find_near_copies,
+    make_compared,
+)
 from services.redaction.handlers.approving.page_questions import (
     PAGE_KINDS,
     ask_about_pages,
@@ -147,17 +149,6 @@ class Clearance:
         return [one.risk.id for one in self.risks if audience in one.audiences]
 
 
-@dataclass(frozen=True, slots=True)
-class _File:
-    """One file of the case with what is decided in it."""
-
-    review: Review
-    item: Item
-    proposals: tuple[Proposal, ...]
-    pages: frozenset[int] | None = None
-    """The only pages to compare, where it shares no more than these with another file."""
-
-
 @dataclass(slots=True)
 class _Shelf:
     """Readings of the case, each opened once and only when it is needed."""
@@ -193,7 +184,7 @@ def look(
         mine = [_decided_in(one, uow) for one in files if one.review.id == document]
         near = [
             (one, _decided_in(other, uow))
-            for one, other in _near(mine, files, _prints(review, uow), _list_copied(review, uow))
+            for one, other in find_near_copies(review, mine, files, uow)
         ]
         opposite = _opposite(mine, files, uow)
         answers = uow.find(RiskAnswer, document=document, version=review.version)
@@ -223,23 +214,19 @@ def look(
     )
 
 
-def _files(review: Review, uow: UnitOfWork) -> list[_File]:
+def _files(review: Review, uow: UnitOfWork) -> list[CaseFile]:
     """Every file of the case that is open or waits for approval, in the order of documents."""
-    return [_File(one, item, ()) for one, item in list_files_with_reviews(review.case, uow)]
+    return [CaseFile(one, item, ()) for one, item in list_files_with_reviews(review.case, uow)]
 
 
-def _decided_in(file: _File, uow: UnitOfWork) -> _File:
+def _decided_in(file: CaseFile, uow: UnitOfWork) -> CaseFile:
     """The file with its proposals."""
     return replace(file, proposals=tuple(uow.find(Proposal, item=file.item.id, order_by="start")))
 
 
-def _prints(review: Review, uow: UnitOfWork) -> dict[str, ItemPrint]:
-    return {one.id: one for one in uow.find(ItemPrint, case=review.case)}
-
-
 # --- residual risks -------------------------------------------------------------------------------
 def _risks(
-    files: Sequence[_File],
+    files: Sequence[CaseFile],
     audiences: Sequence[Audience],
     register: Register,
     answers: Sequence[RiskAnswer],
@@ -451,42 +438,7 @@ def open_note(answer: RiskAnswer, vault: Vault) -> str:
 
 
 # --- near copies ----------------------------------------------------------------------------------
-def _list_copied(review: Review, uow: UnitOfWork) -> dict[tuple[str, str], list[PageCopy]]:
-    """By pair of files, this document's first, the pages that have the same words in both."""
-    found: dict[tuple[str, str], list[PageCopy]] = {}
-    for one in uow.find(PageCopy, document=review.id):
-        if not one.differences:
-            found.setdefault((one.item, one.source_item), []).append(one)
-    return found
-
-
-def _near(
-    mine: Sequence[_File],
-    files: Sequence[_File],
-    prints: Mapping[str, ItemPrint],
-    copied: Mapping[tuple[str, str], Sequence[PageCopy]],
-) -> list[tuple[_File, _File]]:
-    """Each file of the document with each other file of the case that shares its text or a page."""
-    pairs = []
-    for number, one in enumerate(mine):
-        later = {file.item.id for file in mine[: number + 1]}  # a pair inside a document is one
-        for other in (file for file in files if file.item.id not in later):
-            if _alike(one.item.id, other.item.id, prints):
-                pairs.append((one, other))
-            elif copies := copied.get((one.item.id, other.item.id)):
-                here = frozenset(copy.page for copy in copies)
-                there = frozenset(page for copy in copies for page in copy.source_pages)
-                pairs.append((replace(one, pages=here), replace(other, pages=there)))
-    return pairs
-
-
-def _alike(one: str, two: str, prints: Mapping[str, ItemPrint]) -> bool:
-    if one not in prints or two not in prints:
-        return False
-    return likeness(prints[one].shingles, prints[two].shingles) >= NEAR
-
-
-def _clashes(one: _File, two: _File, shelf: _Shelf) -> list[Clash]:
+def _clashes(one: CaseFile, two: CaseFile, shelf: _Shelf) -> list[Clash]:
     return [
         Clash(
             category=seen.proposal.category,
@@ -497,26 +449,17 @@ def _clashes(one: _File, two: _File, shelf: _Shelf) -> list[Clash]:
             words=_words(taken, seen.proposal, shelf),
         )
         for taken, other in ((one, two), (two, one))
-        for seen in visible_elsewhere(_compared(taken, shelf), _compared(other, shelf))
+        for seen in visible_elsewhere(
+            *(make_compared(file, shelf.reading(file.item)) for file in (taken, other))
+        )
     ]
 
 
-def _words(file: _File, proposal: Proposal, shelf: _Shelf) -> str:
+def _words(file: CaseFile, proposal: Proposal, shelf: _Shelf) -> str:
     return shelf.reading(file.item).text[proposal.start : proposal.end]
 
 
-def _compared(file: _File, shelf: _Shelf) -> Compared:
-    reading = shelf.reading(file.item)
-    if file.pages is None:
-        return Compared(reading.text, file.proposals)
-    letters = [" "] * len(reading.text)
-    for page in Pagination(reading).pages:
-        if page.number in file.pages:
-            letters[page.start : page.end] = reading.text[page.start : page.end]
-    return Compared("".join(letters), file.proposals)
-
-
-def _place(file: _File, start: int, shelf: _Shelf) -> Place:
+def _place(file: CaseFile, start: int, shelf: _Shelf) -> Place:
     pages = shelf.reading(file.item).pages
     page = next((one.number for one in pages if one.start <= start < one.end), 0)
     return Place(file.review.id, file.review.number, file.item.id, page)
@@ -529,12 +472,12 @@ _OPPOSITE = {
 
 
 def _opposite(
-    mine: Sequence[_File], files: Sequence[_File], uow: UnitOfWork
-) -> dict[tuple[str, ProposalState], _File]:
+    mine: Sequence[CaseFile], files: Sequence[CaseFile], uow: UnitOfWork
+) -> dict[tuple[str, ProposalState], CaseFile]:
     """Where in other documents values of this one are decided the other way, by value and way."""
     own = {file.item.id for file in mine}
     others = {file.item.id: file for file in files if file.item.id not in own}
-    found: dict[tuple[str, ProposalState], _File] = {}
+    found: dict[tuple[str, ProposalState], CaseFile] = {}
     for here, there in _OPPOSITE.items():
         values = sorted({p.fingerprint for file in mine for p in file.proposals if p.state is here})
         for first in range(0, len(values), _AT_ONCE):
@@ -550,7 +493,7 @@ def _opposite(
 
 
 def _two_ways(
-    mine: Sequence[_File], elsewhere: Mapping[tuple[str, ProposalState], _File], shelf: _Shelf
+    mine: Sequence[CaseFile], elsewhere: Mapping[tuple[str, ProposalState], CaseFile], shelf: _Shelf
 ) -> tuple[TwoWays, ...]:
     """Values decided one way in this document and the other way in another, one line each."""
     found: dict[tuple[str, ProposalState], TwoWays] = {}
@@ -573,7 +516,7 @@ def _two_ways(
     return tuple(found.values())
 
 
-def _document(file: _File) -> Place:
+def _document(file: CaseFile) -> Place:
     return Place(file.review.id, file.review.number, file.item.id, 0)
 
 
