@@ -11,6 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
+from services.redaction.domain.recipients import RECORDS as RECIPIENTS
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
@@ -59,6 +60,7 @@ MOUNT = "/redaction"
 RECORDS = (
     *OWN_RECORDS,
     *SECOND_READING,
+    *RECIPIENTS,
     *CHRONOLOGY,
     *FILE_TITLES,
     *projection.RECORDS,

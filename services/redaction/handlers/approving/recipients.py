@@ -1,0 +1,161 @@
+"""Who is to get each document of a case, worked out from what was chosen and who is on the case."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import cached_property
+
+from services.redaction.domain.authorship import PARTNERSHIP, Authorship
+from services.redaction.domain.case_reading import CaseReading
+from services.redaction.domain.recipients import RecipientChoice, walk_versions
+from services.redaction.domain.records import Edition, Review
+from services.redaction.domain.second_reading import Approval
+from services.redaction.handlers.approving.deadlines import FOI, is_running
+from services.redaction.handlers.approving.relatives import list_relatives
+from services.redaction.handlers.approving.withdrawals import LIVE
+from shared.domain import document_names as purposes
+from shared.domain.audience import AudienceKind
+from shared.domain.policy import Role
+from shared.ports.unit_of_work import UnitOfWork
+from shared.web.projection import MembershipFact
+from shared.web.titles import DocumentTitle
+
+_REVIEWER, _PANEL, _PARTNER, _PUBLIC = "REVIEWER", "PANEL", "PARTNER", "PUBLIC"
+PROFESSIONALS = (_REVIEWER, _PANEL, _PARTNER)
+_WRITTEN_FOR = {
+    purposes.RAPID_REVIEW: (_PANEL, _PARTNER),
+    purposes.IMPROVEMENTS: (_PUBLIC,),
+    purposes.REASONS_NOT_PUBLISHED: (_PANEL,),
+    **dict.fromkeys(
+        (purposes.TERMS, purposes.BRIEFING, purposes.MEETING_PAPER), (_REVIEWER, _PARTNER)
+    ),
+}
+
+
+def list_written_for(title: DocumentTitle) -> tuple[str, ...]:
+    """Whom the partnership wrote a document for; nobody for an agency's."""
+    return _WRITTEN_FOR.get(title.purpose, (title.audience,) if title.audience else ())
+
+
+def sort_audiences(audiences: Iterable[str]) -> tuple[str, ...]:
+    """Each once: the professionals, the relatives by label, then the public."""
+    rest = set(audiences)
+    first = [one for one in PROFESSIONALS if one in rest]
+    return (*first, *sorted(rest.difference(first)))
+
+
+class CaseRecipients:
+    """The recipients of every document of a case, loaded with a fixed number of queries."""
+
+    def __init__(self, case: str, uow: UnitOfWork) -> None:
+        self.case, self._uow = case, uow
+        self.replaces = dict(uow.tally(Review, ("id", "replaces"), case=case).keys())
+        self.titles = {one.id: one for one in uow.find(DocumentTitle, case=case)}
+        self.approvals = {
+            one.id: one for one in uow.find(Approval, case=case, order_by="approved_at")
+        }
+        self.members = uow.find(MembershipFact, case=case, revoked=False, order_by="id")
+        self.relatives = list_relatives(case, uow)
+        self._choices = {one.id: one for one in uow.find(RecipientChoice, case=case)}
+        self._addressees = dict(uow.tally(Authorship, ("id", "audience"), case=case).keys())
+        self._made: dict[str, set[str]] = defaultdict(set)
+        self._holders: dict[str, set[str]] = defaultdict(set)
+        for key, whom, state in uow.tally(Edition, ("document", "audience", "state"), case=case):
+            self._made[key].add(whom)
+            if state in LIVE:
+                self._holders[key].add(whom)
+        self._has_public_request = is_running(case, uow, FOI)
+        self._is_restricted = not uow.count(CaseReading, id=case, names=True)
+
+    def get_title(self, document: str) -> DocumentTitle:
+        """What a document is called; just a ``Document`` until intake has told."""
+        return self.titles.get(document) or DocumentTitle(document, self.case)
+
+    def find_choice(self, document: str) -> RecipientChoice:
+        """What was said for a document or else for the nearest version that it corrects."""
+        for key in walk_versions(document, self.replaces):
+            if found := self._choices.get(key):
+                return found if key == document else replace(found, id=document, revision=0)
+            approval = self.approvals.get(key)
+            if before := approval.audiences if approval else sort_audiences(self._made[key]):
+                return RecipientChoice(document, self.case, approved=before, takes_defaults=False)
+        return RecipientChoice(document, self.case)
+
+    def save_choice(self, choice: RecipientChoice) -> None:
+        """Keep a changed ``find_choice``. Raises Conflict if somebody else was quicker."""
+        if choice.id in self._choices:
+            self._uow.save(choice)
+            choice = replace(choice, revision=choice.revision + 1)
+        else:
+            self._uow.add(choice)
+        self._choices[choice.id] = choice
+
+    def is_offered(self, document: str, audience: str) -> bool:
+        """Whether a document may be approved for somebody: a letter only for its addressee."""
+        if addressee := self._addressees.get(document):
+            return audience == addressee
+        if audience == _PUBLIC:
+            published = {purposes.REPORT, purposes.IMPROVEMENTS}
+            return self._has_public_request or self.get_title(document).purpose in published
+        if audience.startswith(AudienceKind.FAMILY):
+            return self.relatives is None or audience in self.relatives
+        return audience in PROFESSIONALS
+
+    def list_chosen(self, review: Review) -> tuple[str, ...]:
+        """As the function ``list_chosen``."""
+        choice = self.find_choice(review.id)
+        wanted = {*choice.given, *choice.approved, *self._list_defaults(review, choice)}
+        offered = {one for one in wanted - {*choice.not_given} if self.is_offered(review.id, one)}
+        return sort_audiences(offered | self._holders[review.id])
+
+    def _list_defaults(self, review: Review, choice: RecipientChoice) -> Iterable[str]:
+        if not choice.takes_defaults:
+            return ()
+        if review.agency == PARTNERSHIP:
+            addressee = self._addressees.get(review.id)
+            return (addressee,) if addressee else list_written_for(self.get_title(review.id))
+        return self._on_the_case | (set() if choice.approved else self._last_approved_for)
+
+    @cached_property
+    def _on_the_case(self) -> set[str]:
+        """The partners need no copy where they read with names."""
+        audiences = {str(Role.REVIEWER): _REVIEWER, str(Role.PANEL): _PANEL}
+        if self._is_restricted:
+            audiences[Role.SIGNATORY] = _PARTNER
+        return {audiences[one.role] for one in self.members if one.role in audiences}
+
+    @cached_property
+    def _last_approved_for(self) -> set[str]:
+        """The professionals of the last approved return; a choice for one document says nothing."""
+        last = {}
+        for approval in (one for one in self.approvals.values() if one.is_return):
+            choice = self.find_choice(approval.id)
+            for whom in {*PROFESSIONALS} - {*choice.given, *choice.not_given}:
+                last[whom] = whom in choice.approved
+        return {whom for whom, approved in last.items() if approved}
+
+
+def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
+    """Who is to get a document, as audiences in text.
+
+    They are whoever was chosen for it, had it approved or holds a copy. Unless somebody said no,
+    an agency's document is also for the professionals who are on the case and, until it is first
+    approved, for those of the last approved one; the partnership's is for whom it was written.
+    A relative gets an agency's document only by choice.
+    """
+    return CaseRecipients(review.case, uow).list_chosen(review)
+
+
+def note_approved(review: Review, audiences: Iterable[str], uow: UnitOfWork) -> None:
+    """Count an approval as choosing its audiences. Call it before the approval is stored."""
+    recipients, whom = CaseRecipients(review.case, uow), set(audiences)
+    choice = recipients.find_choice(review.id)
+    recipients.save_choice(
+        replace(
+            choice,
+            approved=sort_audiences({*choice.approved, *whom}),
+            not_given=sort_audiences({*choice.not_given} - whom),
+        )
+    )
