@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
+from enum import StrEnum
+from typing import NamedTuple
 
 from shared.ports.records import Record
 
@@ -38,6 +40,40 @@ class SendBack:
     sent_by: str
     sent_at: datetime
     answered: bool = False
+    revision: int = 0
+
+
+class NamedPlace(NamedTuple):
+    """Words of a file by their offsets, or else one of its pages, from 1."""
+
+    item: str
+    start: int = 0
+    end: int = 0
+    page: int = 0
+
+
+class Why(StrEnum):
+    """What opened a document again. A copy that was stopped holds its own reason."""
+
+    SECOND_READER = "second-reader"
+    REGISTER = "register"
+    REPEATED_PAGE = "repeated-page"
+    NEAR_COPY = "near-copy"
+    CASE = "case"
+
+
+@dataclass(frozen=True, slots=True)
+class Reopening:
+    """Why a document is open again, until it is next sent on; ``id`` is the document's.
+
+    ``reasons`` hold codes and offsets, never words. ``visited`` are the ids of those places that
+    an officer has looked at.
+    """
+
+    id: str
+    case: str
+    reasons: tuple[str, ...]
+    visited: tuple[str, ...]
     revision: int = 0
 
 
@@ -103,6 +139,7 @@ RECORDS = (
     Record(EditionSummary, "edition_summary", indexed=(("case",),)),
     Record(Approval, "approval", indexed=(("case",),)),
     Record(SendBack, "send_back", indexed=(("case",),)),
+    Record(Reopening, "reopening", indexed=(("case",),)),
     Record(Look, "last_look", indexed=(("case",),)),
     Record(Holder, "holder", indexed=(("case",),)),
     Record(Deadline, "deadline", indexed=(("case",),)),

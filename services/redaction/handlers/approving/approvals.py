@@ -24,7 +24,7 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.second_reading import Approval, SendBack
+from services.redaction.domain.second_reading import Approval, NamedPlace, Reopening, SendBack, Why
 from services.redaction.handlers.approving.authorship import require_approvable
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.decision_hashes import item_decisions
@@ -37,6 +37,7 @@ from services.redaction.handlers.approving.withdrawals import (
 )
 from services.redaction.handlers.building.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.deciding.checked_pages import keep_relied_on, require_still_checked
+from services.redaction.handlers.deciding.reopenings import note_reopening
 from services.redaction.handlers.reading.found_names import announce_reopened
 from services.redaction.handlers.reading.reviews import (
     current_items,
@@ -54,6 +55,7 @@ from shared.ports.vault import LogEntry, Vault
 
 NOTE = "redaction-sent-back-note"
 MAX_NOTE = 2000
+MOST_PLACES = 200
 
 
 def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None:
@@ -80,6 +82,7 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
         uow.save(replace(approval, stands=False))
     for asked in uow.find(SendBack, id=document, answered=False):
         uow.save(replace(asked, answered=True))
+    uow.remove(Reopening, document)
     announce_submitted(submitted, uow)
     _tell_stage(review, "submitted", uow)
 
@@ -112,16 +115,26 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
 
 
 def send_back_with_note(
-    document: str, note: str, *, person: str, uow: UnitOfWork, vault: Vault, clock: Clock
+    document: str,
+    note: str,
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+    clock: Clock,
+    places: Sequence[NamedPlace] = (),
 ) -> None:
     """Send a document back with what is to be changed; the log says who did, never the note.
 
-    Raises Invalid ``note-too-long``, and as ``send_back`` does.
+    The officer is led to each of ``places``. Raises Invalid ``note-too-long`` or ``place-missing``,
+    and as ``send_back`` does.
     """
     if len(note) > MAX_NOTE:
         raise Invalid("note-too-long", f"Shorten the note to {MAX_NOTE:,} characters or fewer")
     review = uow.get(Review, document)
+    _require_places(review, places, uow)
     send_back(document, uow=uow)
+    note_reopening(review, Why.SECOND_READER, uow, places)
     sealed = vault.seal_value(review.case, NOTE, note.encode()) if note else b""
     sent = SendBack(document, review.case, sealed, person, clock.now())
     if known := uow.find(SendBack, id=document):
@@ -131,6 +144,14 @@ def send_back_with_note(
     entry = f"{document}.sent-back.{review.revision}.{_short(person)}"
     facts: dict[str, str | int] = {"document": document, "by": person}
     vault.log(LogEntry(entry, "review-sent-back", review.case, facts))
+
+
+def _require_places(review: Review, places: Sequence[NamedPlace], uow: UnitOfWork) -> None:
+    files = {one.id for one in current_items(review, uow) if one.state == "read"}
+    if len(places) > MOST_PLACES or not all(
+        one.item in files and 0 <= one.start <= one.end and one.page >= 0 for one in places
+    ):
+        raise Invalid("place-missing", f"Choose up to {MOST_PLACES} places of this document.")
 
 
 def sent_back_note(

@@ -27,9 +27,11 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.domain.second_reading import NamedPlace, Why
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
+from services.redaction.handlers.deciding.reopenings import note_reopening
 from services.redaction.handlers.deciding.secret_origins import list_secrets
 from services.redaction.handlers.reading.found_names import announce_reopened
 from shared.domain.errors import Conflict
@@ -114,6 +116,8 @@ def _reopen_pages(case: str, broken: Sequence[PageCopy], uow: UnitOfWork) -> Non
     for document in sorted({one.document for one in broken}):
         review = uow.get(Review, document)
         uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
+        pages = [NamedPlace(one.item, page=one.page) for one in broken if one.document == document]
+        note_reopening(review, Why.REPEATED_PAGE, uow, pages)
         withdraw_for_approval(uow.find(Edition, document=document, state=LIVE), uow)
         announce_reopened(review, uow)
         proposals = uow.count(Proposal, document=document)

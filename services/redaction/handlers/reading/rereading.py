@@ -30,6 +30,7 @@ from services.redaction.domain.records import (
     Spot,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.second_reading import Why
 from services.redaction.domain.spans import BY_HAND, Detect, Span
 from services.redaction.handlers.approving.decision_hashes import (
     hash_decisions,
@@ -41,6 +42,7 @@ from services.redaction.handlers.approving.kept_values import shows_unexplained_
 from services.redaction.handlers.approving.outdated import SharedFile, shared_files
 from services.redaction.handlers.approving.withdrawals import SHOWS_LESS, withdraw_for_approval
 from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.deciding.reopenings import note_reopening
 from services.redaction.handlers.reading.found_names import announce_names
 from services.redaction.handlers.reading.name_search import describe_findings, renew_findings
 from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
@@ -215,6 +217,8 @@ def _propose_again(
         submitted_at=None if reopened else current.submitted_at,
     )
     uow.save(current)
+    if reopened:
+        note_reopening(current, Why.REGISTER, uow)
     outdated: list[Edition] = []
     for file in files:
         now = [one for one in merged.values() if one.item == file.item.id]
