@@ -261,7 +261,9 @@ class RiskAnswer:
     """What an approver said about one residual risk for one audience. Ids and codes only.
 
     ``risk`` is the risk's id, which changes when what remains visible changes; ``sealed_note`` is
-    what the approver wrote beside the reason, if anything.
+    what the approver wrote beside the reason, if anything. ``passages`` are the keys of what the
+    audience read there (``engine.passage_keys``); an answer of release 0.3.0 has none.
+    ``carried_from`` is the document in which it was given, if it was given for a copy of them.
     """
 
     id: str
@@ -276,6 +278,8 @@ class RiskAnswer:
     answered_by: str
     answered_at: datetime
     revision: int = 0
+    passages: tuple[str, ...] | None = None
+    carried_from: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

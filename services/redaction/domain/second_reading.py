@@ -95,6 +95,35 @@ class Look:
 
 
 @dataclass(frozen=True, slots=True)
+class PassageAnswer:
+    """An index entry: the id of a ``RiskAnswer`` that a person gave, under a key of its passages."""
+
+    id: str
+    case: str
+    passage: str
+    answer: str
+
+
+@dataclass(frozen=True, slots=True)
+class SecondView:
+    """The last time a second reader was shown a page; ``id`` is ``item:page``.
+
+    ``start`` and ``end`` are its range of the text, and ``decisions`` what was hidden on it then.
+    """
+
+    id: str
+    case: str
+    document: str
+    item: str
+    page: int
+    start: int
+    end: int
+    decisions: tuple[str, ...]
+    seen_by: str
+    seen_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
 class Holder:
     """Who last opened a document to work on it, and in which ``state``; ``id`` is its own."""
 
@@ -141,6 +170,8 @@ RECORDS = (
     Record(SendBack, "send_back", indexed=(("case",),)),
     Record(Reopening, "reopening", indexed=(("case",),)),
     Record(Look, "last_look", indexed=(("case",),)),
+    Record(PassageAnswer, "passage_answer", indexed=(("case", "passage"),)),
+    Record(SecondView, "second_view", indexed=(("case",), ("item",))),
     Record(Holder, "holder", indexed=(("case",),)),
     Record(Deadline, "deadline", indexed=(("case",),)),
     Record(Requester, "requester", indexed=(("case",),)),
