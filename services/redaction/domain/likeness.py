@@ -135,16 +135,23 @@ class Compared:
 
 @dataclass(frozen=True, slots=True)
 class Visible:
-    """A place where something stands open; ``proposal`` is what took it out of the other file."""
+    """A place where something stands open; ``proposal`` is what took it out of the other file.
+
+    ``twins`` are all that took it out there in the same surroundings.
+    """
 
     start: int
     end: int
     seen: Seen
     proposal: Proposal
+    twins: tuple[Proposal, ...] = ()
 
 
-def visible_elsewhere(taken: Compared, other: Compared) -> list[Visible]:
-    """What was taken out of ``taken`` and can be read in ``other``, one a value, in order."""
+def visible_elsewhere(taken: Compared, other: Compared, *, every: bool = False) -> list[Visible]:
+    """What was taken out of ``taken`` and can be read in ``other``, in order.
+
+    One place of each value, or ``every`` one.
+    """
     mine, theirs = _Searched(taken), _Searched(other)
     found: dict[tuple[int, int], Visible] = {}
     for proposals in _values(taken).values():
@@ -157,8 +164,10 @@ def visible_elsewhere(taken: Compared, other: Compared) -> list[Visible]:
                 continue
             if seen is Seen.UNDETECTED and value[0].isupper() > other.text[start].isupper():
                 continue  # a word that is also a name, in small letters
-            found.setdefault((start, end), Visible(start, end, seen, proposals[0]))
-            break
+            twins = (p for p, there in zip(proposals, hidden, strict=True) if _meets(here, there))
+            found.setdefault((start, end), Visible(start, end, seen, proposals[0], tuple(twins)))
+            if not every:
+                break
     return [found[place] for place in sorted(found)]
 
 
@@ -184,7 +193,12 @@ def _counts(
     hard = any(Category(one.category) not in _SOFT for one in mentions)
     if hard and seen is not Seen.KEPT:
         return True
-    return any(any(a and a == b for a, b in zip(here, there, strict=True)) for there in hidden)
+    return any(_meets(here, there) for there in hidden)
+
+
+def _meets(here: tuple[str, str], there: tuple[str, str]) -> bool:
+    """Whether two places have the same words before them, or after them."""
+    return any(a and a == b for a, b in zip(here, there, strict=True))
 
 
 def _around(text: str, start: int, end: int) -> tuple[str, str]:

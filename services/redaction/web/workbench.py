@@ -22,30 +22,36 @@ from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
 from services.redaction.domain.policy import Treatment, treatment
 from services.redaction.domain.records import (
     CaseRegister,
+    Edition,
     Item,
     PageCheck,
     Proposal,
+    ProposalState,
     Region,
     Review,
     ReviewState,
     Spot,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.second_reading import Approval, Reopening
 from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
+from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving.secret_questions import describe_repeats
-from services.redaction.handlers.deciding import case_places, changes
+from services.redaction.handlers.deciding import case_places, changes, differences, faults
 from services.redaction.handlers.deciding.labels import open_labels
 from services.redaction.handlers.deciding.marks import Marks
 from services.redaction.handlers.deciding.page_views import views_of
+from services.redaction.handlers.deciding.proposals import open_review
+from services.redaction.handlers.deciding.reopenings import find_reopening, note_visits
 from services.redaction.handlers.deciding.withholding import passages_of
 from services.redaction.handlers.reading import listed_words
 from services.redaction.handlers.reading.copies import CopiedPage, describe_copies
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.reading.registers import open_register
-from services.redaction.handlers.reading.reviews import current_spots
+from services.redaction.handlers.reading.reviews import current_spots, name_documents
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
@@ -53,6 +59,8 @@ from services.redaction.web.pages.named import (
     list_people,
     recipients_of,
 )
+from services.redaction.web.pages.queue import next_document
+from services.redaction.web.workbench_schemas import checked_change
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -66,6 +74,7 @@ Json = dict[str, Any]
 MOST_HITS = 1000
 MOST_LISTED = 5000
 _MANY_MARKS = 2000
+_LONGEST_QUOTE = 80
 _LAST_PAGE = 999_999
 _BOX = ("id", "item", "page", "x0", "y0", "x1", "y1")
 _PASSAGE = ("id", "item", "start", "end", "whole", "audiences", "reason", "lost", "implied")
@@ -99,6 +108,8 @@ class _Rows:
     sources: Mapping[str, str]
     hits: Sequence[SecretHit]
     copies: Mapping[tuple[str, int], CopiedPage]
+    reopening: Reopening | None
+    stopped: Sequence[Edition]
 
     @classmethod
     def of(cls, document: str, uow: UnitOfWork) -> _Rows:
@@ -119,6 +130,8 @@ class _Rows:
             describe_repeats(review.case, passages, uow),
             uow.find(SecretHit, item=items),
             describe_copies(review, uow),
+            find_reopening(review, uow),
+            faults.list_stopped(review, uow) if review.state is ReviewState.PROPOSED else (),
         )
 
     @property
@@ -140,6 +153,7 @@ class Workbench:
         self._marks = Marks(desk.units, desk.vault, desk.clock)
         self._registers: Cache[Register] = Cache(desk.clock, MINUTE, 50)
         self._recipients: Cache[list[tuple[str, str]]] = Cache(desk.clock, MINUTE, 200)
+        self._stopped: Cache[list[faults.Fault]] = Cache(desk.clock, 15 * MINUTE, 50)
 
     def tag(self, document: str) -> str:
         """An entity tag of ``view``, made without opening a file."""
@@ -180,6 +194,7 @@ class Workbench:
                 _some(one, _PASSAGE) | {"source": rows.sources.get(one.id, "")}
                 for one in rows.passages
             ],
+            "faults": self._describe_faults(rows, files),
             "doubts": len(case_places.list_doubts(rows.hits, rows.passages)),
             "recipients": self._recipients_of(rows),
             "categories": _choices(KINDS_OF_FINDING),
@@ -266,24 +281,133 @@ class Workbench:
         places = places if secrets else case_places.list_doubts(rows.hits, rows.passages)
         return case_places.show_places(rows.review.case, places, desk.units, desk.vault, actor)
 
+    def list_differences(self, document: str) -> Json:
+        """What is hidden in only one of two near copies, in words and with its place here."""
+        with self._desk.units() as uow:
+            pairs = differences.list_near_copies(document, uow)
+        found = list(differences.find_differences(pairs, self._open))
+        if not found:
+            return {"copies": len(pairs), "differences": []}
+        with self._desk.units() as uow:
+            record = uow.get(CaseRegister, pairs[0][0].review.case)
+            names = name_documents(record.id, uow)
+        listed = [self._describe_difference(one, document, names, record) for one in found]
+        return {"copies": len(pairs), "differences": listed}
+
+    def find_next(self, document: str) -> Json:
+        """The next document that waits for the present person, and what is left in the case."""
+        with self._desk.units() as uow:
+            review = uow.get(Review, document)
+            left = _describe_left(review.case, uow)
+        return {"document": next_document(self._desk, review), "left": left}
+
     def change(self, document: str, key: object, checked: Callable[[], changes.Change]) -> Json:
         """The result of one change; one that is malformed or cannot be made has an ``error``."""
         desk = self._desk
         by = changes.Officer(identity().actor, desk.vault, desk.clock, self._open, self._register)
+        result: Json = {"key": key, "changed": 0, "conflicts": [], "error": None, "undo": []}
         try:
-            made = while_nothing_stands(partial(changes.apply, document, checked(), by, desk.units))
+            target, steps = while_nothing_stands(partial(self._prepare, document, checked()))
+            elsewhere = {} if target == document else {"document": target}
+            for step in steps:
+                made = while_nothing_stands(partial(changes.apply, target, step, by, desk.units))
+                self._add_outcome(made, result)
+                if made.rows:
+                    result["undo"].insert(0, {"op": "undo", "change": step["key"], **elsewhere})
         except (Invalid, Conflict) as refusal:
-            error = _some(refusal, ("code", "message"))
-            return {"key": key, "changed": 0, "conflicts": [], "error": error, "undo": []}
-        undo = [{"op": "undo", "change": key}] if made.rows else []
-        result = {"key": key, **_some(made, ("changed", "conflicts")), "error": None, "undo": undo}
-        with desk.units() as uow:
+            result["error"] = _some(refusal, ("code", "message"))
+        return result
+
+    def _prepare(self, document: str, change: changes.Change) -> tuple[str, list[changes.Change]]:
+        """The document that a change is about, and the decisions that it comes to there."""
+        units = self._desk.units
+        if change["op"] == "visit":
+            with units() as uow:
+                note_visits(open_review(document, uow), change["faults"], uow)
+                uow.commit()
+            return document, []
+        if change["op"] == "alike":
+            return self._prepare_alike(document, change)
+        if other := change.get("document"):
+            with units() as uow:
+                if not uow.count(Review, id=other, case=uow.get(Review, document).case):
+                    raise Invalid("change-missing", "You made no such change to this document.")
+        return other or document, [change]
+
+    def _prepare_alike(
+        self, document: str, change: changes.Change
+    ) -> tuple[str, list[changes.Change]]:
+        """Nothing is left to do about a difference that is gone."""
+        with self._desk.units() as uow:
+            pairs = differences.list_near_copies(open_review(document, uow).id, uow)
+        for one in differences.find_differences(pairs, self._open):
+            if one.id == change["difference"]:
+                state = ProposalState(change["state"])
+                target, steps = differences.prepare_deciding_alike(
+                    one, state, document, self._desk.units
+                )
+                keys = (
+                    hashlib.sha256(repr((change["key"], s)).encode()).hexdigest() for s in steps
+                )
+                return target, [checked_change(s | {"key": next(keys)}) for s in steps]
+        return document, []
+
+    def _add_outcome(self, made: AppliedChange, result: Json) -> None:
+        result["changed"] += made.changed
+        result["conflicts"] += made.conflicts
+        with self._desk.units() as uow:
             secrets = changes.find_new_secrets(made, uow)
             if secrets and (said := case_places.describe_reach(made.case, secrets, uow)):
                 result["reach"] = {"secrets": secrets, "said": said}
                 hits = case_places.find_hits(made.case, uow, secret=tuple(secrets))
                 result["changed"] += sum(len(one.marks) for one in hits)
-        return result
+
+    def _describe_faults(self, rows: _Rows, files: Mapping[str, OpenFile]) -> list[Json]:
+        found = faults.list_named_faults(rows.reopening, files)
+        if rows.stopped:
+            register = self._register(rows.register)
+            found += self._stopped.get(
+                (rows.register.version, *((one.id, one.revision) for one in rows.stopped)),
+                partial(
+                    faults.find_stopped_faults, rows.stopped, files, register, self._desk.units
+                ),
+            )
+        visited = rows.reopening.visited if rows.reopening else ()
+        return [asdict(one) | {"visited": one.id in visited} for one in found]
+
+    def _describe_difference(
+        self,
+        difference: differences.Difference,
+        document: str,
+        names: Mapping[str, str],
+        record: CaseRegister,
+    ) -> Json:
+        mark, place = difference.marks[0], difference.places[0]
+        sides = [
+            (difference.hidden, mark.start, mark.end, "taken out"),
+            (difference.readable, place.start, place.end, "readable"),
+        ]
+        (own, start, end, here), (other, at, _, there) = sorted(
+            sides, key=lambda side: side[0].review.id != document
+        )
+        text = self._open(difference.hidden.item).reading.text
+        words, name = text[mark.start : mark.end][:_LONGEST_QUOTE], names[other.review.id]
+        if other.item.path != "0":
+            name += f", {_name_file(other.item).lower()}"
+        page = self._open(other.item).pagination.number_at(at)
+        return {
+            "id": difference.id,
+            "item": own.item.id,
+            "start": start,
+            "end": end,
+            "words": words,
+            "document": other.review.id,
+            "said": f"“{words}” is {here} here and {there} in {name}, page {page}.",
+            "hidden_here": own is difference.hidden,
+            "may_keep": difference.may_keep(document),
+            "sent_on": other.review.state is ReviewState.SUBMITTED,
+            "registered": bool(select_registered(text, [mark], self._register(record))),
+        }
 
     def _describe_boxes(self, rows: _Rows) -> list[Json]:
         labelled = any(one.label and not one.entry for one in rows.boxes)
@@ -317,6 +441,24 @@ class Workbench:
         named = self._recipients.get(key, partial(recipients_of, self._desk, rows.review))
         every = [*named, (EVERY_RELATIVE, "Every relative")]
         return [{"audience": audience, "name": name} for audience, name in every]
+
+
+def _describe_left(case: str, uow: UnitOfWork) -> str:
+    """How many documents of a case wait for what, in sentences."""
+    reviews = uow.tally(Review, ("id", "state"), case=case)
+    approved = uow.tally(Approval, ("id",), case=case, stands=True)
+    states = [s for key, s in reviews if s != ReviewState.SUBMITTED or (key,) not in approved]
+    said = [
+        f"{count} {f'document {one}' if count == 1 else f'documents {many}'} {what}."
+        for state, one, many, what in (
+            (ReviewState.PROPOSED, "waits", "wait", "for decisions"),
+            (ReviewState.WAITING, "is", "are", "being read"),
+            (ReviewState.QUARANTINED, "is", "are", "held back"),
+            (ReviewState.SUBMITTED, "waits", "wait", "for the second reader"),
+        )
+        if (count := states.count(state))
+    ]
+    return " ".join(said) or "No document waits for anybody."
 
 
 def _some(thing: object, names: Sequence[str]) -> Json:

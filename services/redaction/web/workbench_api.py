@@ -54,6 +54,7 @@ def blueprint(desk: Desk) -> Blueprint:
         return Response(bench.picture(document, item, page, asked["dpi"]), mimetype="image/png")
 
     _add_searches(api, desk, bench)
+    _add_neighbours(api, desk, bench)
 
     @api.post("/changes")
     @guarded(Action.REDACTION_DECIDE, desk.find_target, max_body=_BODY)
@@ -113,6 +114,24 @@ def _add_searches(api: Any, desk: Desk, bench: Workbench) -> None:
     def list_places(body: dict[str, list[str]], document: str) -> Response:
         """Where the case holds the secrets of a change's ``reach``, or this document's doubts."""
         return _json(bench.list_places(document, body["secrets"]))
+
+
+def _add_neighbours(api: Any, desk: Desk, bench: Workbench) -> None:
+    """The routes about other documents of the case."""
+
+    @api.get("/differences")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.response(200, schemas.DifferencesSchema)
+    def list_differences(document: str) -> Response:
+        """What is hidden here and readable in a near copy, or the other way round."""
+        return _json(bench.list_differences(document))
+
+    @api.get("/next")
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    @api.response(200, schemas.NextDocumentSchema)
+    def find_next(document: str) -> Response:
+        """The document to decide after this one."""
+        return _json(bench.find_next(document))
 
 
 def _json(body: object) -> Response:

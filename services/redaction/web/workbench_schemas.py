@@ -96,7 +96,12 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
         "reason": fields.String(required=True),
     },
     "unwithhold": {"passage": _id(required=True)},
-    "undo": {"change": _KEY},
+    "visit": {"faults": fields.List(_id(), required=True, validate=validate.Length(1, 200))},
+    "alike": {
+        "difference": _id(required=True),
+        "state": fields.String(required=True, validate=validate.OneOf(("accepted", "rejected"))),
+    },
+    "undo": {"change": _KEY, "document": _id()},
 }
 _CHANGES = {
     op: Schema.from_dict({"key": _KEY, "op": fields.String(), **arguments})()
@@ -206,6 +211,7 @@ class WorkbenchSchema(Schema):
     withheld = _shape(
         "Passage", "id item reason source", "start end", "whole lost implied", audiences=_TEXTS
     )
+    faults = _shape("Fault", "id item words why advice", "page start end", "visited")
     doubts = fields.Integer()
     recipients = _shape("Recipient", "audience name")
     labels = _TEXTS
@@ -252,6 +258,25 @@ class CasePlacesSchema(Schema):
         "CasePlace", "document item name before words after state", "start end", "open taken_out"
     )
     more = fields.Boolean()
+
+
+class DifferencesSchema(Schema):
+    """Values hidden in one of two near copies only, at their place here; how many copies it has."""
+
+    copies = fields.Integer()
+    differences = _shape(
+        "Difference",
+        "id item words document said",
+        "start end",
+        "hidden_here may_keep sent_on registered",
+    )
+
+
+class NextDocumentSchema(Schema):
+    """The next document that waits for an officer, if any, and what is ``left`` in the case."""
+
+    document = fields.String(allow_none=True)
+    left = fields.String()
 
 
 class ResultsSchema(Schema):

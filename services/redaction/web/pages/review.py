@@ -20,7 +20,6 @@ from services.redaction.domain.reading import Reading, SpotKind, Word
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
-    EditionState,
     Item,
     Proposal,
     ProposalState,
@@ -31,6 +30,7 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.residual import Risk
+from services.redaction.domain.second_reading import Why
 from services.redaction.domain.secret_records import SecretPlace
 from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
@@ -38,7 +38,7 @@ from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving.approvals import sent_back_note
 from services.redaction.handlers.approving.second_reading import take
-from services.redaction.handlers.deciding import page_views
+from services.redaction.handlers.deciding import faults, page_views
 from services.redaction.handlers.deciding.case_places import describe_reach, show_places
 from services.redaction.handlers.deciding.changes import find_new_secrets
 from services.redaction.handlers.deciding.proposals import (
@@ -47,9 +47,11 @@ from services.redaction.handlers.deciding.proposals import (
     new_region_id,
     open_review,
 )
+from services.redaction.handlers.deciding.reopenings import find_reopening, list_reasons
 from services.redaction.handlers.reading import listed_words
 from services.redaction.handlers.reading.copies import describe_copies
 from services.redaction.handlers.reading.found_names import describe_origins, list_shared_late_names
+from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.reading.reading_requests import can_read_again
 from services.redaction.handlers.reading.registers import open_register
 from services.redaction.handlers.reading.reviews import current_items, name_documents
@@ -65,7 +67,7 @@ from services.redaction.web.pages.named import (
     how_found,
     list_people,
 )
-from services.redaction.web.pages.queue import next_document, state_of
+from services.redaction.web.pages.queue import state_of
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -86,12 +88,7 @@ _COLOURS = {
 }
 SPOTS = SPOT_NAMES
 _SPOT = (29, 112, 184, 255)
-WHY = {
-    "verifier-found": "the check found something that identifies somebody",
-    "lines-not-checked": "a scanned page has writing that was not read, covered or confirmed",
-    "decisions-changed": "the decisions were changed after approval",
-    "register-changed": "the register was changed after approval",
-}
+WHY = faults.STOPPED_BECAUSE
 _IN_WORDS = {
     Reason.DIRECT_ID: "Identifies somebody directly",
     Reason.QUASI_ID: "Identifies somebody together with other facts",
@@ -419,7 +416,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
             Action.REDACTION_DECIDE, Target(case=review.case)
         )
         items = current_items(review, uow)
-        editions = uow.find(Edition, document=document, order_by="approved_at")
+        stopped = faults.list_stopped(review, uow)
+        reasons = {why for why, _ in list_reasons(find_reopening(review, uow))}
         count = sum(seen.pages for _, seen in page_views.views_of(review, uow))
         if deciding:
             take(review, identity().actor, uow)
@@ -428,7 +426,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         late = list_shared_late_names(review, uow) if review.state is ReviewState.SUBMITTED else []
         uow.commit()
     item, workbench = _chosen_item(items), deciding and count > 0
-    long = workbench and not forms and count > _LONG
+    # The workbench asks for the next document's page without the forms, which it would hide.
+    long = workbench and not forms and (count > _LONG or "paging" in request.args)
     shown: dict[str, Any] = {"page": _chosen_number(count)}
     if not long:
         shown = _forms(desk, document, item, deciding=deciding)
@@ -447,10 +446,9 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         late=_show_late(desk, review, late),
         rereadable=can_read_again(review, items)
         and may(Action.REDACTION_DECIDE, Target(case=review.case)),
-        next_document=next_document(desk, review) if deciding else None,
         addressee=desk.addressee(document),
-        stopped=_stopped(editions),
-        why=WHY,
+        stopped=_explain_stops(stopped),
+        reopened=[faults.REOPENED_BECAUSE[why] for why in sorted(reasons - {Why.SECOND_READER})],
         refusal=refusal_message,
         named=audience_named,
         warning_words=_warning,
@@ -500,6 +498,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "blocks": views.shown_blocks(reading, proposals, page) if reading else (),
         "first_shown": first_shown and not (repeats and repeats.checked),
         "unseen": unseen,
+        "faults": _find_faults(desk, sight.review) if deciding else [],
         "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
         "origins": origins,
@@ -589,10 +588,28 @@ def _open_spots(sight: Sight) -> list[tuple[Item, int, list[Spot]]]:
     return [(items[key], page, spots) for (key, page), spots in waiting.items()]
 
 
-def _stopped(editions: Sequence[Edition]) -> list[Edition]:
-    """Editions that were stopped and not made since."""
-    newest = {(one.item, one.audience): one for one in editions}
-    return [one for one in newest.values() if one.state is EditionState.BLOCKED]
+def _explain_stops(stopped: Sequence[Edition]) -> list[str]:
+    """A sentence for each reason that stopped copies, with everybody whose copy it stopped."""
+    said = []
+    for reason in dict.fromkeys(one.reason for one in stopped):
+        *others, last = sorted({audience_named(e.audience) for e in stopped if e.reason == reason})
+        whom = f"{', '.join(others)} and {last}" if others else last
+        said.append(f"Stopped for {whom}: {faults.explain_stop(reason)}. Nothing was shared.")
+    return said
+
+
+def _find_faults(desk: Desk, review: Review) -> list[faults.Fault]:
+    """The places to look at in a document that came back. No file of any other is opened."""
+    with desk.units() as uow:
+        reopening, stopped = find_reopening(review, uow), faults.list_stopped(review, uow)
+        if not (reopening or stopped):
+            return []
+        items, record = current_items(review, uow), uow.get(CaseRegister, review.case)
+    opener, actor = OpenFiles(desk.vault, desk.clock), Actor(identity().actor, "review")
+    files = {one.id: opener.open(one, actor) for one in items if one.state == "read"}
+    register = open_register(record, desk.vault, Actor(identity().actor, "register")).register
+    found = faults.find_stopped_faults(stopped, files, register, desk.units)
+    return [one for one in (*faults.list_named_faults(reopening, files), *found) if one.page]
 
 
 def _region(desk: Desk, document: str, item: str, page: int, box: Any) -> Region:

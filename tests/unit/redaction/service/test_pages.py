@@ -188,14 +188,16 @@ def test_a_message_that_outlook_packed_says_what_to_ask_for(site: Site):
     assert "will not be shared: Part 2. The file is a sound or video recording" in page
 
 
-def test_a_blocked_edition_says_where_but_never_what(site: Site):
-    """The page names places; the warning goes once the edition was made."""
+def test_a_blocked_edition_says_why_in_plain_words(site: Site):
+    """The workbench is given the place; the warning goes once the edition was made."""
     site.accept("doc-1", police_report())
     site.prove.finds = [FOUND]
     site.through("doc-1")
     page = site.browser(OFFICER).get("/documents/doc-1")
     assert "Stopped for Independent reviewer" in page
-    assert "text page 2" in page
+    assert "the check found something that identifies somebody. Nothing was shared" in page
+    [fault] = site.browser(OFFICER).client.get("/api/v1/documents/doc-1/workbench").json["faults"]
+    assert "something from the register" in fault["why"]
     site.submit("doc-1")
     site.approve("doc-1")
     site.work()

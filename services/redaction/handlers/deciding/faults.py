@@ -1,0 +1,235 @@
+"""The places to look at in a document that came back, each with why and what to do, in words.
+
+The verifier keeps no word of what it found, so its search is run again on the reading here. What
+this gives is for an officer's eyes and is never stored.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import islice
+
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.records import (
+    Edition,
+    EditionState,
+    Proposal,
+    ProposalState,
+    Region,
+    Review,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.second_reading import NamedPlace, Reopening, Why
+from services.redaction.engine.kept_values import select_hidden
+from services.redaction.handlers.deciding.reopenings import list_reasons
+from services.redaction.handlers.reading.open_files import OpenFile
+from shared.domain.audience import Audience
+from shared.domain.refusals import refusal_message
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+
+Range = tuple[int, int]
+_MOST_WORDS = 50  # places of one stopped copy
+_LONGEST = 200  # characters that are quoted
+_WORD = re.compile(r"\w+(?:[-'\u2019.@/:]\w+)*")
+_VERIFIER = "verifier-found"
+STOPPED_BECAUSE = {
+    _VERIFIER: "the check found something that identifies somebody",
+    "lines-not-checked": "a scanned page has writing that was not read, covered or confirmed",
+    "decisions-changed": "the decisions were changed after approval",
+    "register-changed": "the register was changed after approval",
+}
+REOPENED_BECAUSE = {
+    Why.SECOND_READER: "The second reader sent it back.",
+    Why.REGISTER: "The register changed after it was sent on.",
+    Why.REPEATED_PAGE: "It repeats a page of another document, and that page has changed.",
+    Why.NEAR_COPY: "It was decided like a copy of the same text in another document.",
+    Why.CASE: "A decision for the whole case changed it after it was sent on.",
+}
+_ADVICE = {
+    Why.SECOND_READER: "Change what they ask for.",
+    Why.REGISTER: "Decide what is newly marked.",
+    Why.REPEATED_PAGE: "Read this page, and hide what is hidden there.",
+    Why.NEAR_COPY: "Check that this is right here too.",
+    Why.CASE: "Check that this is right here too.",
+}
+_WORDS_FOUND = (
+    "The check could read these words in a recipient's copy, and they match the register.",
+    "Take them out. If they are in a picture, cover it.",
+)
+_SOMETHING_FOUND = (
+    "The check could read something from the register in a recipient's copy.",
+    "Look for a name or a number in a picture, in handwriting or spelt oddly, and cover it.",
+)
+_DRAWN_WRONGLY = (
+    "A recipient's copy was not drawn as it should be. That is a fault in Lockgate.",
+    "Report it. A box over the place may let the copy through.",
+)
+_FOUND = {
+    "withheld passage": (
+        "The check could read words of a withheld passage in a recipient's copy.",
+        "Withhold or cover the place that repeats it.",
+    ),
+    "words withheld or taken out elsewhere": (
+        "The check could read words that are withheld or taken out in another document.",
+        "Take them out, withhold them or cover them.",
+    ),
+    **dict.fromkeys(
+        (
+            "a cover that can be seen through",
+            "ink of the original that is missing",
+            "ink that the original does not have",
+            "a label that shows covered ink",
+            "a picture that was not proved",
+            "file/structure",
+        ),
+        _DRAWN_WRONGLY,
+    ),
+}
+"""By how an edition's ``places`` name it. Any other name is where a registered value was read."""
+_COVER_MORE = "Cover the place with a larger box."
+_TO_MEND = {
+    "lines-not-checked": "Cover it, or confirm the page.",
+    "page-not-read": "Check the pages that could not be read, and confirm them.",
+    **dict.fromkeys(("text-without-place", "region-invalid", "ink-lost"), _COVER_MORE),
+    **dict.fromkeys(("register-changed", "decisions-changed"), "Send it on again."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """Words of a file, or without them a page, or with page 0 the file as a whole."""
+
+    id: str
+    item: str
+    page: int
+    start: int
+    end: int
+    words: str
+    why: str
+    advice: str
+
+
+def list_stopped(review: Review, uow: UnitOfWork) -> list[Edition]:
+    """The editions of the version under review that were stopped and not made since."""
+    every = uow.find(Edition, document=review.id, version=review.version, order_by="approved_at")
+    newest = {(one.item, one.audience): one for one in every}
+    return [one for one in newest.values() if one.state is EditionState.BLOCKED]
+
+
+def explain_stop(reason: str) -> str:
+    """Why a copy was stopped, as a sentence without its full stop."""
+    said = refusal_message(reason) or STOPPED_BECAUSE.get(reason)
+    return (said or f"the copy could not be made: {reason.replace('-', ' ')}").rstrip(".")
+
+
+def list_named_faults(reopening: Reopening | None, files: Mapping[str, OpenFile]) -> list[Fault]:
+    """The places that were noted when it was opened again. One that is gone is its first file."""
+    faults = []
+    for why, named in list_reasons(reopening) if files else ():
+        place = named if named.item in files else NamedPlace(next(iter(files)))
+        faults.append(_make_fault(files[place.item], place, (REOPENED_BECAUSE[why], _ADVICE[why])))
+    return list({one.id: one for one in faults}.values())
+
+
+def find_stopped_faults(
+    stopped: Sequence[Edition],
+    files: Mapping[str, OpenFile],
+    register: Register,
+    units: UnitOfWorkFactory,
+) -> list[Fault]:
+    """The places at which copies were stopped, each once however many copies it stopped."""
+    found = {
+        fault.id: fault
+        for edition in stopped
+        if edition.item in files
+        for fault in _explain_edition(edition, files[edition.item], register, units)
+    }
+    return list(found.values())
+
+
+def _explain_edition(
+    edition: Edition, file: OpenFile, register: Register, units: UnitOfWorkFactory
+) -> Iterator[Fault]:
+    item = file.item.id
+    if edition.reason != _VERIFIER:
+        why = explain_stop(edition.reason)
+        said = f"{why[0].upper()}{why[1:]}.", _TO_MEND.get(edition.reason, "")
+        yield _make_fault(file, NamedPlace(item), said)
+        return
+    with units() as uow:
+        marks = uow.find(Proposal, item=item)
+        # The pages of a copy that is typeset afresh are not those of its original.
+        paged = file.reading.edition is not EditionKind.TEXT or uow.count(Region, item=item) > 0
+    value_pages = set()
+    for place in edition.places:
+        what, _, number = place.partition(" page ")
+        page = int(number) if paged and number.isdecimal() else 0
+        if what in _FOUND:
+            yield _make_fault(file, NamedPlace(item, page=page), _FOUND[what])
+        else:
+            value_pages.add(page)
+    if not value_pages:
+        return
+    readable = _find_readable_values(edition, file, marks, register)
+    kept = Covered((one.start, one.end) for one in marks if one.state is ProposalState.REJECTED)
+    for page in sorted(value_pages - {0}) or [0]:
+        here = [one for one in readable if page in {0, file.pagination.number_at(one[0])}]
+        # The verifier lets kept words by, unless it reads them otherwise than the reader did.
+        for words in ([one for one in here if not kept.touches(*one)] or here)[:_MOST_WORDS]:
+            yield _make_fault(file, NamedPlace(item, *words), _WORDS_FOUND)
+        if not here:
+            yield _make_fault(file, NamedPlace(item, page=page), _SOMETHING_FOUND)
+
+
+def _find_readable_values(
+    edition: Edition, file: OpenFile, marks: Sequence[Proposal], register: Register
+) -> list[Range]:
+    """Where the text, as it was approved, shows a value that the recipient may not read."""
+    letters, audience = list(file.reading.text), Audience.parse(edition.audience)
+    for one in marks:
+        since = one.decided_at or edition.approved_at
+        if one.state is ProposalState.ACCEPTED and since <= edition.approved_at:
+            letters[one.start : one.end] = "\n" * (one.end - one.start)
+    text = "".join(letters)
+    lines = list(re.finditer(r"[^\n]+", text))
+    holding = select_hidden({line.group() for line in lines}, register, audience)
+
+    def holds(start: int, end: int) -> bool:
+        return bool(select_hidden({text[start:end]}, register, audience))
+
+    found: list[Range] = []
+    for line in islice((one for one in lines if one.group() in holding), 10 * _MOST_WORDS):
+        words = [word.span() for word in _WORD.finditer(text, *line.span())]
+        for start, end in list(_narrow(words, holds)) or [line.span()]:
+            if found and not text[found[-1][1] : start].strip(" "):
+                start = found.pop()[0]  # noqa: PLW2901 - a first name and a surname are one place
+            found.append((start, end))
+    return found
+
+
+def _narrow(words: Sequence[Range], holds: Callable[[int, int], bool]) -> Iterator[Range]:
+    """The shortest runs of these words that hold a value, in order."""
+
+    def find_first(rest: Sequence[Range]) -> tuple[int, int]:
+        last = bisect_left(rest, 1, key=lambda word: holds(rest[0][0], word[1]))
+        after = bisect_left(rest, 1, hi=last + 1, key=lambda w: not holds(w[0], rest[last][1]))
+        return max(0, after - 1), last
+
+    while words and holds(words[0][0], words[-1][1]):
+        first, last = find_first(words)
+        yield words[first][0], words[last][1]
+        words = words[last + 1 :]
+
+
+def _make_fault(file: OpenFile, place: NamedPlace, said: tuple[str, str]) -> Fault:
+    words = file.reading.text[place.start : place.end]
+    start, end = (place.start, place.start + len(words)) if words else (0, 0)
+    page = file.pagination.number_at(start) if words else place.page
+    page = page if page <= len(file.pagination.pages) else 0
+    key = hashlib.sha256(repr((file.item.id, page, start, end, said[0])).encode()).hexdigest()
+    return Fault(f"fault-{key[:16]}", file.item.id, page, start, end, words[:_LONGEST], *said)
