@@ -90,6 +90,7 @@ MODULES = {
     ("shared.runtime", "shared.runtime"): ("figures>metrics"),
     ("services.intake.handlers", "shared.ports"): ("lasting>retry"),
     ("shared.web", "shared.web"): ("again>retry"),
+    ("services.intake.pages", "shared.web"): ("paging"),
     ("services.intake.api", "services.intake.review.api"): ("cases decisions"),
     ("services.intake.handlers", "services.intake.review.handlers"): (
         "board case_page cases clockwork>deadlines decisions signing projections"
@@ -162,6 +163,11 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
+    "services.redaction.handlers.reading.reviews": {
+        "on_membership_granted": (
+            "services.redaction.handlers.approving.waiting_work:on_membership_granted"
+        )
+    },
     "services.intake.review.handlers.information_answers": {
         "FOI_EXEMPTIONS": "services.intake.review.handlers.refusal_notices:FOI_EXEMPTIONS"
     },

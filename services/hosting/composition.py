@@ -37,6 +37,7 @@ from services.hosting.identity import (
 )
 from services.hosting.name_model import open_name_model
 from services.hosting.statements import load_statements
+from services.intake import queue_names
 from services.intake.domain.due_dates import LocalPractice
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
 from services.intake.people.handlers import directory
@@ -77,6 +78,7 @@ from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
 from shared.ports.keys import Keys
+from shared.ports.queue_names import QueueNames, find_no_names
 from shared.ports.records import Record
 from shared.ports.releases import Releases, nothing_released
 from shared.ports.sandbox import Sandbox
@@ -197,6 +199,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             vault,
             sandbox,
             released.over(units["storage"], clock, called),
+            partial(queue_names.find_names, units["intake"], vault),
         ),
         storage_service,
         build_notification(ground, units["notification"], vault, panel),
@@ -328,6 +331,7 @@ def build_redaction(
     vault: Vault,
     sandbox: Sandbox,
     releases: Releases = nothing_released,
+    find_names: QueueNames = find_no_names,
 ) -> Service:
     """Redaction, with the name model and the operator's own recognisers."""
     model = open_name_model(ground.settings, jobs=2)  # as many as a worker's consumers
@@ -346,6 +350,7 @@ def build_redaction(
         page_dpi=ground.settings.page_dpi,
         ocr=ground.settings.ocr,
         releases=releases,
+        find_names=find_names,
     )
 
 

@@ -5,12 +5,16 @@ from __future__ import annotations
 import flask_smorest
 from marshmallow import Schema, fields
 
-from services.intake.domain.documents import Document
+from services.intake.domain.documents import Document, DocumentState
+from services.intake.handlers.uploads import FILE_NAME
 from services.intake.people.handlers import directory
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency
+from shared.domain.errors import Refused
 from shared.domain.policy import Action, Role, Target
-from shared.web.guard import guarded
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.web.guard import guarded, may
 
 _REDACTING = frozenset({Role.REDACTION_OFFICER, Role.REDACTION_APPROVER})
 
@@ -31,12 +35,28 @@ def blueprint(desk: Desk) -> flask_smorest.Blueprint:
     @guarded(Action.REGISTER_SEE, lambda args: Target(case=args["case"]))
     @api.response(200, QueueNamesSchema)
     def queue_names(case: str) -> dict[str, dict[str, str]]:
-        """The case's redaction officers and second readers, and the agencies that sent to it."""
-        with desk.uow_factory() as uow:
-            members = directory.members_of(case, uow=uow)
-            people = {one.person for one in members if one.role in _REDACTING}
-            senders = [agency for (agency,) in uow.tally(Document, ("agency",), case=case)]
-            agencies = {one.id: one.name for one in uow.find(Agency, id=senders)}
-            return {"names": agencies | directory.names_of(people, uow=uow, vault=desk.vault)}
+        """The case's redactors and the agencies that sent to it; for its manager, file names."""
+        with_files = may(Action.UPLOAD_SEE, Target(case=case))
+        return {"names": find_names(desk.uow_factory, desk.vault, case, with_files=with_files)}
 
     return api
+
+
+def find_names(
+    units: UnitOfWorkFactory, vault: Vault, case: str, *, with_files: bool
+) -> dict[str, str]:
+    """As ``QueueNames``. Only files in force are named, and none once the key is destroyed."""
+    with units() as uow:
+        members = directory.members_of(case, uow=uow)
+        people = {one.person for one in members if one.role in _REDACTING}
+        senders = [agency for (agency,) in uow.tally(Document, ("agency",), case=case)]
+        names = {one.id: one.name for one in uow.find(Agency, id=senders)}
+        names |= directory.names_of(people, uow=uow, vault=vault)
+        files = uow.find(Document, case=case, state=DocumentState.ACCEPTED) if with_files else []
+    try:
+        opened = vault.open_values(case, FILE_NAME, [f.sealed_name for f in files]) if files else []
+    except Refused as error:
+        if error.code != "case-key-destroyed":
+            raise
+        return names
+    return names | {one.id: name.decode() for one, name in zip(files, opened, strict=True)}

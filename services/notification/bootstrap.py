@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from services.notification.domain.records import RECORDS as OWN_RECORDS
 from services.notification.domain.records import DeliveryKind
 from services.notification.handlers import (
+    daily_email,
     drafts,
     holding,
     mailing,
@@ -121,6 +122,8 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         **projection.consumers(),
         "membership.granted": _both(projection.on_membership_granted, joined),
         **dict.fromkeys(telling.TELLINGS, told),
+        **dict.fromkeys(daily_email.NEW_WORK, partial(daily_email.on_new_work, clock=clock)),
+        "work.counted": partial(daily_email.on_work_counted, clock=clock),
         "decision.cleared": checked,
         "decision.blocked": _both(told, checked),
         "document.accepted": _both(told, gone),
@@ -203,6 +206,7 @@ def _ticks(
     return (
         Tick("notification.pack", 1.0, lambda: _discard(packing.queue_complete(packer))),
         Tick("notification.send", 1.0, lambda: _discard(sending.send_due(post))),
+        Tick("notification.daily-email", 60.0, partial(daily_email.ask_what_waits, units, clock)),
         Tick(
             "notification.seal-references",
             60.0,

@@ -25,6 +25,7 @@ from services.redaction.handlers.approving import (
     decision_texts,
     outdated_copies,
     requesters,
+    waiting_work,
 )
 from services.redaction.handlers.approving.title_checker import TitleChecker
 from services.redaction.handlers.building import case_reading, editions
@@ -35,7 +36,7 @@ from services.redaction.handlers.reading import name_search, readings, registers
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
-from services.redaction.web import api, chronology_api, labels_api, pages, workbench_api
+from services.redaction.web import api, board_api, chronology_api, labels_api, pages, workbench_api
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import chronology, file_titles
 from shared.contracts.envelope import Event
@@ -44,6 +45,7 @@ from shared.crypto.framing import Json
 from shared.crypto.receipts import sign_receipt
 from shared.domain.access_tokens import Verify
 from shared.ports.clock import Clock
+from shared.ports.queue_names import QueueNames, find_no_names
 from shared.ports.releases import Releases, nothing_released
 from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
@@ -84,6 +86,7 @@ def build(
     releases: Releases = nothing_released,
     ocr: bool | None = None,
     detect_in_requests: Detect | None = None,
+    find_names: QueueNames = find_no_names,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
 
@@ -108,13 +111,14 @@ def build(
     application = create_app(
         NAME,
         blueprints=[
-            pages.blueprint(desk),
+            pages.blueprint(desk, find_names),
             file_titles.blueprint(
                 desk, TitleChecker(units, vault, detect_in_requests or detect, prove)
             ),
             api.blueprint(desk),
             workbench_api.blueprint(desk),
             labels_api.blueprint(desk),
+            board_api.blueprint(desk),
             chronology.blueprint(workshop, releases),
             chronology_api.blueprint(workshop, releases),
         ],
@@ -185,7 +189,8 @@ def _consumers(
 
     return {
         **projection.consumers(),
-        "membership.granted": reviews.on_membership_granted,
+        "membership.granted": waiting_work.on_membership_granted,
+        "work.asked": waiting_work.on_work_asked,
         "case.opened": partial(registers.on_case_opened, vault=vault),
         "case.linked": partial(registers.on_case_linked, vault=vault),
         "case.details-entered": partial(

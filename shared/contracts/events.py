@@ -405,6 +405,8 @@ _event(
     person=_id(),
 )
 _event("review.waiting", "redaction", ("notification.work",), membership=_id(), person=_id())
+_event("work.asked", "notification", ("redaction.facts",), person=_id())
+_event("work.counted", "redaction", ("notification.work",), person=_id(), documents=_count())
 _event(
     "answer.checked",
     "redaction",

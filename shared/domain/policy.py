@@ -72,6 +72,7 @@ class Action(StrEnum):
     REDACTION_SEE = "redaction.see"
     REDACTION_DECIDE = "redaction.decide"
     REDACTION_APPROVE = "redaction.approve"
+    REDACTION_ALLOCATE = "redaction.allocate"  # choose recipients, and give out the work
     RELEASE_MANAGE = "release.manage"
     RELEASE_READ = "release.read"
     LOG_SEE = "log.see"
@@ -187,6 +188,9 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     ),
     _A.REDACTION_DECIDE: frozenset({(_R.REDACTION_OFFICER, _S.CASE)}),
     _A.REDACTION_APPROVE: frozenset({(_R.REDACTION_APPROVER, _S.CASE)}),
+    _A.REDACTION_ALLOCATE: frozenset(
+        (role, _S.CASE) for role in (_R.MANAGER, _R.REDACTION_OFFICER, _R.REDACTION_APPROVER)
+    ),
     _A.RELEASE_MANAGE: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.RELEASE_READ: frozenset(
         (role, _S.SELF) for role in (_R.REVIEWER, _R.FAMILY, _R.SIGNATORY, _R.PANEL)

@@ -276,6 +276,7 @@ _INPUTS = {
         redaction/AnswerSchema risk
         redaction/AnswersSchema audiences
         redaction/ApproveSchema audiences
+        redaction/AssignmentSchema documents person
         redaction/AudiencesSchema audience
         redaction/ChronologyFileSchema agency as episode from person to words
         redaction/ChronologyQuerySchema agency as episode from person to words
@@ -286,6 +287,7 @@ _INPUTS = {
         redaction/DecideValueSchema proposal
         redaction/EntrySchema keep_for
         redaction/PreviewSchema audience item
+        redaction/RecipientsSchema audiences documents
         redaction/RegionSchema mark
         redaction/RelabelSchema into stranger
         redaction/RelabellingSchema into stranger
@@ -294,6 +296,7 @@ _INPUTS = {
         redaction/SecretsSchema secrets
         redaction/StrangerSchema stranger
         redaction/_parts from to words
+        redaction/board words
         redaction/document bottom left right top
         storage/BundleSearchSchema within words
         storage/ConfirmSchema proposal reference

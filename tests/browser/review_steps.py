@@ -13,9 +13,24 @@ EXTRA = "health visitor"
 """Words of the police report that no rule proposes."""
 
 
+def open_board(person: Visitor) -> None:
+    """Go to the board of the case that is most urgent for somebody."""
+    person.navigate("Redaction")
+    person.follow(": documents", "board")
+
+
+def give_all(person: Visitor, recipients: Iterable[str]) -> None:
+    """On a board, choose these recipients for every document that it lists."""
+    person.page.locator("[name=which][value=shown]").check()
+    for recipient in recipients:
+        person.page.locator(f"[name=audience][value='{recipient}']").check()
+    person.press("Give to them")
+    person.reads("chosen for")
+
+
 def _open_next(person: Visitor, state: str, look: str) -> bool:
     """Open the first document of the queue in this state; False when there is none."""
-    person.navigate("Redaction")
+    open_board(person)
     row = person.page.locator("main tr", has=person.page.get_by_text(state, exact=True))
     if not row.count():
         return False
@@ -32,7 +47,7 @@ def _open(person: Visitor, place: str | None) -> None:
 
 def wait_for_queue(officer: Visitor, count: int) -> None:
     """Until this many documents wait for decisions."""
-    officer.navigate("Redaction")
+    open_board(officer)
     waiting = officer.page.get_by_text("Waits for decisions", exact=True)
     for _ in range(600):
         if waiting.count() >= count:
@@ -102,7 +117,7 @@ def decide_rest(officer: Visitor) -> None:
 
 def _open_called(person: Visitor, reference: str, state: str) -> None:
     """Open a document of the queue, as soon as it is in this state."""
-    person.navigate("Redaction")
+    open_board(person)
     person.reload_until(re.compile(rf"{reference}.*{state}", re.DOTALL))
     person.follow(reference, f"{reference} {state}")
 
@@ -130,11 +145,15 @@ def try_own_approval(officer: Visitor) -> None:
 
 def approve_all(approver: Visitor, count: int) -> None:
     """Approve each document for each recipient; one leads to the next, the last to the queue."""
-    approver.navigate("Redaction")
+    open_board(approver)
+    give_all(approver, RECIPIENTS)
     links = approver.page.locator("main tr", has_text="Waits for approval").get_by_role("link")
     assert links.count() == count
     _open(approver, links.first.get_attribute("href"))
     approver.look("a document to approve")
+    approver.page.evaluate("document.querySelector('details:has([name=audience])').open = true")
+    for box in approver.page.locator("[name=audience]").all():
+        box.uncheck()
     approver.press("Approve")
     approver.refuses("audience", says="Choose at least one recipient")
     approval_steps.tick(approver.page, RECIPIENTS)

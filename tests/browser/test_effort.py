@@ -25,6 +25,7 @@ from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.handlers.deciding.page_views import unseen
 from shared.web import assets
 from tests.browser import approval_steps
+from tests.browser.review_steps import give_all
 from tests.browser.visitor import DESKTOP, Visitor
 from tests.browser.workbench_steps import report, work_through
 from tests.unit.redaction.service.room import CASE
@@ -42,6 +43,7 @@ _COUNT = """for (const type of ['pointerdown', 'keydown'])
         sessionStorage[type] = Number(sessionStorage[type] ?? 0) + 1;
     }, true);"""
 by_hand = pytest.mark.parametrize("keyboard", [False, True], ids=["mouse", "keyboard"])
+BOARD = f"/cases/{CASE}/board"
 
 
 @dataclass
@@ -124,11 +126,12 @@ def test_a_report_of_nine_pages_is_redacted_in_thirty_actions(served, keyboard, 
 @pytest.mark.long
 @by_hand
 def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, record_property):
-    """From the queue to the queue, with at least two questions about each."""
+    """From the board to the board, with at least two questions about each."""
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
         submitted(served.site, document, another_report(number))
-    approver = served.visit(APPROVER, "/")
+    give_all(served.visit(OFFICER, BOARD), RECIPIENTS)
+    approver = served.visit(APPROVER, BOARD)
     page, questions = approver.page, []
     first = page.locator("main td a").first
     with page.expect_navigation():
@@ -161,7 +164,7 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     told = "\n\n".join(["Liam Doyle came on 4 March 2026.", *TELLING])
     submitted(site, "doc-0", told.encode())
     submitted(site, "doc-1", b"Nothing happened.")
-    approver = served.visit(APPROVER, "/")
+    approver = served.visit(APPROVER, BOARD)
     page = approver.page
     approver.follow("Document 1", "nobody ticked")
     loads = []

@@ -11,6 +11,7 @@ from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
 from tests.browser import approval_steps, workbench_steps
 from tests.browser.guest_steps import come_in
+from tests.browser.review_steps import open_board
 from tests.browser.test_link_and_code import NO_ACCOUNT, RELATIVE, emailed_link
 from tests.browser.visitor import Visitor, arrive
 
@@ -102,7 +103,7 @@ def _approve(approver: Visitor, title: str) -> None:
 
 def _prepare(officer: Visitor, approver: Visitor) -> None:
     page = officer.page
-    officer.navigate("Redaction")
+    open_board(officer)
     officer.reload_until(re.compile(r"(Waits for decisions[\s\S]*){3}"))
     for title in ("E-01", "H-01"):
         _open_documents(officer)
@@ -143,11 +144,11 @@ def _answer(manager: Visitor, officer: Visitor, approver: Visitor) -> None:
     manager.press("Save")
     manager.look("letter")
     manager.press("Send for redaction")
-    officer.navigate("Redaction")
+    open_board(officer)
     officer.reload_until(re.compile(rf"{LETTER}[\s\S]*Waits for decisions"))
     officer.follow(LETTER)
     workbench_steps.work_through(officer)
-    approver.navigate("Redaction")
+    open_board(approver)
     _approve(approver, LETTER)
     manager.reload_until("Invite the requester, or")
     manager.follow("Invite the requester")

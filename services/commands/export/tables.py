@@ -13,7 +13,7 @@ _KEYS = "case_key unmoved_key"
 _WORKING = """
     applied_change case_fact chronology_copy chronology_file file_findings holder index_segment
     item_print last_look log_state membership_facts page_copy passage_answer person_access
-    reading_place reopening search_index upload_part"""
+    reading_place reopening search_index upload_part deferred_work"""
 PRIVATE_NOTES = frozenset({"reader_note", "row_note"})
 OMITTED_TABLES = frozenset(f"{_CREDENTIALS} {_KEYS} {_WORKING}".split())
 

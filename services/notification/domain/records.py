@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 
 from shared.domain.bodies import Body
@@ -81,6 +81,19 @@ class CaseFact:
 
     id: str
     reference: str
+
+
+@dataclass(frozen=True, slots=True)
+class DeferredWork:
+    """Redaction work that came after a person's email of that ``day``.
+
+    ``id`` is ``<case>/<person>``.
+    """
+
+    id: str
+    case: str
+    person: str
+    day: date
 
 
 UNLOGGED = "unlogged"
@@ -269,6 +282,7 @@ RECORDS = (
     Record(Contact, "contact"),
     Record(EmailChoice, "email_choice"),
     Record(CaseFact, "case_fact"),
+    Record(DeferredWork, "deferred_work"),
     Record(
         Delivery,
         "delivery",

@@ -533,6 +533,7 @@ _TEMPLATES: dict[str, Words] = {
         "A document could not be read safely and is held back. The site says why and what to do.",
         "/redaction/",
     ),
+    # Deliveries that an earlier release stored name these two.
     "document-proposed": Words(
         "A document is ready for redaction decisions",
         "A document has been read and its proposals wait for your decisions.",
@@ -546,8 +547,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "review-waiting": Words(
         "Documents wait for you",
-        "You were added to a case. Some of its documents wait already, for your redaction "
-        "decisions or for your approval.",
+        "Documents wait for your redaction decisions or for your approval. You get at most one of "
+        "these emails a day, so look on the site for any that arrive later.",
         "/redaction/",
     ),
     "edition-blocked": Words(

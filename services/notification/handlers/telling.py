@@ -56,9 +56,6 @@ TELLINGS: dict[str, Telling] = {
     "document.quarantined": Telling(
         "document-quarantined", "document", roles=(Role.MANAGER, Role.REDACTION_OFFICER)
     ),
-    "document.proposed": Telling("document-proposed", "document", roles=(Role.REDACTION_OFFICER,)),
-    "review.submitted": Telling("review-submitted", "document", roles=(Role.REDACTION_APPROVER,)),
-    "review.waiting": Telling("review-waiting", "membership", people=("person",)),
     "edition.blocked": Telling(
         "edition-blocked", "edition", roles=(Role.REDACTION_OFFICER, Role.REDACTION_APPROVER)
     ),
@@ -165,6 +162,11 @@ def _let_in(people: set[str], uow: UnitOfWork) -> set[str]:
     return people - {one.person for one in gone}
 
 
+def make_email_id(cause: str, template: str, person: str) -> str:
+    """The id of the delivery that ``tell`` queues for these."""
+    return "mail-" + hashlib.sha256(f"{cause}|{template}|{person}".encode()).hexdigest()[:32]
+
+
 def tell(
     uow: UnitOfWork,
     *,
@@ -177,8 +179,7 @@ def tell(
     dates: Mapping[str, str] | None = None,
 ) -> None:
     """Queue one e-mail; the same cause, template and person again changes nothing."""
-    key = hashlib.sha256(f"{cause}|{template}|{person}".encode()).hexdigest()[:32]
-    delivery = f"mail-{key}"
+    delivery = make_email_id(cause, template, person)
     if uow.find(Delivery, id=delivery):
         return
     now = clock.now()

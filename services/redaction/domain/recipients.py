@@ -14,6 +14,7 @@ class RecipientChoice:
 
     ``approved`` are all for whom it was ever approved. ``takes_defaults`` is false for a document
     that was approved before recipients could be chosen: it gains none unless somebody says so.
+    With the case's ``id``, it is what was said for all the agencies' documents at once.
     """
 
     id: str

@@ -201,6 +201,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "review.submitted": ("notification.work",),
     "review.waiting": ("notification.work",),
     "upload.received": ("intake.work",),
+    "work.asked": ("redaction.facts",),
+    "work.counted": ("notification.work",),
 }
 """Which queues hear each type of event."""
 

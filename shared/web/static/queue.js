@@ -1,4 +1,4 @@
-// The redaction queue knows agencies and people by id; the front desk says what they are called.
+// Where the services run apart, a case's board knows agencies, people and files by id only; the front desk says what they are called.
 // Without an answer the page keeps the words that it came with.
 
 for (const section of document.querySelectorAll("[data-names]:has([data-name])")) {

@@ -40,7 +40,9 @@ UNMARKED = {
         redaction/documents/decisions/value.proposal redaction/documents/spots.spots
         redaction/documents/withhold.first,last redaction/documents/withhold/at-approval.first,last
         redaction/labels.into,names,stranger redaction/documents/case-search.words
-        redaction/documents/places.secrets cases/find.words library/export.recipient""",
+        redaction/documents/places.secrets cases/find.words library/export.recipient
+        redaction/board.words redaction/assignments.documents,person
+        redaction/recipients.audiences,documents""",
     "It belongs to the installation's directory, not to a case": """
         agencies/contacts.contact,email,mobile agencies/import.rows
         agencies.name agencies/tokens.label holidays.name invitations.email,name

@@ -15,9 +15,9 @@ from services.intake.domain.documents import DocumentProgress, WithdrawReason, W
 from services.intake.domain.due_dates import Due
 from services.intake.domain.next_step import CaseNow, Place, next_step
 from services.intake.handlers import deadlines, documents
-from services.intake.pages.paging import pagination
 from services.intake.review.handlers import board, case_page
 from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.web.paging import pagination
 from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
 
 

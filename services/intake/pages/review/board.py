@@ -9,7 +9,6 @@ from flask import Blueprint, redirect, render_template, request
 from services.intake.domain.case_records import MAX_LINE
 from services.intake.domain.cases import Guidance
 from services.intake.front import Front, actor
-from services.intake.pages.paging import page_number, pagination
 from services.intake.pages.review import own_cases
 from services.intake.pages.times import PARTS, TypedWrongError, typed_instant
 from services.intake.review.handlers import board, cases
@@ -19,6 +18,7 @@ from shared.domain.ids import new_id
 from shared.domain.policy import Action
 from shared.web.forms import Form
 from shared.web.guard import guarded, may
+from shared.web.paging import page_number, pagination
 
 _FROM_SENT = "The rapid review counts from the day the notification was sent"
 _FROM_AWARE = "The rapid review counts from the day the local authority became aware"

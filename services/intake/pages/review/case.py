@@ -18,7 +18,6 @@ from services.intake.handlers.chronologies import waiting_for_confirmation
 from services.intake.handlers.deadlines import REASON
 from services.intake.handlers.national import linked, reviews_of
 from services.intake.handlers.recipients import find_untold
-from services.intake.pages.paging import page_number, pagination
 from services.intake.pages.review.task_list import address_of, summarise_stage, task_lists
 from services.intake.review.handlers.board import BoardRow
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
@@ -27,6 +26,7 @@ from services.intake.views.case_list import CaseList, open_case_list
 from services.intake.views.held_texts import find_held_texts
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may, subject
+from shared.web.paging import page_number, pagination
 
 
 def add(pages: Blueprint, front: Front) -> None:

@@ -29,7 +29,9 @@ from services.redaction.handlers.approving.authorship import require_approvable
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.decision_hashes import item_decisions
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
+from services.redaction.handlers.approving.recipients import note_approved
 from services.redaction.handlers.approving.second_reading import copies_of
+from services.redaction.handlers.approving.waiting_work import announce_sent_back
 from services.redaction.handlers.approving.withdrawals import (
     announce_approved,
     announce_submitted,
@@ -111,6 +113,7 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
     announce_reopened(review, uow)
+    announce_sent_back(review, uow)
     _tell_stage(review, "sent-back", uow)
 
 
@@ -219,6 +222,7 @@ def approve(
 def _remember(review: Review, audiences: Sequence[Audience], uow: UnitOfWork, clock: Clock) -> None:
     """Keep for whom it is approved: these, and whoever has a copy by the same decisions."""
     copies = copies_of(review, uow)
+    note_approved(review, map(str, audiences), uow)
     whom = tuple(sorted({*map(str, audiences), *copies.released, *copies.being_made}))
     approval = Approval(
         review.id,

@@ -110,13 +110,20 @@ class CaseRecipients:
         offered = {one for one in wanted - {*choice.not_given} if self.is_offered(review.id, one)}
         return sort_audiences(offered | self._holders[review.id])
 
+    def is_settled(self, document: str) -> bool:
+        """Whether a document without recipients is meant to have none, and not just undecided."""
+        choice = self.find_choice(document)
+        return bool(choice.approved) or {*PROFESSIONALS} <= {*choice.not_given}
+
     def _list_defaults(self, review: Review, choice: RecipientChoice) -> Iterable[str]:
         if not choice.takes_defaults:
             return ()
         if review.agency == PARTNERSHIP:
             addressee = self._addressees.get(review.id)
             return (addressee,) if addressee else list_written_for(self.get_title(review.id))
-        return self._on_the_case | (set() if choice.approved else self._last_approved_for)
+        usual = self._on_the_case | (set() if choice.approved else self._last_approved_for)
+        for_all = self.find_choice(self.case)
+        return usual.union(for_all.given).difference(for_all.not_given)
 
     @cached_property
     def _on_the_case(self) -> set[str]:
@@ -141,8 +148,9 @@ def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
     """Who is to get a document, as audiences in text.
 
     They are whoever was chosen for it, had it approved or holds a copy. Unless somebody said no,
-    an agency's document is also for the professionals who are on the case and, until it is first
-    approved, for those of the last approved one; the partnership's is for whom it was written.
+    an agency's document is also for the professionals who are on the case or were given all of
+    them and, until it is first approved, for those of the last approved one; the partnership's is
+    for whom it was written.
     A relative gets an agency's document only by choice.
     """
     return CaseRecipients(review.case, uow).list_chosen(review)

@@ -3,17 +3,23 @@
 from __future__ import annotations
 
 import hashlib
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import NamedTuple
 
 from services.redaction.domain.records import (
     Edition,
     EditionState,
+    Item,
     ProposalState,
     Region,
     Review,
+    ReviewState,
 )
 from services.redaction.domain.second_reading import Approval, Holder, Look
+from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.deciding.withholding import passages_of
 from services.redaction.handlers.reading.reviews import (
     current_items,
@@ -25,45 +31,89 @@ from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 
 _LIVE = frozenset({EditionState.APPROVED, EditionState.PROVED})
+_CLOSED = frozenset({ReviewState.WITHDRAWN, ReviewState.SUPERSEDED})
 
 
 @dataclass(frozen=True, slots=True)
 class Copies:
-    """The recipients of a document: ``wanted`` at its last approval, and what became of theirs.
+    """The recipients who are chosen for a document, ``wanted``, and what became of their copies.
 
-    ``earlier`` hold a copy that was approved before the document was last sent on.
+    ``earlier`` hold a copy that was approved before the document was last sent on. ``made_for``
+    are all for whom this version was ever approved.
     """
 
     wanted: tuple[str, ...] = ()
     released: tuple[str, ...] = ()
     being_made: tuple[str, ...] = ()
     earlier: tuple[str, ...] = ()
+    made_for: tuple[str, ...] = ()
+
+    @property
+    def missing(self) -> tuple[str, ...]:
+        """Those who get nothing new until a second reader approves it for them."""
+        return tuple(one for one in self.wanted if one not in self.released + self.being_made)
 
     @property
     def approved(self) -> bool:
         """Whether nothing is left for the second reader to do."""
-        return bool(self.wanted) and len(self.wanted) == len(self.released + self.being_made)
+        return bool(self.wanted) and not self.missing
 
 
 def copies_of(review: Review, uow: UnitOfWork) -> Copies:
-    """Of the version under review. For an approval of release 0.1.0, its editions say for whom."""
-    editions = uow.find(Edition, document=review.id, version=review.version)
-    if not editions:
-        return Copies()
-    files = {item.id for item in current_items(review, uow) if item.state == "read"}
-    wanted = tuple(sorted({one.audience for one in editions}))
-    sent_on = review.submitted_at
+    """``find_copies`` of one document."""
+    return find_copies([review], CaseRecipients(review.case, uow), uow)[review.id]
+
+
+def find_copies(
+    reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOfWork
+) -> dict[str, Copies]:
+    """By document, of the version under review. One that is withdrawn or replaced has none."""
+    ids = [one.id for one in reviews]
+    files: dict[tuple[str, int], set[str]] = defaultdict(set)
+    for key, version, item in uow.tally(
+        Item, ("document", "version", "id"), document=ids, state="read"
+    ):
+        files[key, version].add(item)
+    editions = defaultdict(list)
+    for key, version, *row in uow.tally(
+        Edition, ("document", "version", *_Made._fields), document=ids
+    ):
+        editions[key, version].append(_Made(*row))
+    return {
+        one.id: Copies()
+        if one.state in _CLOSED
+        else _sort_copies(
+            one, files[one.id, one.version], editions[one.id, one.version], recipients
+        )
+        for one in reviews
+    }
+
+
+class _Made(NamedTuple):
+    audience: str
+    item: str
+    state: EditionState
+    approved_at: datetime
+
+
+def _sort_copies(
+    review: Review, files: set[str], editions: Sequence[_Made], recipients: CaseRecipients
+) -> Copies:
+    """For an approval of release 0.1.0, its editions say for whom and whether it stands."""
+    made_for, sent_on = {one.audience for one in editions}, review.submitted_at
     stands = sent_on is not None and any(one.approved_at >= sent_on for one in editions)
-    for approval in uow.find(Approval, id=review.id):
-        wanted, stands = approval.audiences, approval.stands and sent_on is not None
+    approved = made_for
+    if approval := recipients.approvals.get(review.id):
+        approved, stands = made_for & {*approval.audiences}, approval.stands and sent_on is not None
 
     def whole(states: frozenset[EditionState]) -> set[str]:
         have = {(one.audience, one.item) for one in editions if one.state in states}
-        return {whom for whom in wanted if stands and all((whom, one) in have for one in files)}
+        return {whom for whom in approved if stands and all((whom, one) in have for one in files)}
 
     released, live = whole(frozenset({EditionState.PROVED})), whole(_LIVE)
     held = {one.audience for one in editions if one.state is EditionState.PROVED}
-    return Copies(wanted, *(tuple(sorted(one)) for one in (released, live - released, held - live)))
+    groups = (released, live - released, held - live, made_for)
+    return Copies(recipients.list_chosen(review), *(tuple(sorted(one)) for one in groups))
 
 
 def remembered(case: str, uow: UnitOfWork) -> tuple[str, ...]:

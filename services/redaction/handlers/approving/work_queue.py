@@ -1,22 +1,68 @@
-"""The documents of a case as the queue lists them: what each waits for, and who has it."""
+"""The documents of a case as its board lists them: what each waits for, and who has it.
+
+Any number of documents costs the same number of queries.
+"""
 
 from __future__ import annotations
 
+from collections import Counter, defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
+from enum import StrEnum
 
-from services.redaction.domain.records import Proposal, ProposalState, Review, ReviewState
+from services.redaction.domain.recipients import Assignment, walk_versions
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+    ReviewState,
+)
 from services.redaction.domain.second_reading import Holder, SendBack
-from services.redaction.handlers.approving.second_reading import Copies, copies_of
-from services.redaction.handlers.deciding.page_views import views_of
-from services.redaction.handlers.reading.found_names import list_shared_late_names
+from services.redaction.domain.workbench_records import PageCopy, PageViews
+from services.redaction.handlers.approving.recipients import CaseRecipients
+from services.redaction.handlers.approving.second_reading import Copies, find_copies
+from services.redaction.handlers.reading.found_names import find_shared_late_names
+from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
-_OVER = frozenset({ReviewState.WITHDRAWN, ReviewState.SUPERSEDED})
+
+class Stage(StrEnum):
+    """What a document waits for. FINISHED means that every chosen recipient has it."""
+
+    OFFICER = "officer"
+    SECOND_READER = "second-reader"
+    LATE_NAME = "late-name"
+    HELD_BACK = "held-back"
+    READING = "reading"
+    BUILDING = "building"
+    FINISHED = "finished"
+    FOR_NOBODY = "for-nobody"
+    CLOSED = "closed"
+
+
+STAGE_OF: dict[str, Stage] = {
+    Role.REDACTION_OFFICER: Stage.OFFICER,
+    Role.REDACTION_APPROVER: Stage.SECOND_READER,
+}
+"""The stage in which a document waits for each role."""
+_UNSUBMITTED = {
+    ReviewState.WAITING: Stage.READING,
+    ReviewState.PROPOSED: Stage.OFFICER,
+    ReviewState.QUARANTINED: Stage.HELD_BACK,
+    ReviewState.WITHDRAWN: Stage.CLOSED,
+    ReviewState.SUPERSEDED: Stage.CLOSED,
+}
 
 
 @dataclass(frozen=True, slots=True)
 class Work:
-    """One document. ``holder`` last opened it to do what it waits for now."""
+    """One document. ``holder`` last opened it to do what it waits for now.
+
+    It was given to ``officer`` and ``second_reader``, who are still on the case; either may be
+    empty.
+    """
 
     review: Review
     copies: Copies
@@ -24,22 +70,47 @@ class Work:
     holder: str
     shows_late_name: bool = False
     """Whether a copy shows a name that was found after the document was sent on."""
+    officer: str = ""
+    second_reader: str = ""
+    is_for_nobody: bool = False
+
+    @property
+    def stage(self) -> Stage:
+        """What it waits for."""
+        if self.review.state is not ReviewState.SUBMITTED:
+            return _UNSUBMITTED[self.review.state]
+        if self.is_for_nobody:
+            return Stage.FOR_NOBODY
+        if not self.copies.approved:
+            return Stage.SECOND_READER
+        if self.shows_late_name:
+            return Stage.LATE_NAME
+        return Stage.BUILDING if self.copies.being_made else Stage.FINISHED
 
     @property
     def waits_for_officer(self) -> bool:
         """Whether decisions are to be made."""
-        return self.review.state is ReviewState.PROPOSED
+        return self.stage is Stage.OFFICER
 
     @property
     def waits_for_approver(self) -> bool:
         """Whether somebody is without the copy that they should have, until a person approves."""
-        return self.review.state is ReviewState.SUBMITTED and not self.copies.approved
+        return self.stage is Stage.SECOND_READER
 
     @property
     def finished(self) -> bool:
         """Whether nothing more will happen to it unless somebody opens it again."""
-        done = self.copies.approved and not self.copies.being_made and not self.shows_late_name
-        return self.review.state in _OVER or (self.review.state is ReviewState.SUBMITTED and done)
+        return self.stage in {Stage.FINISHED, Stage.FOR_NOBODY, Stage.CLOSED}
+
+    @property
+    def given_to(self) -> str:
+        """To whom the step that it waits for was given, if to anybody."""
+        steps = {Stage.OFFICER: self.officer, Stage.SECOND_READER: self.second_reader}
+        return steps.get(self.stage, "")
+
+    def waits_for(self, person: str, role: str) -> bool:
+        """Whether it waits for somebody with this role and was not given to a colleague."""
+        return self.stage is STAGE_OF.get(role) and self.given_to in {"", person}
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,29 +123,88 @@ class Progress:
     decided: int
 
 
+def list_work(reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOfWork) -> list[Work]:
+    """Where each of these documents of one case stands, in their order."""
+    case = recipients.case
+    copies = find_copies(reviews, recipients, uow)
+    holders = {(one.id, one.state): one.person for one in uow.find(Holder, case=case)}
+    sent_back = uow.tally(SendBack, ("id",), case=case, answered=False)
+    submitted = [one for one in reviews if one.state is ReviewState.SUBMITTED]
+    late = find_shared_late_names(submitted, uow)
+    given = find_assignments([one.id for one in reviews], recipients, uow)
+    staff = {(one.person, one.role) for one in recipients.members}
+
+    def keep_member(person: str, role: Role) -> str:
+        return person if (person, role) in staff else ""
+
+    return [
+        Work(
+            one,
+            copies[one.id],
+            sent_back=one.state in UNDER_REVIEW and (one.id,) in sent_back,
+            holder=holders.get((one.id, one.state), ""),
+            shows_late_name=bool(late.get(one.id)),
+            officer=keep_member(given[one.id].officer, Role.REDACTION_OFFICER),
+            second_reader=keep_member(given[one.id].second_reader, Role.REDACTION_APPROVER),
+            is_for_nobody=not copies[one.id].wanted and recipients.is_settled(one.id),
+        )
+        for one in reviews
+    ]
+
+
+def list_case_work(case: str, uow: UnitOfWork) -> list[Work]:
+    """Where every document of a case stands, in order of arrival."""
+    return list_work(uow.find(Review, case=case, order_by="number"), CaseRecipients(case, uow), uow)
+
+
 def work_on(review: Review, uow: UnitOfWork) -> Work:
     """Where one document stands."""
-    if review.state not in {ReviewState.PROPOSED, ReviewState.SUBMITTED}:
-        return Work(review, Copies(), sent_back=False, holder="")
-    holders = uow.find(Holder, id=review.id, state=str(review.state))
-    return Work(
-        review,
-        copies_of(review, uow),
-        sent_back=bool(uow.count(SendBack, id=review.id, answered=False)),
-        holder=holders[0].person if holders else "",
-        shows_late_name=review.state is ReviewState.SUBMITTED
-        and bool(list_shared_late_names(review, uow)),
+    return list_work([review], CaseRecipients(review.case, uow), uow)[0]
+
+
+def find_assignments(
+    documents: Sequence[str], recipients: CaseRecipients, uow: UnitOfWork
+) -> dict[str, Assignment]:
+    """By document, its own, else that of the nearest version that it corrects, else a blank."""
+    known = {one.id: one for one in uow.find(Assignment, case=recipients.case)}
+    blank = Assignment("", recipients.case)
+    return {
+        one: next((known[v] for v in walk_versions(one, recipients.replaces) if v in known), blank)
+        for one in documents
+    }
+
+
+def measure_progress(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, Progress]:
+    """By document: pages shown and proposals decided, over all readable files.
+
+    A page that an officer checked in another document, which is sent on, counts as seen.
+    """
+    current = {(one.id, one.version) for one in reviews}
+    ids = [one.id for one in reviews]
+    rows = uow.tally(Item, ("document", "version", "id", "pages"), document=ids, state="read")
+    files = {item: (key, pages) for key, version, item, pages in rows if (key, version) in current}
+    views = {one.id: one for one in uow.find(PageViews, document=ids)}
+    seen = defaultdict(set, {key: set(one.seen) for key, one in views.items()})
+    copies = uow.tally(
+        PageCopy, ("source_document", "checked_by", "item", "page"), document=ids, same=True
     )
+    sources = {source for source, checked_by, _, _ in copies if checked_by}
+    sent_on = uow.tally(Review, ("id",), id=tuple(sources), state=ReviewState.SUBMITTED)
+    for source, checked_by, item, page in copies:
+        if checked_by and (source,) in sent_on:
+            seen[item].add(page)
+    sums: dict[str, Counter[str]] = defaultdict(Counter)
+    for item, (key, pages) in files.items():
+        sums[key].update(pages=views[item].pages if item in views else pages or 1)
+        sums[key].update(seen=len(seen[item]))
+    for (item, state), count in uow.tally(Proposal, ("item", "state"), item=tuple(files)).items():
+        sums[files[item][0]].update(marks=count, decided=count * (state != ProposalState.OPEN))
+    return {
+        key: Progress(*(sums[key][name] for name in ("pages", "seen", "marks", "decided")))
+        for key in ids
+    }
 
 
 def progress_of(review: Review, uow: UnitOfWork) -> Progress:
-    """Pages shown and proposals decided, over all readable files."""
-    views = [one for _, one in views_of(review, uow)]
-    states = uow.tally(Proposal, ("state",), item=[one.id for one in views])
-    marks = sum(states.values())
-    return Progress(
-        pages=sum(one.pages for one in views),
-        seen=sum(len(one.seen) for one in views),
-        marks=marks,
-        decided=marks - states.get((ProposalState.OPEN,), 0),
-    )
+    """``measure_progress`` of one document."""
+    return measure_progress([review], uow)[review.id]

@@ -21,8 +21,9 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.handlers.approving.authorship import addressee_of
 from services.redaction.handlers.approving.decision_hashes import is_requesters_copy
+from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.requesters import is_requester
-from services.redaction.handlers.approving.second_reading import copies_of
+from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.building.edition_summaries import find_taken_out
 from services.redaction.handlers.deciding.withholding import passages_of
 from services.redaction.handlers.reading.reviews import current_items, current_proposals
@@ -51,17 +52,22 @@ class ScheduleRow:
     editions: tuple[str, ...]
     taken_out: tuple[str, ...] = ()
     blurred: bool = False
+    is_chosen: bool = False
 
 
 def list_rows(
     case: str, audience: Audience, register: Register, uow: UnitOfWork
 ) -> list[ScheduleRow]:
-    """Every document in force but answers to requests; first those that mention the person."""
+    """Every document in force but answers to requests; first those that mention the person.
+
+    Whether it was chosen for them leaves none out.
+    """
     states = (*UNDER_REVIEW, ReviewState.WAITING, ReviewState.QUARANTINED)
     reviews = uow.find(Review, case=case, state=states, order_by="number")
     titles = titles_of([one.id for one in reviews], uow)
+    copies = find_copies(reviews, CaseRecipients(case, uow), uow)
     rows = [
-        _make_row(one, audience, register, uow)
+        _make_row(one, copies[one.id], audience, register, uow)
         for one in reviews
         if titles[one.id].purpose != REQUEST_ANSWER
     ]
@@ -69,12 +75,12 @@ def list_rows(
 
 
 def _make_row(
-    review: Review, audience: Audience, register: Register, uow: UnitOfWork
+    review: Review, copies: Copies, audience: Audience, register: Register, uow: UnitOfWork
 ) -> ScheduleRow:
     marks = current_proposals(review, uow) if audience.label else []
     passages = [one for one in passages_of(review, uow) if concerns(one, audience, register)]
     files = current_items(review, uow)
-    released = str(audience) in copies_of(review, uow).released
+    released = str(audience) in copies.released
     editions = uow.find(
         Edition,
         document=review.id,
@@ -101,6 +107,7 @@ def _make_row(
         blurred=is_requester(review.case, audience, uow)
         and not addressee_of(review.id, uow)
         and not all(is_requesters_copy(one, uow) for one in editions),
+        is_chosen=str(audience) in copies.wanted,
     )
 
 

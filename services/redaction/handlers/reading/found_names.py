@@ -9,6 +9,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
+from typing import Any
 
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import BY_CASE, FileFindings, unpack_numbers
@@ -105,8 +106,7 @@ def list_late_names(
 
     With ``name_documents``, each says where its name was found.
     """
-    rows = uow.find(FileFindings, document=review.id, version=review.version, waiting=True)
-    late = [(key, risk) for row in rows for key, risk in _ask_about_mentions(row, uow)]
+    late = _find_late_names([review], uow)[review.id]
     if not late or name_documents is None:
         return [risk for _, risk in late]
     names, called = CaseNames(review.case, uow), name_documents()
@@ -124,30 +124,57 @@ def is_readable(risk: Risk, withheld: Sequence[tuple[int, int]]) -> bool:
 
 def list_shared_late_names(review: Review, uow: UnitOfWork) -> list[Risk]:
     """Those that can be read in a copy, for whose recipient no second reader has answered them."""
-    late = list_late_names(review, uow)
-    if not late:
-        return []
-    copies = uow.tally(Edition, ("item", "audience"), state=LIVE, document=review.id)
-    answers = uow.tally(RiskAnswer, ("risk", "audience"), document=review.id)
-    passages = uow.find(Passage, document=review.id, version=review.version)
+    return find_shared_late_names([review], uow).get(review.id, [])
 
-    def is_shared(risk: Risk, audience: str) -> bool:
+
+def find_shared_late_names(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, list[Risk]]:
+    """``list_shared_late_names`` by document, with a fixed number of queries."""
+    readers = defaultdict(set)
+    for key, item, audience in uow.tally(
+        Edition, ("document", "item", "audience"), state=LIVE, document=[r.id for r in reviews]
+    ):
+        readers[key, item].add(audience)
+    shared = {key for key, _ in readers}
+    late = _find_late_names([one for one in reviews if one.id in shared], uow)
+    answers = uow.tally(RiskAnswer, ("document", "risk", "audience"), document=tuple(late))
+    versions, passages = {one.id: one.version for one in reviews}, defaultdict(list)
+    for one in uow.find(Passage, document=tuple(late)):
+        if one.version == versions[one.document]:
+            passages[one.document].append(one)
+
+    def is_shared(key: str, risk: Risk, audience: str) -> bool:
         withheld = [
             (0, TO_THE_END) if one.whole else (one.start, one.end)
-            for one in passages
+            for one in passages[key]
             if (one.whole or one.item == risk.item) and concerns(one, Audience.parse(audience))
         ]
-        return (risk.id, audience) not in answers and is_readable(risk, withheld)
+        return (key, risk.id, audience) not in answers and is_readable(risk, withheld)
 
-    return [
-        risk
-        for risk in late
-        if any(item == risk.item and is_shared(risk, to) for item, to in copies)
-    ]
+    return {
+        key: [r for _, r in found if any(is_shared(key, r, to) for to in readers[key, r.item])]
+        for key, found in late.items()
+    }
 
 
-def _ask_about_mentions(row: FileFindings, uow: UnitOfWork) -> Iterator[tuple[int, Risk]]:
-    marks = uow.tally(Proposal, ("start", "end", "detector", "state"), item=row.id)
+def _find_late_names(
+    reviews: Sequence[Review], uow: UnitOfWork
+) -> dict[str, list[tuple[int, Risk]]]:
+    current = {(one.id, one.version) for one in reviews}
+    rows = uow.find(FileFindings, document=[one.id for one in reviews], waiting=True)
+    rows = [one for one in rows if (one.document, one.version) in current]
+    marks, late = defaultdict(list), defaultdict(list)
+    for mark in uow.tally(
+        Proposal, ("item", "start", "end", "detector", "state"), item=[one.id for one in rows]
+    ):
+        marks[mark[0]].append(mark[1:])
+    for row in rows:
+        late[row.document].extend(_ask_about_mentions(row, marks[row.id]))
+    return late
+
+
+def _ask_about_mentions(
+    row: FileFindings, marks: Sequence[tuple[Any, ...]]
+) -> Iterator[tuple[int, Risk]]:
     settled = Covered(one[:2] for one in marks if one[2:] != (BY_SENDER, ProposalState.REJECTED))
     runs: list[tuple[tuple[int, ...], int, int]] = []  # neighbouring words are one question
     for key, start, end in row.list_mentions():

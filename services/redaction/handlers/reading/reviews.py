@@ -11,7 +11,6 @@ from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.reading_json import from_bytes
 from services.redaction.domain.records import (
-    Edition,
     Item,
     PageCheck,
     Proposal,
@@ -21,21 +20,13 @@ from services.redaction.domain.records import (
     Spot,
 )
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_editions
+from services.redaction.handlers.approving.withdrawals import withdraw_editions
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
 from services.redaction.handlers.reading.found_names import announce_names
 from shared.contracts.envelope import Event
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext, Vault
-from shared.web import projection
 from shared.web.titles import DocumentTitle
-
-_WAITS_FOR: dict[str, ReviewState] = {
-    Role.REDACTION_OFFICER: ReviewState.PROPOSED,
-    Role.REDACTION_APPROVER: ReviewState.SUBMITTED,
-}
-"""The state in which a document waits for each role."""
 
 
 def reading_context(item: Item) -> ObjectContext:
@@ -114,22 +105,6 @@ def unreadable(items: Sequence[Item]) -> str:
     if any(item.state == "read" for item in items):
         return ""
     return next((item.reason for item in items if item.reason), "file-empty")
-
-
-def on_membership_granted(event: Event, uow: UnitOfWork) -> None:
-    """Note who joins a case, and tell them when documents wait for them already."""
-    projection.on_membership_granted(event, uow)
-    person, role = event.body["person"], event.body["role"]
-    if role in _WAITS_FOR and _is_waiting(event.case, _WAITS_FOR[role], uow):
-        body = {"membership": event.body["membership"], "person": person}
-        uow.emit("review.waiting", case=event.case, aggregate=event.case, body=body)
-
-
-def _is_waiting(case: str, state: ReviewState, uow: UnitOfWork) -> bool:
-    """Whether a document of the case waits in a state; one that was approved waits for nobody."""
-    approved = uow.find(Edition, case=case, state=LIVE)
-    done = {one.document for one in approved} if state is ReviewState.SUBMITTED else set()
-    return any(one.id not in done for one in uow.find(Review, case=case, state=state))
 
 
 def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:

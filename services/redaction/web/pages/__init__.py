@@ -1,4 +1,4 @@
-"""The redaction service's pages: queue, register, people, review of a document, release."""
+"""The redaction service's pages: queue, board, register, people, review of a document, release."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from flask import Blueprint
 
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import (
+    board,
     people,
     queue,
     read,
@@ -15,12 +16,14 @@ from services.redaction.web.pages import (
     review,
     schedule,
 )
+from shared.ports.queue_names import QueueNames, find_no_names
 
 
-def blueprint(desk: Desk) -> Blueprint:
+def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("redaction", __name__, template_folder="../../templates")
     queue.add(pages, desk)
+    board.add(pages, desk, find_names)
     register.add(pages, desk)
     people.add(pages, desk)
     review.add(pages, desk)

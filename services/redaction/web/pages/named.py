@@ -9,17 +9,13 @@ from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category
 from services.redaction.handlers.approving.deadlines import FOI, is_running
+from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.reading.reviews import name_documents
 from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import (
-    BRIEFING,
     IMPROVEMENTS,
-    MEETING_PAPER,
-    RAPID_REVIEW,
-    REASONS_NOT_PUBLISHED,
     REPORT,
-    TERMS,
 )
 from shared.web.titles import titles_of
 
@@ -91,15 +87,7 @@ def meant_for(desk: Desk, review: Review) -> list[str]:
     """Whom the partnership wrote a document for; nobody for a return."""
     with desk.units() as uow:
         title = titles_of([review.id], uow)[review.id]
-    if title.purpose == RAPID_REVIEW:
-        return [str(AudienceKind.PANEL), str(AudienceKind.PARTNER)]
-    if title.purpose == IMPROVEMENTS:
-        return [str(AudienceKind.PUBLIC)]
-    if title.purpose == REASONS_NOT_PUBLISHED:
-        return [str(AudienceKind.PANEL)]
-    if title.purpose in {TERMS, BRIEFING, MEETING_PAPER}:
-        return [str(AudienceKind.REVIEWER), str(AudienceKind.PARTNER)]
-    return [title.audience] if title.audience else []
+    return list(list_written_for(title))
 
 
 def files_named(items: Sequence[Item]) -> list[tuple[str, str]]:

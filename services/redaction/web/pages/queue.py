@@ -1,13 +1,16 @@
-"""The queue: the documents that wait, by case, the most urgent case first."""
+"""The queue: one's cases with their totals, the most urgent first, and the next document."""
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 
 from flask import Blueprint, render_template
 
-from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Review, ReviewState
+from services.redaction.domain.records import CaseRegister, Review, ReviewState
 from services.redaction.handlers.approving.authorship import writers_of
 from services.redaction.handlers.approving.deadlines import (
     FOI,
@@ -15,13 +18,18 @@ from services.redaction.handlers.approving.deadlines import (
     is_running,
     next_deadline,
 )
-from services.redaction.handlers.approving.work_queue import Progress, Work, progress_of, work_on
+from services.redaction.handlers.approving.recipients import CaseRecipients
+from services.redaction.handlers.approving.work_queue import (
+    Stage,
+    Work,
+    list_case_work,
+    list_work,
+    work_on,
+)
 from services.redaction.handlers.reading.reviews import document_authors
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages.named import documents_named
 from shared.domain.calendar import local_date
-from shared.domain.policy import Action, Target
-from shared.domain.refusals import refusal_message
+from shared.domain.policy import Action, Role, Target
 from shared.web.guard import guarded, identity, may
 
 STATES = {
@@ -32,102 +40,136 @@ STATES = {
     "withdrawn": ("Withdrawn", "govuk-tag--grey"),
     "superseded": ("Replaced", "govuk-tag--grey"),
 }
+STAGES = {
+    Stage.OFFICER: "With the officers",
+    Stage.SECOND_READER: "With the second readers",
+    Stage.LATE_NAME: "Name found later",
+    Stage.HELD_BACK: "Held back",
+    Stage.READING: "Being read",
+    Stage.BUILDING: "Copies being made",
+    Stage.FINISHED: "Finished",
+    Stage.FOR_NOBODY: "For nobody",
+    Stage.CLOSED: "Withdrawn or replaced",
+}
 
 
 @dataclass(frozen=True, slots=True)
-class _Row:
-    work: Work
-    state: tuple[str, str]
-    progress: Progress | None
+class CaseSummary:
+    """A case for the present person. ``mine`` wait for them, of which ``given`` by name."""
 
-
-@dataclass(frozen=True, slots=True)
-class _Case:
     record: CaseRegister
     due: tuple[date, str] | None
-    waiting: list[_Row]
-    finished: list[_Row]
-    sees: bool
-    decides: bool
-    approves: bool
+    days_left: int
     has_requests: bool
+    stages: Counter[Stage]
+    mine: int
+    given: int
+
+    @property
+    def documents(self) -> int:
+        """How many are in force."""
+        return self.stages.total() - self.stages[Stage.CLOSED]
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
     """The queue's route."""
+    pages.add_app_template_global(partial(describe_colleague, desk), "describe_colleague")
 
     @pages.get("/")
     @guarded(Action.OWN_ACCOUNT)
     def index() -> str:
-        cases = [_case(desk, record, reviews) for record, reviews in desk.queue()]
-        cases.sort(key=lambda one: (not one.waiting, one.due[0] if one.due else date.max))
-        return render_template(
-            "redaction/queue.html",
-            cases=cases,
-            today=local_date(desk.clock.now()),
-            called=lambda case: documents_named(desk, case),
-            refusal=refusal_message,
-        )
+        cases = []
+        for record, reviews in desk.queue():
+            with desk.units() as uow:
+                work = list_work(reviews, CaseRecipients(record.id, uow), uow)
+            cases.append(summarise_case(desk, record.id, work))
+        cases.sort(key=lambda one: (not one.mine, one.due[0] if one.due else date.max))
+        return render_template("redaction/queue.html", cases=cases, stages=STAGES)
 
 
-def _case(desk: Desk, record: CaseRegister, reviews: list[Review]) -> _Case:
-    rows = []
+def find_role(case: str) -> str:
+    """The present person's role in redacting a case; empty for anybody else."""
+    if may(Action.REDACTION_DECIDE, Target(case=case)):
+        return Role.REDACTION_OFFICER
+    return Role.REDACTION_APPROVER if may(Action.REDACTION_APPROVE, Target(case=case)) else ""
+
+
+def summarise_case(desk: Desk, case: str, work: Sequence[Work]) -> CaseSummary:
+    """The totals of all a case's ``work``, with its next deadline."""
     with desk.units() as uow:
-        due = next_deadline(record.id, uow)
-        has_requests = is_running(record.id, uow, SUBJECT_ACCESS, FOI)
-        for review in reviews:
-            work = work_on(review, uow)
-            counted = review.state in UNDER_REVIEW and not work.finished
-            rows.append(_Row(work, _in_words(work), progress_of(review, uow) if counted else None))
-    target = Target(case=record.id)
-    decides, approves = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
-
-    def later(row: _Row) -> tuple[bool, bool]:
-        work = row.work
-        mine = (decides and work.waits_for_officer) or (approves and work.waits_for_approver)
-        mine |= work.shows_late_name
-        return not mine, not work.sent_back
-
-    waiting = sorted((row for row in rows if not row.work.finished), key=later)
-    finished = [row for row in rows if row.work.finished]
-    sees = may(Action.REDACTION_SEE, target)
-    return _Case(record, due, waiting, finished, sees, decides, approves, has_requests)
+        record, due = uow.get(CaseRegister, case), next_deadline(case, uow)
+        has_requests = is_running(case, uow, SUBJECT_ACCESS, FOI)
+    me, role = identity().actor, find_role(case)
+    mine = [one for one in work if one.waits_for(me, role)]
+    return CaseSummary(
+        record,
+        due,
+        (due[0] - local_date(desk.clock.now())).days if due else 0,
+        has_requests,
+        Counter(one.stage for one in work),
+        len(mine),
+        sum(one.given_to == me for one in mine),
+    )
 
 
-def _in_words(work: Work) -> tuple[str, str]:
+def describe_state(work: Work) -> tuple[str, str]:
+    """Where a document stands, in words, and the class of its tag; green only if all have it."""
     copies = work.copies
-    if work.review.state is not ReviewState.SUBMITTED or not copies.wanted:
+    if work.stage is Stage.FOR_NOBODY:
+        return STAGES[work.stage], "govuk-tag--grey"
+    if work.review.state is not ReviewState.SUBMITTED or not copies.made_for:
         return STATES[work.review.state.value]
-    if not copies.approved:
+    if {*copies.missing} & {*copies.made_for}:
         return "Needs approval again", "govuk-tag--orange"
     if work.shows_late_name:
-        return "Name found later", "govuk-tag--orange"
-    colour = "govuk-tag--grey" if copies.being_made else "govuk-tag--green"
-    return f"Released to {len(copies.released)} of {len(copies.wanted)}", colour
+        return STAGES[Stage.LATE_NAME], "govuk-tag--orange"
+    colour = {Stage.FINISHED: "green", Stage.BUILDING: "grey"}.get(work.stage, "purple")
+    return f"Released to {len(copies.released)} of {len(copies.wanted)}", f"govuk-tag--{colour}"
 
 
 def state_of(desk: Desk, review: Review) -> tuple[str, str]:
-    """Where a document stands, in words, and the class of its tag."""
+    """``describe_state`` of one document."""
     with desk.units() as uow:
-        return _in_words(work_on(review, uow))
+        return describe_state(work_on(review, uow))
+
+
+def describe_colleague(desk: Desk, review: Review) -> str:
+    """The warning for a document whose next step was given to a colleague; else nothing."""
+    with desk.units() as uow:
+        work = work_on(review, uow)
+    if work.given_to in {"", identity().actor}:
+        return ""
+    if not work.waits_for(work.given_to, find_role(review.case)):
+        return ""
+    colleague = "officer" if work.waits_for_officer else "second reader"
+    return f"This document was given to another {colleague}. Ask them before you work on it."
 
 
 def next_document(desk: Desk, review: Review, *, approving: bool = False) -> str | None:
     """The next document of the case that waits for the present person, as officer or approver.
 
-    After the last comes the first; those that a colleague has come last, and own work never.
+    After the last comes the first. The order is that of ``choose_next``.
     """
-    me, waiting = identity().actor, []
-    state = ReviewState.SUBMITTED if approving else ReviewState.PROPOSED
     with desk.units() as uow:
-        others = uow.find(Review, case=review.case, state=state)
-        for other in sorted(others, key=lambda one: (one.number <= review.number, one.number)):
-            work = work_on(other, uow)
-            if other.id == review.id or (approving and not work.waits_for_approver):
-                continue
-            if approving and me in document_authors(other, uow) | writers_of(other.id, uow):
-                continue
-            if work.holder in {"", me}:
-                return other.id
-            waiting.append(other.id)
-    return next(iter(waiting), None)
+        others = [one for one in list_case_work(review.case, uow) if one.review.id != review.id]
+    others.sort(key=lambda one: one.review.number <= review.number)
+    role = Role.REDACTION_APPROVER if approving else Role.REDACTION_OFFICER
+    return choose_next(desk, others, role)
+
+
+def choose_next(desk: Desk, work: Iterable[Work], role: str) -> str | None:
+    """The first of these documents that waits for the present person in a role.
+
+    Those given to them come first, and those that a colleague opened last. One that was given to
+    a colleague is never chosen, nor is a second reader's own work.
+    """
+    me = identity().actor
+    waiting = [one for one in work if one.waits_for(me, role)]
+    waiting.sort(key=lambda one: (one.given_to != me, one.holder not in {"", me}))
+    with desk.units() as uow:
+        for review in (one.review for one in waiting):
+            if role == Role.REDACTION_OFFICER or me not in (
+                document_authors(review, uow) | writers_of(review.id, uow)
+            ):
+                return review.id
+    return None

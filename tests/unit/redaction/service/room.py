@@ -32,7 +32,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.signing import signed_pdf
-from services.redaction.handlers.approving import approvals, clearance, decision_texts
+from services.redaction.handlers.approving import approvals, clearance, decision_texts, waiting_work
 from services.redaction.handlers.approving.clearance import Answered, Clearance
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import proposals
@@ -196,7 +196,7 @@ class Room:
         )  # fmt: skip
         self.consumers = {
             **projection.consumers(),
-            "membership.granted": reviews.on_membership_granted,
+            "membership.granted": waiting_work.on_membership_granted,
             "case.opened": partial(registers.on_case_opened, vault=self.vault),
             "document.accepted": partial(
                 readings.on_document_accepted,

@@ -28,7 +28,7 @@ def site(make_database, clock) -> Site:
     return made
 
 
-def test_the_queue_says_what_each_document_waits_for(site: Site):
+def test_the_board_says_what_each_document_waits_for(site: Site):
     """Every state has words; only readable documents are links; strangers see no case."""
     site.accept("doc-1", police_report())
     site.accept("doc-2", b"%PDF-1.7 broken")
@@ -37,14 +37,14 @@ def test_the_queue_says_what_each_document_waits_for(site: Site):
     site.accept("doc-4", police_report())
     site.withdraw("doc-4")
     site.withdraw("doc-unheard")
-    page = site.browser(OFFICER).get("/")
+    page = site.browser(OFFICER).get(f"/cases/{CASE}/board")
     for words in ("Waits for decisions", "Held back", "Released to 1 of 1", "Withdrawn",
                   "withdrawn before it was read"):  # fmt: skip
         assert words in page
     assert 'href="/documents/doc-1"' in page
     assert 'href="/documents/doc-4"' not in page
     assert "no case to work on" in site.browser("per-nobody").get("/")
-    assert "/documents/doc-1" not in site.browser(MANAGER).get("/")
+    assert "/documents/doc-1" not in site.browser(MANAGER).get(f"/cases/{CASE}/board")
 
 
 def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site):

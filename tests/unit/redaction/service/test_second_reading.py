@@ -32,6 +32,7 @@ from tests.unit.redaction.service.test_reader import ticked
 PLAIN = b"Amelia lives with Becky.\nAunt Carol came <b>twice</b>."
 PATH = "/documents/doc-1"
 PAGE = f"{PATH}/approval"
+BOARD = f"/cases/{CASE}/board"
 BOTH = ["REVIEWER", "FAMILY:Mother"]
 
 
@@ -53,9 +54,13 @@ def send(who: Browser, path: str, action: str, status: int = 303, **form: object
 
 
 def queue(who: Browser) -> tuple[str, str]:
-    """The words of what waits, and of what is finished."""
-    waiting, _, finished = said(who.get("/")).partition("Finished: ")
-    return waiting, finished
+    """The words of the board's rows that wait, and of those that are finished."""
+
+    def read_rows(*stages: str) -> str:
+        pages = (who.get(f"{BOARD}?stage={one}") for one in stages)
+        return " ".join(said(one.partition("<tbody")[2].partition("</tbody")[0]) for one in pages)
+
+    return read_rows("officer", "second-reader", "building"), read_rows("finished")
 
 
 def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site: Site):
@@ -68,7 +73,7 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     site.work()
     waiting, finished = queue(approver)
     assert "Document 1" not in waiting
-    assert "Document 1 Released to 2 of 2" in finished
+    assert "Released to 2 of 2" in finished
     assert "Released to 2 of 2" in approver.get(PATH)
     [mothers] = [one for one in site.editions("doc-1") if one.audience == "FAMILY:Mother"]
     site.do(withdrawals.withdraw_edition, mothers, "register-changed")
@@ -76,6 +81,8 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     assert "Needs approval again" in approver.get(PATH)
     assert ticked(approver.get(PAGE)) == BOTH
     send(approver, PATH, "approve", audience="REVIEWER")
+    assert "Needs approval again" in queue(approver)[0]
+    approver.post(BOARD, BOARD, do="remove", document="doc-1", audience="FAMILY:Mother")
     assert "Released to 1 of 1" in queue(approver)[1]
 
 
@@ -105,18 +112,17 @@ def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(sit
     )  # fmt: skip
     decided = sum(one != "open" for one in site.states("doc-1"))
     waiting = queue(officer)[0]
-    assert "Rapid review to the Panel: due 4 March 2026 In 2 days" in waiting
+    for page in ("/", BOARD):
+        assert "Rapid review to the Panel: due 4 March 2026 In 2 days" in said(officer.get(page))
     assert "H-03 Health return DOCX" in waiting
-    assert (
-        f"1 Waits for decisions {decided} of 3 decided, 0 of 1 page seen No officer yet" in waiting
-    )
-    assert 'data-name="agy-1"' in officer.get("/")
+    assert f"1 Waits for decisions {decided} of 3 decided, 0 of 1 page seen Nobody" in waiting
+    assert 'data-name="agy-1"' in officer.get(BOARD)
     officer.get(PATH)
-    assert "seen You" in queue(officer)[0]
-    assert f'data-name="{OFFICER}">An officer' in approver.get("/")
+    assert "seen Nobody Last opened by: You" in queue(officer)[0]
+    assert f'data-name="{OFFICER}">Officer 1' in approver.get(BOARD)
     site.again(replace(due, sequence=2, body={**due.body, "due_on": ""}))
     site.again(due)
-    assert "Rapid review" not in queue(officer)[0]
+    assert "Rapid review" not in officer.get("/")
 
 
 def test_source_and_result_stand_side_by_side_for_any_recipient(site: Site):
@@ -162,7 +168,7 @@ def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site:
     page = send(approver, PATH, "approve", audience=BOTH, **reasons)
     assert "Document 1 was approved. 2 copies are being built" in page
     assert "Second reading of Document 2" in page
-    assert ticked(page) == BOTH
+    assert ticked(page) == ["REVIEWER"]
     assert "<title>Redaction" in send(approver, second, "approve", audience=BOTH)
 
 

@@ -1,0 +1,230 @@
+"""The board of a case: documents by recipients, where both recipients and work are given out."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, fields
+from typing import Any
+
+from flask import Blueprint, flash, redirect, render_template, request, url_for
+
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.handlers.approving import allocation
+from services.redaction.handlers.approving.board import (
+    CHOSEN,
+    LACKING,
+    NOBODY,
+    NOT_CHOSEN,
+    Board,
+    BoardFilter,
+    Row,
+    load_board,
+)
+from services.redaction.handlers.approving.work_queue import STAGE_OF, Stage
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages import queue
+from services.redaction.web.pages.named import audience_named, documents_named
+from shared.domain.audience import Audience, name_audiences
+from shared.domain.document_names import sender_of
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.policy import Action, Role, Target
+from shared.domain.refusals import refusal_message
+from shared.ports.queue_names import QueueNames
+from shared.web.forms import Form
+from shared.web.guard import get_case_target, guarded, identity, may
+from shared.web.paging import page_number, pagination
+
+ROWS_AT_ONCE = 50
+_ROLES: dict[str, str] = {
+    Role.REDACTION_OFFICER: "Officer",
+    Role.REDACTION_APPROVER: "Second reader",
+}
+_BY_RECIPIENT = {CHOSEN: "chosen", LACKING: "chosen, not released", NOT_CHOSEN: "not chosen"}
+
+
+def add(pages: Blueprint, desk: Desk, find_names: QueueNames) -> None:
+    """The page and its form. The form's address holds the filter, to come back to."""
+
+    @pages.get("/cases/<case>/board")
+    @guarded(Action.REGISTER_SEE, get_case_target)
+    def board_page(case: str) -> str:
+        return _render(desk, case, find_names, {})
+
+    @pages.post("/cases/<case>/board")
+    @guarded(Action.REDACTION_ALLOCATE, get_case_target)
+    def allocate(case: str) -> Any:
+        sent = request.form
+        is_all = sent.get("which") == "shown"
+        documents = sent.get("shown", "").split() if is_all else sent.getlist("document")
+        if errors := _check_form(documents):
+            return _render(desk, case, find_names, errors), 422
+        try:
+            if sent["do"] == "assign":
+                _assign(desk, case, documents)
+            elif question := _choose(desk, case, documents, give=sent["do"] == "give"):
+                return question
+        except (Invalid, Conflict) as error:
+            status = 409 if isinstance(error, Conflict) else 422
+            return _render(desk, case, find_names, {"": error.message}), status
+        return redirect(_make_address(case, page=page_number()), 303)
+
+
+def _check_form(documents: Sequence[str]) -> dict[str, str]:
+    action, errors = request.form.get("do"), {}
+    if not documents:
+        errors["which"] = "Tick at least one document, or choose all that the list shows"
+    if action == "assign" and not request.form.get("to"):
+        errors["to"] = "Choose who is to do the work"
+    elif action in {"give", "remove"} and not request.form.getlist("audience"):
+        errors["audience"] = "Choose at least one recipient"
+    elif action not in {"assign", "give", "remove"}:
+        errors[""] = "Press one of the buttons under the list"
+    return errors
+
+
+def _count_documents(documents: Sequence[str]) -> str:
+    count = len(set(documents))
+    return f"{count} {'document' if count == 1 else 'documents'}"
+
+
+def _assign(desk: Desk, case: str, documents: Sequence[str]) -> None:
+    to = "" if request.form["to"] == NOBODY else request.form["to"]
+    with desk.units() as uow:
+        allocation.assign_work(
+            case, documents, to, person=identity().actor, uow=uow, vault=desk.vault
+        )
+        uow.commit()
+    done = "given out" if to else "taken back"
+    flash(f"The work on {_count_documents(documents)} was {done}.", "success")
+
+
+def _choose(desk: Desk, case: str, documents: Sequence[str], *, give: bool) -> str | None:
+    """Save the choice, or return the page that asks first because copies would be withdrawn."""
+    audiences = [str(Audience.parse(one)) for one in request.form.getlist("audience")]
+    with desk.units() as uow:
+        held = [] if give else allocation.list_copies_held(case, documents, audiences, uow)
+        copies = {f"{one.document} {one.audience}" for one in held}
+        is_agreed = copies <= set(request.form.get("agreed", "").split(","))
+        if is_agreed:
+            chosen = allocation.choose_recipients(
+                case, documents, audiences, give=give, person=identity().actor, uow=uow,
+                vault=desk.vault,
+            )  # fmt: skip
+            uow.commit()
+    if not is_agreed:
+        readers, called = defaultdict(set), documents_named(desk, case)
+        for one in held:
+            readers[called[one.document]].add(one.audience)
+        return render_template(
+            "redaction/board_withdraw.html",
+            rows=sorted((name, name_audiences(sorted(whom))) for name, whom in readers.items()),
+            copies=sorted(copies),
+            documents=documents,
+            audiences=audiences,
+            here=_make_address(case, page=page_number()),
+        )
+    verb = "chosen" if give else "not chosen"
+    said = [f"{_count_documents(documents)}: {verb} for {name_audiences(audiences)}."]
+    if chosen.skipped:
+        said.append(f"{_count_documents(chosen.skipped)} cannot go to some of them, and will not.")
+    if chosen.for_later:
+        later = name_audiences(chosen.for_later)
+        said.append(f"For {later}, this also holds for agencies' documents that arrive later.")
+    flash(" ".join(said), "success")
+    return None
+
+
+def _read_filter() -> BoardFilter:
+    asked = {one.name: request.args.get(one.name, "").strip() for one in fields(BoardFilter)}
+    return BoardFilter(**asked)
+
+
+def _make_address(case: str, page: int = 1) -> str:
+    asked: dict[str, Any] = {key: one for key, one in asdict(_read_filter()).items() if one}
+    return url_for("redaction.board_page", case=case, page=page if page > 1 else None, **asked)
+
+
+def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, str]) -> str:
+    me, role, asked = identity().actor, queue.find_role(case), _read_filter()
+    board = load_board(case, desk.units, desk.vault, with_typed=bool(role))
+    work = [one.work for one in board.rows]
+    summary = queue.summarise_case(desk, case, work)
+    names = find_names(case, with_files=may(Action.UPLOAD_SEE, Target(case=case)))
+    rows = [one for one in board.rows if asked.matches(one, names)]
+    rows.sort(key=lambda one: _rank(one, me, role))
+    pages = max(1, -(-len(rows) // ROWS_AT_ONCE))
+    number = min(max(page_number(), 1), pages)
+    return render_template(
+        "redaction/board.html",
+        case=summary,
+        role=role,
+        following=queue.choose_next(desk, work, role),
+        board=board,
+        rows=rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],
+        matching=len(rows),
+        shown=[one.id for one in rows if one.work.stage is not Stage.CLOSED],
+        ways=pagination(_make_address(case), number, pages) if pages > 1 else None,
+        here=_make_address(case, number),
+        asked=Form(typed=asdict(asked)),
+        is_filtered=asked != BoardFilter(),
+        names=names,
+        **_list_choices(board, me),
+        **_add_up(board),
+        stages=queue.STAGES,
+        describe_state=queue.describe_state,
+        audience_named=audience_named,
+        refusal=refusal_message,
+        ticked=request.form.getlist("document"),
+        form=Form(
+            typed={**request.form.to_dict(), "audience": request.form.getlist("audience")},
+            errors=errors,
+        ),
+        errors=errors,
+    )
+
+
+def _rank(row: Row, me: str, role: str) -> tuple[bool, bool, bool, int]:
+    """First what the person can do now, and of that what is theirs or came back."""
+    work = row.work
+    is_mine = work.waits_for(me, role) or work.shows_late_name
+    return not is_mine, work.given_to != me, not work.sent_back, list(Stage).index(work.stage)
+
+
+def _list_choices(board: Board, me: str) -> dict[str, Any]:
+    """What colleagues and agencies are called without the front desk, and recipient filters."""
+    numbers: Counter[str] = Counter()
+    people = {}
+    for person, role in board.staff.items():
+        numbers[role] += 1
+        people[person] = "You" if person == me else f"{_ROLES[role]} {numbers[role]}"
+    agencies: dict[str, str] = {}
+    for row in (one for one in board.rows if one.work.review.agency):
+        agency, first = row.work.review.agency, row.title.reference or row.called
+        kind = f"{sender_of(row.title.purpose)}: sender of {first}"
+        agencies.setdefault(agency, "Safeguarding partnership" if agency == PARTNERSHIP else kind)
+    by_recipient = [
+        (f"{how}:{whom}", f"{audience_named(whom)}: {words}")
+        for whom in board.audiences
+        for how, words in _BY_RECIPIENT.items()
+    ]
+    return {"people": people, "roles": _ROLES, "agencies": agencies, "by_recipient": by_recipient}
+
+
+def _add_up(board: Board) -> dict[str, Any]:
+    """Pages by stage, what the officers have left, documents by recipient and by colleague."""
+    pages: Counter[Stage] = Counter()
+    left: Counter[str] = Counter()
+    chosen: Counter[str] = Counter()
+    released: Counter[str] = Counter()
+    loads: Counter[str] = Counter()
+    for row in (one for one in board.rows if one.work.stage is not Stage.CLOSED):
+        work, done = row.work, row.progress
+        pages[work.stage] += done.pages
+        chosen.update(work.copies.wanted)
+        released.update(work.copies.released)
+        if work.waits_for_officer:
+            left.update(marks=done.marks - done.decided, pages=done.pages - done.seen)
+        if work.stage in STAGE_OF.values():
+            loads[work.given_to] += 1
+    return {"pages": pages, "left": left, "chosen": chosen, "released": released, "loads": loads}
