@@ -11,11 +11,11 @@ from shared.ports.vault import Vault
 
 @contextmanager
 def ignore_destroyed_key() -> Iterator[None]:
-    """Leave the block if the case's key is destroyed; any other error is raised."""
+    """Leave the block if a key that it needs is destroyed; any other error is raised."""
     try:
         yield
     except Refused as error:
-        if error.code != "case-key-destroyed":
+        if error.code not in {"case-key-destroyed", "sources-destroyed"}:
             raise
 
 

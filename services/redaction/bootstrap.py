@@ -32,11 +32,20 @@ from services.redaction.handlers.building import case_reading, editions
 from services.redaction.handlers.chronology import chronology_copies, chronology_files
 from services.redaction.handlers.deciding import secret_origins, secret_search
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
+from services.redaction.handlers.deciding.term_decisions import follow_if_undecided
 from services.redaction.handlers.reading import name_search, readings, registers, rereading, reviews
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
-from services.redaction.web import api, board_api, chronology_api, labels_api, pages, workbench_api
+from services.redaction.web import (
+    api,
+    board_api,
+    chronology_api,
+    labels_api,
+    pages,
+    table_api,
+    workbench_api,
+)
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import chronology, file_titles
 from shared.contracts.envelope import Event
@@ -119,6 +128,7 @@ def build(
             workbench_api.blueprint(desk),
             labels_api.blueprint(desk),
             board_api.blueprint(desk),
+            table_api.blueprint(desk),
             chronology.blueprint(workshop, releases),
             chronology_api.blueprint(workshop, releases),
         ],
@@ -181,6 +191,10 @@ def _consumers(
         )
         commit_with_retry(partial(reopen_twins, event.case, uow := units()), uow)
 
+    def on_names_changed(event: Event, uow: UnitOfWork) -> None:
+        name_search.on_names_changed(event, uow, units=units, vault=vault)
+        follow_if_undecided(event.case, units, vault, workshop.clock)
+
     def on_secrets_changed(event: Event, uow: UnitOfWork) -> None:
         try:
             secret_search.on_secrets_changed(event, uow, units=units, vault=vault)
@@ -232,7 +246,7 @@ def _consumers(
             documents=read_again,
             texts=check_texts,
         ),
-        "names.changed": partial(name_search.on_names_changed, units=units, vault=vault),
+        "names.changed": on_names_changed,
         "secrets.changed": on_secrets_changed,
         "edition.approved": partial(editions.on_edition_approved, workshop=workshop),
         **dict.fromkeys(

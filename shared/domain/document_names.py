@@ -31,6 +31,8 @@ LASTING = frozenset(
 """The documents of a review. They belong to the case's lasting record, and are no annexes."""
 LASTING_DOCUMENT, LASTING_UPLOAD = "paper", "pupl"
 """What their ids begin with: every sealed object is bound to one, so storage needs no list."""
+SOURCE_KEYS = "-sources"
+"""What follows a case's id in the name of the keys of all its other documents."""
 
 SIDE_BY_SIDE = frozenset({OTHER_PAPER, PANEL_LETTER, MEETING_PAPER, CONTRIBUTION, EVIDENCE})
 """A case has many of these. Of any other purpose a later document replaces the one before."""
@@ -98,3 +100,8 @@ def sender_of(purpose: str) -> str:
 def title_of(purpose: str) -> str:
     """``Health return``; ``Document`` for a purpose that is not known here."""
     return PURPOSES[purpose][1] if purpose in PURPOSES else "Document"
+
+
+def name_key_set(case: str, document: str) -> str:
+    """Under which keys a value from a document is sealed, so that it is destroyed with it."""
+    return case if document.partition("-")[0] == LASTING_DOCUMENT else case + SOURCE_KEYS

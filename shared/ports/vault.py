@@ -132,7 +132,10 @@ class Vault(Protocol):
         ...
 
     def seal_value(self, case: str, purpose: str, value: bytes) -> bytes:
-        """Seal a small value (a name, a file name) for a database column."""
+        """Seal a small value (a name, a file name) for a database column.
+
+        With ``document_names.name_key_set`` as its ``case``, it is destroyed with that document.
+        """
         ...
 
     def open_value(self, case: str, purpose: str, sealed: bytes) -> bytes:

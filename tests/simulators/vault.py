@@ -253,6 +253,7 @@ class VaultSimulator:
     # --- inside -------------------------------------------------------------------------------
 
     def _key(self, case: str) -> bytes:
+        case = case.removesuffix("-sources")
         if case in self.destroyed:
             raise Refused("case-key-destroyed", "The case was erased.")
         if case == "directory":

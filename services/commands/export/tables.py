@@ -11,9 +11,9 @@ import re
 _CREDENTIALS = "api_token invitation known_device pack_link session throttle work_account"
 _KEYS = "case_key unmoved_key"
 _WORKING = """
-    applied_change case_fact chronology_copy chronology_file file_findings holder index_segment
-    item_print last_look log_state membership_facts page_copy passage_answer person_access
-    reading_place reopening search_index upload_part deferred_work"""
+    applied_change case_fact chronology_copy chronology_file file_findings file_terms holder
+    index_segment item_print last_look log_state membership_facts page_copy passage_answer
+    person_access reading_place reopening search_index upload_part deferred_work"""
 PRIVATE_NOTES = frozenset({"reader_note", "row_note"})
 OMITTED_TABLES = frozenset(f"{_CREDENTIALS} {_KEYS} {_WORKING}".split())
 
@@ -46,6 +46,7 @@ SEALED_TEXT = {
     "send_back.sealed_note": "redaction-sent-back-note",
     "team_member.sealed_post": "signatory-post",
     "team_seat.sealed_body": "seat-body",
+    "term_decision.sealed_role": "redaction-role",
     "upload.sealed_name": "file-name",
 }
 """The purpose that each column is sealed for. Purposes are a stored format and never change."""

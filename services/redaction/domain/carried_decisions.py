@@ -13,6 +13,7 @@ from services.redaction.domain.decisions import carry_forward, places_of, propos
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
+from services.redaction.domain.term_records import FOR_CASE
 
 _CONTEXT = 3  # equal words on each side of what was kept
 _GIVEN = "label entry candidates reason detector confidence state decided_by decided_at".split()
@@ -71,7 +72,7 @@ class DecidedFile:
                 moved = replace(theirs, start=place[0], end=place[1], revision=0)
                 key = proposal_id(self.item.id, span_of(moved))
                 made = replace(moved, id=key, item=self.item.id, document=self.item.document)
-            elif own is not None and not own.decided_by:
+            elif own is not None and own.decided_by in {"", FOR_CASE}:
                 made = _decide_alike(own, theirs)
             else:
                 continue

@@ -28,11 +28,14 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category, Reason, Span
+from services.redaction.domain.term_records import FOR_CASE
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Refused
 
 CERTAIN = 0.9
 """The confidence from which a match of the register starts as taken out."""
+BY_RULES = frozenset({Category.DATE, Category.AGE})
+"""The policy writes these differently for each audience, and a review needs them."""
 _DOUBT_BELOW = 0.6
 _AROUND = 40
 _SPACE = re.compile(r"\s+")
@@ -134,12 +137,26 @@ def in_doubt(proposal: Proposal) -> bool:
     """Whether a person should look at this mention by itself."""
     if proposal.candidates:
         return not proposal.entry
-    return proposal.detector != BY_HAND and proposal.confidence < _DOUBT_BELOW
+    return is_unsure(proposal.detector, proposal.confidence)
+
+
+def is_unsure(detector: str, confidence: float) -> bool:
+    """Whether a detector doubts what it proposes."""
+    return detector != BY_HAND and confidence < _DOUBT_BELOW
+
+
+def is_colleagues(found: Proposal | Spot, person: str) -> bool:
+    """Whether somebody other than ``person`` decided this very place."""
+    return found.decided_by not in {"", FOR_CASE, person}
 
 
 def taken_out_if_certain(proposal: Proposal, certain: float, at: datetime) -> Proposal:
-    """Accept what the sender hid, and a match of the register with this confidence, if open."""
+    """Accept what the sender hid, and a match of the register with this confidence, if open.
+
+    Unless nothing can be that certain, dates and ages are accepted too.
+    """
     sure = proposal.detector == "register" and proposal.confidence >= certain
+    sure |= proposal.category in BY_RULES and certain <= 1
     sure |= proposal.detector == BY_SENDER
     if sure and not proposal.candidates and proposal.state is ProposalState.OPEN:
         return replace(proposal, state=ProposalState.ACCEPTED, decided_at=at)
@@ -163,7 +180,7 @@ def is_overtaken(found: Proposal | Spot, seen: str | None, wanted: str, person: 
     """
     if seen is None and wanted in {ProposalState.ACCEPTED, SpotState.COVERED}:
         return False
-    return found.decided_by not in {"", person} and found.state not in {wanted, seen}
+    return is_colleagues(found, person) and found.state not in {wanted, seen}
 
 
 def carry_forward(fresh: Sequence[Proposal], earlier: Sequence[Proposal]) -> list[Proposal]:
@@ -389,7 +406,7 @@ def authors(
     people |= {region.drawn_by for region in regions}
     people |= {check.checked_by for check in checks}
     people |= {spot.decided_by for spot in spots}
-    return people - {""}
+    return people - {"", FOR_CASE}
 
 
 def require_other_person(people: Collection[str], person: str) -> None:

@@ -17,8 +17,10 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from functools import cache, partial
 from typing import NamedTuple
 
+from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.labels import Labeller, normal, without_number
 from services.redaction.domain.name_forms import NameForm, name_form, owners, shortens
 from services.redaction.domain.overlap import PEOPLE
@@ -48,6 +50,17 @@ def forms_in(text: str, places: Sequence[tuple[int, int]]) -> list[NameForm]:
     return forms
 
 
+def split_words(text: str) -> list[str]:
+    """The words of a text as the forms of names have them."""
+    return [word for one in text.split() for word in normal(one).split()]
+
+
+def list_name_words(form: str) -> set[str]:
+    """The words of the form with this key that tell who it is: no initials, numbers or roles."""
+    words = NameForm.from_key(form).words
+    return {one for one in words if one[1:].isalpha() and one not in GENERIC}
+
+
 def label_people(mentions: Sequence[Mention], labeller: Labeller) -> list[str]:
     """The label of each mention of one text; the labeller remembers those that are new."""
     homes = owners(one.form for one in mentions)
@@ -55,10 +68,10 @@ def label_people(mentions: Sequence[Mention], labeller: Labeller) -> list[str]:
     for one in mentions:
         home = homes[one.form]
         people.setdefault(f"@|{home.key}" if home else f"?|{one.form.key}", []).append(one)
-    known = _Known(labeller, people)
+    known = cache(partial(_Known, labeller, people))  # slow to make, and seldom needed
     labels: dict[NameForm, str] = {}
     for key, own in people.items():
-        label = labeller.assigned.get(key) or known.meet(key, own)
+        label = labeller.assigned.get(key) or known().meet(key, own)
         for one in own:
             labels[one.form] = labeller.assigned.get(f"={label}|{one.form.key}", label)
     return [labels[one.form] for one in mentions]

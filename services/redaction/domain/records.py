@@ -20,6 +20,7 @@ from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.secret_records import SECRET_RECORDS
+from services.redaction.domain.term_records import RECORDS as TERM_RECORDS
 from services.redaction.domain.workbench_records import WORKBENCH_RECORDS
 from shared.ports.records import Record
 
@@ -353,6 +354,7 @@ RECORDS = (
     *WORKBENCH_RECORDS,
     *SECRET_RECORDS,
     *FINDINGS_RECORDS,
+    *TERM_RECORDS,
     Record(
         Edition,
         "edition",

@@ -31,6 +31,7 @@ from services.redaction.handlers.approving.authorship import addressee_of, write
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
 from services.redaction.handlers.deciding.case_secrets import get_version, refuse_secret_labels
+from services.redaction.handlers.deciding.term_decisions import follow_if_undecided
 from services.redaction.handlers.reading import (
     carrying_over,
     name_search,
@@ -229,6 +230,10 @@ class Desk:
             invited = relatives.list_invited(case, uow)
         return sorted(one.label for one in invited if not register.entry(one.label))
 
+    def open_register(self, record: CaseRegister) -> Register:
+        """The register with the entries of linked cases; the opening is on the record."""
+        return self._open(record).register
+
     def _open(self, record: CaseRegister) -> registers.CaseSecrets:
         return registers.open_register(record, self.vault, Actor(identity().actor, "register"))
 
@@ -276,13 +281,14 @@ class Desk:
     # --- deciding -----------------------------------------------------------------------------
     def apply_change(self, document: str, op: str, /, **arguments: object) -> AppliedChange:
         """Make one operation of ``changes.apply`` as the present person."""
+        change = {**arguments, "key": new_id("change"), "op": op}
+        return changes.apply(document, change, self.act_as_officer(), self.units)
+
+    def act_as_officer(self) -> changes.Officer:
+        """The present person, as one who makes changes."""
         person = identity().actor
         read = partial(OpenFiles(self.vault, self.clock).open, actor=Actor(person, "review"))
-        by = changes.Officer(
-            person, self.vault, self.clock, read, lambda record: self._open(record).register
-        )
-        change = {**arguments, "key": new_id("change"), "op": op}
-        return changes.apply(document, change, by, self.units)
+        return changes.Officer(person, self.vault, self.clock, read, self.open_register)
 
     def decide_marks(
         self,
@@ -356,7 +362,9 @@ class Desk:
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:
         """Hand a decided document to the approver; in a browser, once every page was shown."""
-        name_search.spread_names(self._review(document).case, self.units, self.vault, document)
+        case = self._review(document).case
+        name_search.spread_names(case, self.units, self.vault, document)
+        follow_if_undecided(case, self.units, self.vault, self.clock, document=document)
         words = carrying_over.open_copied_files(document, self.units, self.vault)
         with self._change() as uow:
             approvals.submit(document, person=identity().actor, uow=uow, clock=self.clock)

@@ -57,6 +57,7 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
         "marks": _SEEN,
         "state": fields.Enum(ProposalState, by_value=True, required=True),
         "everywhere": _EVERYWHERE,
+        "scope": fields.String(validate=validate.OneOf(("case", "here"))),
     },
     "label": {
         "marks": _many(_id()),
@@ -202,7 +203,7 @@ class WorkbenchSchema(Schema):
         "Mark",
         "id item category label state added_by found_in",
         "page start end",
-        "doubt mine case_label registered handwritten",
+        "doubt mine case_label registered handwritten by_case keep_waits",
         candidates=_TEXTS,
         may_be=_shape("KnownPerson", "label name"),
     )

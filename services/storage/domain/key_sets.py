@@ -8,12 +8,11 @@ the case, or that id with ``-sources``. The id of a key tells which set it belon
 
 from __future__ import annotations
 
-from shared.domain.document_names import LASTING_DOCUMENT, LASTING_UPLOAD
+from shared.domain.document_names import LASTING_DOCUMENT, LASTING_UPLOAD, SOURCE_KEYS
 
 SOURCE_KINDS = frozenset({"original", "part", "upload-part", "reading", "rendition"})
 """What an agency supplied, and what is the same in another form: its text, its drawn pages."""
 
-_SOURCES = "-sources"
 _SOURCE_KEY, _CASE_KEY = "src", "key"
 
 
@@ -27,17 +26,17 @@ def is_source(kind: str, document: str) -> bool:
 
 def sources_of(case: str) -> str:
     """The key set of a case's source documents."""
-    return case_of(case) + _SOURCES
+    return case_of(case) + SOURCE_KEYS
 
 
 def case_of(key_set: str) -> str:
     """The case that a key set belongs to."""
-    return key_set.removesuffix(_SOURCES)
+    return key_set.removesuffix(SOURCE_KEYS)
 
 
 def is_sources(key_set: str) -> bool:
     """Whether only source documents are sealed under it."""
-    return key_set.endswith(_SOURCES)
+    return key_set.endswith(SOURCE_KEYS)
 
 
 def key_prefix(key_set: str) -> str:

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 
+from services.storage.domain.key_sets import case_of, is_sources
 from services.storage.domain.records import CaseKey, ObjectState, StoredObject
 from services.storage.sealing import case_keys, leaving, objects
 from services.storage.sealing.custody import Custody, Step, no_scrub, no_step
@@ -224,7 +225,7 @@ class StorageVault(Custody):
 
     def seal_value(self, case: str, purpose: str, value: bytes) -> bytes:
         """Seal a small value for a database column, bound to its case and purpose."""
-        key = self._case_key(case)
+        key = self._case_key(case_of(case), "reading" * is_sources(case))
         return crypto.seal_value(key.key, key.id, case, purpose, value)
 
     def open_value(self, case: str, purpose: str, sealed: bytes) -> bytes:

@@ -92,6 +92,8 @@ KINDS = {
     "child-name-shown": "A relative may read a child's name",
     "child-name-hidden": "A relative may no longer read a child's name",
     "label-changed": "Label changed for the whole case",
+    "row-decided": "A person, place or number decided for the whole case",
+    "row-confirmed": "A decision for the whole case checked by a second reader",
     "labels-joined": "Two labels made one person",
     "labels-parted": "One label made two people",
     "label-dismissed": "A label marked as not a person",

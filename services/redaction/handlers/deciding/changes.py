@@ -1,7 +1,8 @@
 """Every decision of an officer: it takes effect once, whole or not at all, and can be undone.
 
 A change names the state in which the officer saw each mark. Where somebody else has decided it
-otherwise since, their decision stands and the change reports a conflict.
+otherwise since, their decision stands and the change reports a conflict. Whatever its operation,
+what it decides then spreads to the rest of the case as ``term_decisions`` says.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from typing import Any, cast
 from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
     by_hand,
+    is_colleagues,
     is_overtaken,
     reaches,
     relabelled,
@@ -32,6 +34,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
+from services.redaction.domain.term_records import TermDecision
 from services.redaction.domain.workbench_records import AppliedChange, CaseDecision
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.deciding import (
@@ -43,8 +46,10 @@ from services.redaction.handlers.deciding import (
     withholding,
 )
 from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
+from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
 from services.redaction.handlers.deciding.secret_search import apply_secrets
+from services.redaction.handlers.deciding.term_decisions import Deciding, follow_decisions
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
 from services.redaction.handlers.reading import ambiguous_names
 from services.redaction.handlers.reading.found_names import announce_names
@@ -110,7 +115,7 @@ class _Work:
         return found
 
     def theirs(self, mark: Proposal) -> bool:
-        return mark.decided_by not in {"", self.by.person}
+        return is_colleagues(mark, self.by.person)
 
 
 def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> AppliedChange:
@@ -128,6 +133,8 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         log = UndoLog(uow)
         work = _Work(by, review, cast(UnitOfWork, log))
         changed = _OPERATIONS[op](work, change)
+        spread = _spread(work, change, log, uow)
+        changed += spread if change.get("scope") == "case" else 0
         applied = AppliedChange(
             key, document, review.case, by.person, by.clock.now(), changed,
             tuple(work.conflicts), (*log.entries(), *work.renamed),
@@ -144,6 +151,33 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
     if secrets_changed:  # a worker does it too, but the officer waits to see the places
         apply_secrets(review.case, units, by.vault)
     return applied
+
+
+def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> int:
+    """Let what a change decided hold for the whole case; return how many more marks changed."""
+    by, review, scope = work.by, work.review, change.get("scope")
+
+    def read_text(item: Item) -> str:
+        return by.open(item).reading.text
+
+    def load(document: str) -> CaseTerms:
+        return load_terms(review.case, uow, by.vault, document=document, read_text=read_text)
+
+    marks = {
+        now: was.state
+        for was, now in log.list_changed(Proposal)
+        if now.document == review.id and now.state is not was.state
+    }
+    if scope == "case":
+        named = uow.find(Proposal, id=tuple(change["marks"].keys() - set(work.conflicts)))
+        marks = {one: one.state for one in named if one.document == review.id}
+    if marks and scope != "here" and change["op"] != "undo":
+        for_case = scope == "case" or (change["op"] == "decide" and change["everywhere"])
+        deciding = Deciding(f"{review.id}.{change['key']}", by.person, by.clock.now(), work.uow)
+        deciding.record_from_page(review, marks, load, for_case=for_case)
+    if all(row["kind"] != TermDecision.__name__ for row in log.entries()):
+        return 0
+    return follow_decisions(review.case, by.clock.now(), uow, by.vault)
 
 
 def _changes_kept_names(made: AppliedChange, uow: UnitOfWork) -> bool:

@@ -20,6 +20,7 @@ from services.redaction.domain.person_labels import in_use, suggest_people
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
+from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.deciding.labels import (
     has_case_label,
@@ -27,6 +28,7 @@ from services.redaction.handlers.deciding.labels import (
     proposal_labels,
     reserving,
 )
+from services.redaction.handlers.deciding.term_decisions import list_kept_marks
 from services.redaction.handlers.reading.found_names import describe_origins
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile
 from services.redaction.handlers.reading.reviews import name_documents
@@ -72,13 +74,19 @@ class Marks:
         with self._units() as uow:
             decided = uow.tally(Proposal, ("id", "state", "decided_by"), item=items, state=_DECIDED)
             inputs = _inputs(review, items, uow)
-        key = (inputs, record.revision)
-        layout = self._layouts.get(key, lambda: self._lay_out(review, record, register, files))
-        if (layout.inputs, layout.record.revision) != key:  # changed while it was made
-            self._layouts.forget(key)
+            _, waiting = list_kept_marks(review, uow, self._vault)
+        known = (inputs, record.revision)
+        layout = self._layouts.get(known, lambda: self._lay_out(review, record, register, files))
+        if (layout.inputs, layout.record.revision) != known:  # changed while it was made
+            self._layouts.forget(known)
             self._layouts.get((layout.inputs, layout.record.revision), lambda: layout)
         states = {key: {"state": state, "mine": by == person} for key, state, by in decided}
         undecided = {"state": ProposalState.OPEN, "mine": False}
+        for key, _, by in decided:
+            if by == FOR_CASE:
+                states[key]["by_case"] = True
+        for key in waiting:
+            states[key] = states.get(key, undecided) | {"keep_waits": True}
         marks = [mark | states.get(mark["id"], undecided) for mark in layout.marks]
         return {"marks": marks, "groups": layout.groups, "labels": layout.labels}, layout.record
 

@@ -76,6 +76,15 @@ class Renaming:
                 self.uow.save(replace(mark, label=label, entry=mark.entry and label))
         return entries
 
+    def alter(
+        self, before: Labeller, change: Callable[[Labeller], object], *, ask: bool
+    ) -> list[Image]:
+        """Make any change to the case's labels; return the undo entries. Raises as ``rename``."""
+        after = Labeller(before.assigned)
+        after.avoid(entry.label for entry in self.register.entries)
+        change(after)
+        return self._save(before, after, ask=ask)
+
     def undo(self, entry: Image) -> list[Image]:
         """Take a renaming back; return the entries that redo it. Raises Conflict."""
         sealed = bytes.fromhex(entry["sealed"])

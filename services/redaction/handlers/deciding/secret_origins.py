@@ -6,19 +6,18 @@ import hashlib
 from collections.abc import Iterator
 from dataclasses import replace
 
+from services.redaction.domain.decisions import BY_RULES
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import Item, Proposal, Review, ReviewState
 from services.redaction.domain.secret_records import Secret, SecretKind, SecretsVersion
-from services.redaction.domain.spans import BY_HAND, Category
+from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.workbench_records import CaseDecision
 from shared.domain.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 _LONGEST_PASSAGE = 10_000
 _EVERYBODY = tuple(str(one) for one in AudienceKind if one is not AudienceKind.OWN)
-_BY_POLICY = frozenset({Category.DATE, Category.AGE})
-"""The policy writes these differently for each audience, and a review needs them."""
 
 
 def list_secrets(case: str, uow: UnitOfWork) -> list[Secret]:
@@ -44,7 +43,7 @@ def _list_words(case: str, uow: UnitOfWork) -> Iterator[Secret]:
     categories = {
         value: category
         for value, category, detector in marks
-        if value not in registered and (detector == BY_HAND or category not in _BY_POLICY)
+        if value not in registered and (detector == BY_HAND or category not in BY_RULES)
     }
     for one in decisions:
         if category := one.category or categories.get(one.fingerprint):

@@ -15,14 +15,18 @@ from typing import Any, get_type_hints
 
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import PageCheck, Proposal, Region, Review, ReviewState, Spot
+from services.redaction.domain.term_records import TermConfirmation, TermDecision
 from services.redaction.domain.workbench_records import CaseDecision
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 
 Image = Mapping[str, Any]
 _KINDS: Mapping[str, type] = {
-    kind.__name__: kind for kind in (Proposal, Region, Spot, PageCheck, Passage, CaseDecision)
-}
+    kind.__name__: kind
+    for kind in (
+        Proposal, Region, Spot, PageCheck, Passage, CaseDecision, TermDecision, TermConfirmation,
+    )
+}  # fmt: skip
 """Only decisions are undone: an edition that was withdrawn on the way stays withdrawn."""
 
 
@@ -73,6 +77,10 @@ class UndoLog:
     def list_documents(self) -> set[str]:
         """The documents in which a decision was added or changed."""
         return {getattr(after, "document", "") for _, after in self._written.values()} - {""}
+
+    def list_changed(self, kind: type) -> list[tuple[Any, Any]]:
+        """The rows of a kind that were there and were saved, each as it was and as it is."""
+        return [rows for (its, _), rows in self._written.items() if its is kind and all(rows)]
 
     def _stored(self, kind: type, key: str) -> Any:
         return self._read.get((kind, key)) or next(iter(self._uow.find(kind, id=key)), None)

@@ -8,7 +8,7 @@ from functools import cache, partial
 
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import is_shared_name
-from services.redaction.domain.decisions import span_of
+from services.redaction.domain.decisions import is_colleagues, span_of
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
 from shared.domain.errors import Conflict, Invalid
@@ -51,7 +51,7 @@ def identify_marks(
             raise Conflict("register-changed", "The register has changed. Look again in a moment.")
         if (mark.state, mark.entry) == (ProposalState.ACCEPTED, entry):
             continue
-        if mark.decided_by not in {"", person} and mark.state != seen[mark.id]:
+        if is_colleagues(mark, person) and mark.state != seen[mark.id]:
             conflicts.append(mark.id)
             continue
         category, label, reason, _ = REGISTERED.describe_people(owners, register)

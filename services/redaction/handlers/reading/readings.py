@@ -51,9 +51,11 @@ from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.handlers.approving.withdrawals import withdraw_editions
 from services.redaction.handlers.deciding import case_decisions
 from services.redaction.handlers.deciding.case_secrets import get_version
+from services.redaction.handlers.deciding.case_terms import store_words
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
 from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
 from services.redaction.handlers.deciding.secret_search import search_files
+from services.redaction.handlers.deciding.term_decisions import follow_decisions
 from services.redaction.handlers.deciding.withholding import carried_passages
 from services.redaction.handlers.reading.ambiguous_names import add_candidates
 from services.redaction.handlers.reading.carrying_over import carry_over
@@ -229,6 +231,9 @@ def on_document_accepted(
             comparison.add_files(list_printed_files(event.case, uow))  # those read meanwhile
             uow.add_all(comparison.copies)
             carry_over(comparison.copies, comparison.words, uow)
+            for (item, _), reading in readable:
+                store_words(item, reading.text, uow, vault)
+            follow_decisions(event.case, event.occurred_at, uow, vault)
         if withheld or get_version(event.case, uow) != version:
             announce_secrets(event.case, uow)
         if has_rows:

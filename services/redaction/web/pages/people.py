@@ -1,4 +1,4 @@
-"""People in the documents whom nobody registered: their labels, and what to say about each."""
+"""The address of a case's table, and putting somebody from it on the register."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from services.redaction.domain.strangers import Stranger, next_label
 from services.redaction.handlers.deciding import relabelling
 from services.redaction.handlers.deciding.strangers import stranger_of, with_names, with_stranger
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages import withdrawing
+from services.redaction.web.pages import table, withdrawing
 from services.redaction.web.pages.named import documents_named
 from services.redaction.web.pages.register import ROLES, entry_error
 from shared.domain.errors import Conflict, Invalid
@@ -59,7 +59,8 @@ class RelabelSchema(Schema):
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
-    """The routes of the page."""
+    """The routes of both pages."""
+    table.add(pages, desk)
 
     @pages.get("/cases/<case>/people")
     @guarded(Action.REDACTION_SEE, get_case_target)
@@ -142,39 +143,34 @@ def _offered(one: Stranger, register: Register) -> str:
 
 
 def _page(desk: Desk, case: str, form: Form) -> str:
+    chosen = form.typed.get("stranger") or request.args.get("person")
+    label = request.args.get("label")
+    decides = may(Action.REDACTION_DECIDE, Target(case=case))
+    found = desk.strangers(case) if decides and (chosen or label) else []
+    one = next((one for one in found if one.id == chosen or one.label == label), None)
+    if one is None:
+        return table.show_table(desk, case, Form({}, {}, form.errors))
     record, register = desk.register(case)
-    every = desk.strangers(case)
-    found = [one for one in every if not one.dismissed]
-    called = documents_named(desk, case)
-    wanted = request.args.get("from", "")
-    chosen = form.typed.get("stranger") or request.args.get("person", "")
-    one = next((one for one in found if one.id == chosen), None)
-    others = [
-        (other.id, f"{other.names[0]} ({other.label})") for other in found if other is not one
-    ]
+    called, wanted = documents_named(desk, case), request.args.get("from", "")
     registered = [
-        (_REGISTERED + entry.label, f"{entry.label} (on the register)")
+        (_REGISTERED + entry.label, entry.label)
         for entry in register.entries
         if entry.kind is EntryKind.PERSON
     ]
-    deciding = may(Action.REDACTION_DECIDE, Target(case=case))
     offered = {
         "label": _offered(one, register),
         "names": one.names,
         "role": "professional" if one.staff else "other",
-    } if one else {}  # fmt: skip
+    }
     adding = "label" in request.form
     return render_template(
-        "redaction/person.html" if one and deciding else "redaction/people.html",
+        "redaction/person.html",
         record=record,
-        found=found,
-        dismissed=[other for other in every if other.dismissed],
         one=one,
-        others=[("", "Choose a person"), *sorted(others, key=lambda o: o[1]), *registered],
+        others=[("", "Choose a person"), *registered],
         called=called,
         roles=[role for role in ROLES if role[0]],
         came_from=wanted if wanted in called else None,
-        deciding=deciding,
         form=Form({}, form.typed if adding else {**form.typed, **offered}, form.errors),
         errors=form.errors,
     )

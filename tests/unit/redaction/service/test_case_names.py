@@ -57,10 +57,10 @@ def list_spread(site, document) -> dict[str, str]:
     return {texts[one.item][one.start : one.end]: str(one.state) for one in spread}
 
 
-def decide(site, document, state):
+def decide(site, document, state, **more):
     """Decide every proposal of a document in the workbench."""
     marks = {one.id: str(one.state) for one in site.proposals(document)}
-    _Bench(site, document).do("decide", marks=marks, state=state)
+    _Bench(site, document).do("decide", marks=marks, state=state, **more)
     site.work()
 
 
@@ -128,7 +128,7 @@ def test_a_keep_stands_whatever_happens_next(site):
 def test_a_name_spreads_only_while_its_source_holds(site):
     """Keeping it there, or withdrawing that document, takes back what nobody decided."""
     upload(site, a=MISSED, taken=f"so {MISSED}", b=FOUND)
-    decide(site, "taken", "accepted")
+    decide(site, "taken", "accepted", scope="here")
     decide(site, "b", "rejected")
     upload(site, later=f"and {MISSED}")
     assert [list_spread(site, key) for key in ("a", "later")] == [{}, {}]

@@ -210,12 +210,12 @@ def test_what_is_not_a_person_is_dismissed(site: Site):
     site.accept("doc-2", text + b" It shut.")
     officer, thing = site.browser(OFFICER), people(site)["Vorquell"]
     form = {"stranger": thing["id"], "version": 1, "ask": "yes"}
-    page = officer.post(ENTRY, LABELS, change="dismiss", **form)
-    assert "person=" not in page
-    assert "Not people" in page
+    assert "Marked as not a person" in officer.post(ENTRY, LABELS, change="dismiss", **form)
+    assert people(site)["Vorquell"]["dismissed"]
     states = [[p.state for p in site.proposals(d) if p.label == "Name"] for d in ("doc-1", "doc-2")]
     assert states == [[ProposalState.ACCEPTED], [ProposalState.REJECTED]]
-    assert "person=" in officer.post(ENTRY, LABELS, change="restore", **form)
+    officer.post(ENTRY, LABELS, change="restore", **form)
+    assert not people(site)["Vorquell"]["dismissed"]
 
 
 # --- what a change of the register withdraws ------------------------------------------------------

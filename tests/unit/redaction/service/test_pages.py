@@ -85,7 +85,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     assert "open for decisions again" in approver.post(path, f"{path}/send-back")
 
 
-SEEN, RUNG = "Seen on 4 March 2026.", "Ring 07700 900123."
+SEEN, RUNG = "Seen in Dewsbury.", "Ring 07700 900123."
 
 
 @pytest.mark.parametrize(

@@ -238,7 +238,11 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     assert people not in site.browser(MANAGER).get(register)
     page = officer.get(f"{people}?from=doc-1")
     assert f'href="{PATH}" class="govuk-back-link"' in page
-    [stranger] = re.findall(r"person=([0-9a-f]+)", page)
+    [row] = re.findall(r"row=(\w+)[^>]*>[^<]*<span[^>]*>: Carol", page)
+    [label] = re.findall(r'label=([\w+]+)"', officer.get(f"{people}?row={row}"))
+    [stranger] = set(
+        re.findall(r'"stranger" value="(\w+)"', officer.get(f"{people}?label={label}"))
+    )
     hers = f"{people}?person={stranger}"
     assert 'value="Carol" checked' in officer.get(hers)
     assert "Add as one new" not in site.browser(APPROVER).get(hers)
@@ -248,7 +252,7 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     assert "Choose at least one name" in officer.post(hers, people, 422, **form)
     assert "Added to the register" in officer.post(hers, people, **form, names="Carol")
     site.work()
-    assert "Everybody who was found is on the register" in officer.get(people)
+    assert re.search(r">Aunt<span[^>]*>: Carol", officer.get(people))
 
 
 def test_the_incident_and_coarser_dates_are_given_on_a_page(site: Site):

@@ -1,0 +1,66 @@
+"""What is kept of the decisions that hold for a whole case.
+
+A *term* is one value, or one form of one person's name, wherever in the case it is proposed. Its id
+is a keyed hash. The table's rows are gathered from terms at each use, so that a decision stays with
+its words when labels are joined, parted or changed.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from shared.ports.records import Record
+
+FOR_CASE = "case"
+"""The ``decided_by`` of a mark that follows the case's decision. It is nobody's own work."""
+
+
+@dataclass(frozen=True, slots=True)
+class TermDecision:
+    """An officer's decision on the term ``id``, made by the ``AppliedChange`` ``change``."""
+
+    id: str
+    case: str
+    take_out: bool
+    change: str
+    decided_by: str
+    decided_at: datetime
+    sealed_role: bytes = b""
+
+
+@dataclass(frozen=True, slots=True)
+class TermConfirmation:
+    """What a second reader said of the term ``id``. It holds while that is as they ``saw`` it.
+
+    ``reason`` is the ``Answer`` with which they agreed to a Keep.
+    """
+
+    id: str
+    case: str
+    saw: str
+    agreed: bool
+    reason: str
+    said_by: str
+    said_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class FileTerms:
+    """One piece of the words that are proposed in a file, so that the table need not open it.
+
+    It is sealed under the same keys as the file, and is lost with it.
+    """
+
+    id: str
+    case: str
+    item: str
+    piece: int
+    sealed: bytes
+
+
+RECORDS = (
+    Record(TermDecision, "term_decision", indexed=(("case",),)),
+    Record(TermConfirmation, "term_confirmation", indexed=(("case",),)),
+    Record(FileTerms, "file_terms", indexed=(("case",), ("item",))),
+)

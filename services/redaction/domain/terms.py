@@ -1,0 +1,210 @@
+"""Gathers the marks of a case into terms, and says which row of its table each belongs to.
+
+Dates and ages have no row: they follow each recipient's rules. Nor has what a sender hid or only
+the verifier read, which is decided in its place. This module does no I/O.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum
+from functools import lru_cache
+from typing import NamedTuple
+
+from services.redaction.domain.decisions import BY_RULES, is_unsure
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.labels import Labeller, normal, without_number
+from services.redaction.domain.name_forms import NameForm, owners
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.person_labels import Mention, forms_in, in_use, label_people
+from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category
+
+LISTED = tuple(one for one in Category if one not in BY_RULES)
+"""The kinds that have rows."""
+IN_PLACE = frozenset({BY_SENDER, BY_VERIFIER})
+_BY_VALUE = frozenset({Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.OTHER})
+_LONGEST = 200
+_KEY = 24  # characters of a fingerprint
+_read_form = lru_cache(8192)(NameForm.from_key)
+
+
+class Owner(StrEnum):
+    """What the terms of a row have in common."""
+
+    ENTRY = "entry"
+    LABEL = "label"
+    VALUE = "value"
+    KIND = "kind"
+
+
+class RowKey(NamedTuple):
+    """Doubtful marks have a row of their own, so that deciding a person sweeps no doubt along."""
+
+    owner: Owner
+    name: str
+    doubt: bool
+
+
+class MarkKey(NamedTuple):
+    """All that a mark's term follows from. ``start`` is -1 unless the mark ``is_stranger``."""
+
+    item: str
+    fingerprint: str
+    category: str
+    label: str
+    entry: str
+    detector: str
+    confidence: float
+    start: int
+
+    @classmethod
+    def of(cls, mark: Proposal) -> MarkKey:
+        """The key of a proposal."""
+        named = is_stranger(mark.category, mark.entry, mark.detector)
+        return cls(
+            mark.item, mark.fingerprint, mark.category, mark.label, mark.entry, mark.detector,
+            mark.confidence, mark.start if named else -1,
+        )  # fmt: skip
+
+
+class Marks(NamedTuple):
+    """So many marks of one file that are alike, and decided alike."""
+
+    key: MarkKey
+    state: ProposalState
+    decided_by: str
+    many: int
+
+
+class FileWords(NamedTuple):
+    """A file's proposed words by fingerprint, and the form of each name by its start."""
+
+    words: dict[str, str]
+    forms: dict[str, str]
+
+    def has(self, key: MarkKey) -> bool:
+        """Whether a mark was there when these were noted."""
+        return key.fingerprint[:_KEY] in self.words and (
+            key.start < 0 or str(key.start) in self.forms
+        )
+
+
+@dataclass(slots=True, eq=False)
+class Term:
+    """``form`` is what the case's labels know it by. A ``registered`` one is never kept as such."""
+
+    id: str
+    row: RowKey
+    category: str
+    registered: bool = False
+    form: str = ""
+    written: dict[str, int] = field(default_factory=dict)
+    marks: list[Marks] = field(default_factory=list)
+
+
+def is_stranger(category: str, entry: str, detector: str) -> bool:
+    """Whether a mark names a person whose label follows from the other names of its file."""
+    return category in PEOPLE and not entry and detector not in {"register", BY_HAND}
+
+
+def note_words(text: str, marks: Iterable[Proposal]) -> FileWords:
+    """What the table needs of a file's text."""
+    listed = sorted((one for one in marks if one.category in LISTED), key=lambda one: one.start)
+    people = [p for p in listed if is_stranger(p.category, p.entry, p.detector)]
+    forms = forms_in(text, [(one.start, one.end) for one in people])
+    return FileWords(
+        {p.fingerprint[:_KEY]: " ".join(text[p.start : p.end].split())[:_LONGEST] for p in listed},
+        {str(one.start): form.key for one, form in zip(people, forms, strict=True)},
+    )
+
+
+def derive_id(*parts: object) -> str:
+    """An id for parts that are keyed hashes already, or no secret."""
+    return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
+
+
+class Terms:
+    """The terms of some files. People who are new to the ``labeller`` get their labels in it."""
+
+    def __init__(self, salt: bytes, labeller: Labeller, entries: Collection[str] = ()) -> None:
+        self.labeller = labeller
+        self._salt, self._entries = salt, entries
+        self._terms: dict[tuple[object, ...], Term] = {}
+        self._by_mark: dict[MarkKey, Term] = {}
+        labeller.avoid(entries)
+
+    def list_all(self) -> list[Term]:
+        """In the order of meeting."""
+        return list(self._terms.values())
+
+    def find(self, mark: Proposal) -> Term | None:
+        """The term of a proposal, if it has one."""
+        return self._by_mark.get(MarkKey.of(mark))
+
+    def add_file(self, marks: Sequence[Marks], noted: FileWords) -> None:
+        """Add the marks of one file."""
+        self.labeller.avoid(one.key.label for one in marks if one.key.detector == BY_HAND)
+        people = sorted({one.key for one in marks if one.key.start >= 0}, key=lambda k: k.start)
+        forms = [_read_form(noted.forms[str(key.start)]) for key in people]
+        mentions = [Mention(f, without_number(k.label)) for k, f in zip(people, forms, strict=True)]
+        homes, labels = owners(forms), label_people(mentions, self.labeller)
+        for key, form, label in zip(people, forms, labels, strict=True):
+            self._by_mark[key] = self._meet_person(key, form, homes[form], label)
+        for one in marks:
+            words = noted.words[one.key.fingerprint[:_KEY]]
+            term = self._by_mark.get(one.key) or self._meet_value(one.key, words)
+            self._by_mark[one.key] = term
+            term.marks.append(one)
+            term.written[words] = term.written.get(words, 0) + one.many
+
+    def _meet_person(self, key: MarkKey, form: NameForm, home: NameForm | None, label: str) -> Term:
+        doubt = is_unsure(key.detector, key.confidence)
+        if (known := (form, home, doubt)) not in self._terms:
+            said = f"term\0{form.key}\0{home.key if home else ''}\0{doubt}".encode()
+            name = hmac.digest(self._salt, said, "sha256").hex()[:32]
+            row = RowKey(Owner.LABEL, label, doubt)
+            self._terms[known] = Term(name, row, key.category, form=form.key)
+        return self._terms[known]
+
+    def _meet_value(self, key: MarkKey, words: str) -> Term:
+        matched, by_hand = key.detector == "register", key.detector == BY_HAND
+        doubt = is_unsure(key.detector, key.confidence) or (matched and not key.entry)
+        registered = matched or (key.entry in self._entries if by_hand else bool(key.entry))
+        kind = key.category if key.category not in NAMED else ""
+        whose = key.label if by_hand and key.category in NAMED else key.entry * registered
+        known = (key.fingerprint, kind, whose, registered, doubt)
+        if known in self._terms:
+            return self._terms[known]
+        name, form = derive_id(*known), ""
+        if registered and key.entry:
+            row = RowKey(Owner.ENTRY, key.entry, doubt)
+        elif registered or key.category in _BY_VALUE:
+            row = RowKey(Owner.VALUE, name, doubt)
+        elif key.category not in NAMED:
+            row = RowKey(Owner.KIND, str(key.category), doubt)
+        elif by_hand:
+            row = RowKey(Owner.LABEL, in_use(self.labeller, key.label), doubt)
+        else:
+            form = normal(words)
+            row = RowKey(Owner.LABEL, self.labeller.label(key.label, words), doubt)
+        self._terms[known] = Term(name, row, key.category, registered, form)
+        return self._terms[known]
+
+
+def gather_terms(
+    marks: Mapping[str, Sequence[Marks]],
+    noted: Mapping[str, FileWords],
+    salt: bytes,
+    labeller: Labeller,
+    entries: Collection[str] = (),
+) -> Terms:
+    """The terms of the files whose words are ``noted``; ``entries`` are the register's labels."""
+    terms = Terms(salt, labeller, entries)
+    for item, its in marks.items():
+        if item in noted:
+            terms.add_file(its, noted[item])
+    return terms

@@ -1,0 +1,135 @@
+"""Loads the terms of a case, or of some of its files, with what was decided about them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from services.redaction.domain.case_table import Decisions, Row, list_rows
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.records import CaseRegister, Item, Proposal, Review
+from services.redaction.domain.term_records import FileTerms, TermConfirmation, TermDecision
+from services.redaction.domain.terms import (
+    IN_PLACE,
+    LISTED,
+    FileWords,
+    MarkKey,
+    Marks,
+    Terms,
+    gather_terms,
+    is_stranger,
+    note_words,
+)
+from services.redaction.handlers.deciding.case_secrets import open_text
+from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
+from services.redaction.handlers.reading.registers import SALT
+from shared.domain.document_names import name_key_set
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, Vault
+from shared.sealed_text import ignore_destroyed_key
+
+_PURPOSE = "redaction-file-terms"
+_PIECE = 24_000  # bytes: a hundred sealed values are opened in one request
+_LISTER = Actor("redaction", "list-terms")
+_COLUMNS = (*MarkKey._fields[:-1], "state", "decided_by")
+ReadText = Callable[[Item], str]
+
+
+@dataclass(frozen=True)
+class CaseTerms:
+    """The terms of ``files``, which are by id, each with its document."""
+
+    record: CaseRegister
+    files: Mapping[str, tuple[Review, Item]]
+    terms: Terms
+    decisions: Decisions
+
+    @cached_property
+    def rows(self) -> list[Row]:
+        """Whole only if all files of the case were loaded."""
+        return list_rows(self.record.id, self.terms.list_all(), self.decisions)
+
+
+def load_decisions(case: str, uow: UnitOfWork) -> Decisions:
+    """What was decided and confirmed for the whole case."""
+    return Decisions(
+        {one.id: one for one in uow.find(TermDecision, case=case)},
+        {one.id: one for one in uow.find(TermConfirmation, case=case)},
+    )
+
+
+def load_terms(
+    case: str,
+    uow: UnitOfWork,
+    vault: Vault,
+    *,
+    document: str = "",
+    entries: Collection[str] = (),
+    read_text: ReadText | None = None,
+) -> CaseTerms:
+    """The terms of a case, or of one ``document``; ``entries`` are the register's labels.
+
+    A file with marks whose words are not noted yet is opened, and they are noted in ``uow``. One
+    whose key was destroyed has no terms.
+    """
+    record = uow.get(CaseRegister, case)
+    listed = list_files_with_reviews(case, uow)
+    files = {item.id: (one, item) for one, item in listed if document in {"", one.id}}
+    where = {"document": document} if document else {"case": case}
+    marks = _count_marks(files, where, uow)
+    noted = _open_noted(case, [files[item][1] for item in marks], uow, vault)
+    for key, its in marks.items():
+        if key not in noted or not all(noted[key].has(one.key) for one in its):
+            item = files[key][1]
+            noted.pop(key, None)
+            if text := read_text(item) if read_text else open_text(item, vault, _LISTER):
+                noted[key] = store_words(item, text, uow, vault)
+    salt = vault.open_value(case, SALT, record.sealed_salt)
+    terms = gather_terms(marks, noted, salt, open_labels(record, vault), entries)
+    return CaseTerms(record, files, terms, load_decisions(case, uow))
+
+
+def store_words(item: Item, text: str, uow: UnitOfWork, vault: Vault) -> FileWords:
+    """Note the words of a file's present marks."""
+    noted = note_words(text, uow.find(Proposal, item=item.id))
+    data, keys = json.dumps(noted).encode(), name_key_set(item.case, item.document)
+    for (key,) in uow.tally(FileTerms, ("id",), item=item.id):
+        uow.remove(FileTerms, key)
+    for at in range(0, len(data), _PIECE):
+        sealed = vault.seal_value(keys, _PURPOSE, data[at : at + _PIECE])
+        uow.add(FileTerms(f"{item.id}.{at}", item.case, item.id, at // _PIECE, sealed))
+    return noted
+
+
+def _count_marks(
+    files: Collection[str], where: Mapping[str, str], uow: UnitOfWork
+) -> dict[str, list[Marks]]:
+    """By file, in the order of the files."""
+    found: dict[str, list[Marks]] = {item: [] for item in files}
+    people = uow.tally(Proposal, (*_COLUMNS, "start"), category=tuple(PEOPLE), entry="", **where)
+    every = uow.tally(Proposal, _COLUMNS, category=LISTED, **where)
+    for rows, named in ((people, True), (every, False)):
+        for row, many in rows.items():
+            key = MarkKey._make((*row[:7], row[9] if named else -1))
+            wanted = key.item in found and key.detector not in IN_PLACE
+            if wanted and is_stranger(key.category, key.entry, key.detector) is named:
+                found[key.item].append(Marks(key, row[7], row[8], many))
+    return {item: its for item, its in found.items() if its}
+
+
+def _open_noted(
+    case: str, items: Sequence[Item], uow: UnitOfWork, vault: Vault
+) -> dict[str, FileWords]:
+    key_sets = {one.id: name_key_set(case, one.document) for one in items}
+    rows = uow.find(FileTerms, item=tuple(key_sets), order_by="piece")
+    data: dict[str, bytes] = {}
+    for keys in set(key_sets.values()):
+        some = [one for one in rows if key_sets[one.item] == keys]
+        with ignore_destroyed_key():
+            opened = vault.open_values(keys, _PURPOSE, [one.sealed for one in some]) if some else []
+            for one, piece in zip(some, opened, strict=True):
+                data[one.item] = data.get(one.item, b"") + piece
+    return {item: FileWords(*json.loads(its)) for item, its in data.items()}

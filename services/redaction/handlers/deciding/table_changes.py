@@ -1,0 +1,248 @@
+"""What officers and second readers do in the table of a case: once, whole, and it can be undone.
+
+A change names the version of the row that was shown. If a colleague has decided it otherwise since,
+their decision stands and the change is refused with ``row-changed``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import cast
+
+from services.redaction.domain import person_labels
+from services.redaction.domain.case_table import KEEP_REASONS, Row, RowState
+from services.redaction.domain.decisions import BY_RULES, require_other_person
+from services.redaction.domain.labels import Labeller, without_number
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
+from services.redaction.domain.register import Register
+from services.redaction.domain.term_records import TermConfirmation
+from services.redaction.domain.terms import Owner, derive_id
+from services.redaction.domain.workbench_records import AppliedChange
+from services.redaction.handlers.deciding import labels, renaming
+from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
+from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.deciding.changes import Change, Officer
+from services.redaction.handlers.deciding.term_decisions import Deciding, follow_decisions
+from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import LogEntry
+
+ROLE = "redaction-role"
+OFFICERS = ("take-out", "keep", "label", "merge", "split", "undo")
+SECOND_READERS = ("agree", "disagree", "undo")
+"""The operations of each. Nobody can undo another's change."""
+_CHANGED = "A colleague has just decided this otherwise. Their decision stands. Look at it again."
+
+
+@dataclass(slots=True)
+class _Work:
+    """One change on its way."""
+
+    by: Officer
+    register: Register
+    case: CaseTerms
+    deciding: Deciding
+    renamed: list[Image] = field(default_factory=list)
+
+    def find_row(self, key: str) -> Row:
+        for row in self.case.rows:
+            if row.id == key:
+                return row
+        raise Conflict("row-changed", "This row was merged or given another label meanwhile.")
+
+    def open_row(self, change: Change, wanted: RowState) -> Row:
+        row = self.find_row(change["row"])
+        theirs = any(one.decided_by != self.by.person for one in row.made)
+        if theirs and row.version != change["version"] and row.state is not wanted:
+            raise Conflict("row-changed", _CHANGED)
+        return row
+
+    def take_out(self, row: Row, role: bytes | None = None) -> None:
+        if row.state is RowState.KEPT or any(not one.take_out for one in row.made):
+            self.deciding.reverse(self.case, row.terms, take_out=True)
+        self.deciding.record(self.case, row.own_terms, take_out=True, role=role)
+
+    def start_renaming(self) -> renaming.Renaming:
+        by = self.by
+        return renaming.Renaming(
+            self.case.record, self.register, by.person, by.open, self.deciding.uow, by.vault
+        )
+
+    def change_labels(self, alter: Callable[[Labeller], object], change: Change) -> None:
+        before = self.case.terms.labeller
+        self.renamed += self.start_renaming().alter(before, alter, ask=change["ask_first"])
+
+
+def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> AppliedChange:
+    """Make a change in a transaction of its own; a repeat answers as the first time.
+
+    ``changed`` counts the marks that followed it. Raises Invalid, Conflict or Refused ``own-work``
+    when it cannot be made; nothing of it stands then.
+    """
+    key, op = f"{case}.{change['key']}", change["op"]
+    with units() as uow:
+        register = by.register(uow.get(CaseRegister, case))
+    if typed := [one for one in (change.get("label"), change.get("role")) if one]:
+        labels.check_label("\n".join(typed), register)
+        refuse_secret_labels(case, typed, "label-identifies", units, by.vault)
+    with units() as uow:
+        for known in uow.find(AppliedChange, id=key):
+            return known
+        loaded = load_terms(case, uow, by.vault, entries=[one.label for one in register.entries])
+        log, now = UndoLog(uow), by.clock.now()
+        work = _Work(by, register, loaded, Deciding(key, by.person, now, cast(UnitOfWork, log)))
+        _OPERATIONS[op](work, change)
+        _take_out_dates(loaded, work.deciding, uow)
+        changed = follow_decisions(case, now, uow, by.vault)
+        rows = (*log.entries(), *work.renamed)
+        uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows))
+        row = change["row"] if op != "undo" else ""
+        facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row}
+        kind = "row-decided" if op in OFFICERS else "row-confirmed"
+        by.vault.log(LogEntry(f"row.{derive_id(key, facts)}", kind, case, facts))
+        uow.commit()
+    return applied
+
+
+def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> None:
+    """Those that an earlier release left to be decided."""
+    state = ProposalState.OPEN
+    for one in uow.find(Proposal, case=case.record.id, state=state, category=tuple(BY_RULES)):
+        if one.item in case.files:
+            uow.save(replace(one, state=ProposalState.ACCEPTED, decided_at=deciding.at))
+
+
+def _take_out(work: _Work, change: Change) -> None:
+    row = work.open_row(change, RowState.TAKEN_OUT)
+    if row.waits_for_officer or not row.takes_new:
+        work.take_out(row)
+
+
+def _keep(work: _Work, change: Change) -> None:
+    row = work.open_row(change, RowState.KEPT)
+    if row.registered:
+        raise Invalid(
+            "row-registered",
+            "This matches the register, so it cannot be kept in the whole case. "
+            "Keep single places on their pages, or change the register.",
+        )
+    terms = [one for one in row.terms if one.id in change["forms"] and one.marks]
+    if not terms and (change["forms"] or row.key.owner is Owner.KIND):
+        raise Invalid("row-forms", "Choose which of them to keep")
+    if terms or row.waits_for_officer or row.state is not RowState.KEPT or not row.made:
+        if row.state is RowState.TAKEN_OUT:
+            work.deciding.reverse(work.case, terms or row.terms, take_out=False)
+        work.deciding.record(work.case, terms or row.terms, take_out=False, role=b"")
+
+
+def _label(work: _Work, change: Change) -> None:
+    """Take a row out under a label and a role. An entry's label is the register's to change."""
+    row, label, role = work.open_row(change, RowState.TAKEN_OUT), change["label"], change["role"]
+    if not row.label:
+        raise Invalid("row-unlabelled", "Only a person, a place or a body has a label and a role.")
+    if row.version != change["version"] and any(
+        one.sealed_role and one.decided_by != work.by.person for one in row.made
+    ):
+        raise Conflict("row-changed", _CHANGED)
+    _refuse_names(work, f"{label * (label != row.label)}\n{role}")
+    if label not in {"", row.label}:
+        if row.key.owner is Owner.ENTRY:
+            raise Invalid("label-fixed", "This label is the register's. Change it there.")
+        used = {*work.case.terms.labeller.assigned.values(), *(r.label for r in work.case.rows)}
+        used |= {one.label for one in work.register.entries} | {labels.REMOVED}
+        if label.casefold() in {one.casefold() for one in used}:
+            raise Invalid("label-given-up", "This label is taken. Choose another, or merge them.")
+        work.change_labels(lambda known: person_labels.join(known, row.label, label), change)
+    sealed = work.by.vault.seal_value(work.case.record.id, ROLE, role.encode()) if role else b""
+    work.take_out(row, sealed)
+
+
+def _refuse_names(work: _Work, typed: str) -> None:
+    """A label or a role may hold no name that the case takes out."""
+    said = set(person_labels.split_words(typed))
+    for row in work.case.rows:
+        if row.category in PEOPLE and not row.key.doubt and row.state is not RowState.KEPT:
+            for term in row.terms:
+                if said & person_labels.list_name_words(term.form):
+                    raise Invalid(
+                        "label-identifies",
+                        f"This holds the name of {row.label}, and recipients would read it. "
+                        "Say what they do, for example the family's social worker.",
+                    )
+
+
+def _merge(work: _Work, change: Change) -> None:
+    row, into = work.open_row(change, RowState.TAKEN_OUT), work.find_row(change["into"])
+    alike = (row.category in PEOPLE) == (into.category in PEOPLE)
+    if not alike or {row.key.owner, into.key.owner} != {Owner.LABEL} or row.label == into.label:
+        raise Invalid("labels-into", "Choose who or what this is the same as")
+    if into.state is RowState.KEPT:
+        raise Invalid("labels-into", f"{into.label} is kept. Keep this too, or take that out.")
+    work.change_labels(lambda known: person_labels.join(known, row.label, into.label), change)
+    work.take_out(row, b"")
+
+
+def _split(work: _Work, change: Change) -> None:
+    row = work.open_row(change, work.find_row(change["row"]).state)
+    going = {one.form for one in row.terms if one.id in change["forms"]} - {""}
+    if row.key.owner is not Owner.LABEL or not going or going >= {one.form for one in row.terms}:
+        raise Invalid("labels-names", "Choose the names that are somebody else's, but not all")
+
+    def part(known: Labeller) -> None:
+        if row.category in PEOPLE:
+            person_labels.part(known, row.label, going, "Person")
+            return
+        new = known.unused(without_number(row.label))
+        for key, label in list(known.assigned.items()):
+            if label == row.label and key.partition("|")[2] in going:
+                known.keep(key, new)
+
+    work.change_labels(part, change)
+    if row.takes_new:  # the role was the other's
+        gone = [one for one in row.terms if one.form in going]
+        work.deciding.record(work.case, gone, take_out=True, role=b"")
+        work.deciding.record(work.case, set(row.terms) - set(gone), take_out=True)
+
+
+def _confirm(work: _Work, change: Change) -> None:
+    row, agreed = work.find_row(change["row"]), change["op"] == "agree"
+    if row.state is RowState.OPEN or row.version != change["version"]:
+        raise Conflict("row-changed", "An officer has just changed this row. Look at it again.")
+    require_other_person(row.authors, work.by.person)
+    reason = change["reason"] if agreed and row.state is RowState.KEPT else ""
+    if agreed and row.state is RowState.KEPT and reason not in KEEP_REASONS:
+        raise Invalid("risk-answer", "Choose why these words may be kept")
+    uow, case = work.deciding.uow, work.case
+    for term in row.own_terms:
+        (uow.save if term.id in case.decisions.said else uow.add)(
+            TermConfirmation(
+                term.id, case.record.id, row.describe(term), agreed, reason, work.by.person,
+                work.deciding.at,
+            )
+        )  # fmt: skip
+
+
+def _undo(work: _Work, change: Change) -> None:
+    uow, key = work.deciding.uow, f"{work.case.record.id}.{change['change']}"
+    for made in uow.find(AppliedChange, id=key, person=work.by.person):
+        for row in made.rows:
+            if row["kind"] == renaming.UNDO_KIND:
+                work.renamed += work.start_renaming().undo(row)
+        undo((row for row in made.rows if row["kind"] != renaming.UNDO_KIND), uow)
+        return
+    raise Invalid("change-missing", "You made no such change to this table.")
+
+
+_OPERATIONS: Mapping[str, Callable[[_Work, Change], None]] = {
+    "take-out": _take_out,
+    "keep": _keep,
+    "label": _label,
+    "merge": _merge,
+    "split": _split,
+    "agree": _confirm,
+    "disagree": _confirm,
+    "undo": _undo,
+}

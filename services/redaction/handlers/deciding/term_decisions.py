@@ -1,0 +1,217 @@
+"""Decisions that hold for the whole case: recording them, and letting every mark follow them.
+
+A mark that a person decided is never changed by following, so it can be an exception. All others
+are worked out from today's decisions, so undoing a decision needs nothing more.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Any
+
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.decisions import CERTAIN
+from services.redaction.domain.records import Edition, Proposal, ProposalState, Review, ReviewState
+from services.redaction.domain.spans import BY_HAND
+from services.redaction.domain.term_records import FOR_CASE, TermDecision
+from services.redaction.domain.terms import MarkKey, Marks, Term
+from services.redaction.domain.workbench_records import CaseDecision
+from services.redaction.handlers.approving.decision_hashes import is_as_approved
+from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
+from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
+from services.redaction.handlers.deciding.case_terms import CaseTerms, ReadText, load_terms
+from services.redaction.handlers.reading.found_names import announce_names
+from shared.ports.clock import Clock
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.sealed_text import ignore_destroyed_key
+
+_OPEN, _OUT, _KEPT = ProposalState.OPEN, ProposalState.ACCEPTED, ProposalState.REJECTED
+_MOST_ASKED = 500  # values in one query
+
+
+@dataclass(frozen=True, slots=True)
+class Deciding:
+    """One officer's ``change`` on its way; ``uow`` notes what an undo must put back."""
+
+    change: str
+    person: str
+    at: datetime
+    uow: UnitOfWork
+
+    def record(
+        self, case: CaseTerms, terms: Iterable[Term], *, take_out: bool, role: bytes | None = None
+    ) -> None:
+        """Decide terms for the whole case. Without ``role``, each keeps the one that it has."""
+        for term in terms:
+            known = case.decisions.made.get(term.id)
+            sealed = role if role is not None else known.sealed_role if known else b""
+            (self.uow.save if known else self.uow.add)(
+                TermDecision(
+                    term.id, case.record.id, take_out, self.change, self.person, self.at, sealed
+                )
+            )
+
+    def reverse(self, case: CaseTerms, terms: Sequence[Term], *, take_out: bool) -> None:
+        """Let the marks that people decided the other way follow the case again.
+
+        They were no exceptions: they agreed with the decision that is being reversed.
+        """
+        was = _KEPT if take_out else _OUT
+        marks = [
+            one
+            for term in terms
+            for one in term.marks
+            if one.state is was and one.decided_by and one.key.detector != BY_HAND
+        ]
+        changed = set()
+        for _, mark in find_marks(marks, self.uow):
+            if take_out or case.files[mark.item][0].state is ReviewState.PROPOSED:
+                self.uow.save(replace(mark, state=_OUT, decided_by=FOR_CASE, decided_at=self.at))
+                changed.add(mark.document)
+        if take_out:
+            values = {one.key.fingerprint for term in terms for one in term.marks}
+            for one in self.uow.find(CaseDecision, case=case.record.id, take_out=False):
+                if one.fingerprint in values:
+                    self.uow.remove(CaseDecision, one.id)
+            _act_on_changes(case.record.id, changed, self.uow, kept=True)
+
+    def record_from_page(
+        self,
+        review: Review,
+        marks: Mapping[Proposal, ProposalState],
+        load: Callable[[str], CaseTerms],
+        *,
+        for_case: bool,
+    ) -> None:
+        """Let what was just decided about ``marks``, each given with its state before, spread.
+
+        Unless it was said to be ``for_case``, only a first decision does, once it covers all of a
+        term in its document. A mark that is reopened takes its officer's decision with it.
+        """
+        here = load(review.id)
+        wanted: dict[bool, dict[str, Term]] = {True: {}, False: {}}
+        for mark, before in marks.items():
+            term = here.terms.find(mark)
+            if term is None or mark.detector == BY_HAND:
+                continue
+            known, take_out = here.decisions.made.get(term.id), mark.state is _OUT
+            if mark.state is _OPEN:
+                if known and known.decided_by == self.person:
+                    self.uow.remove(TermDecision, term.id)
+                continue
+            whole = all(one.state is mark.state for one in term.marks)
+            first = before is _OPEN and known is None and whole
+            news = for_case and (known is None or known.take_out is not take_out)
+            if (first or news) and _may_spread(term, review, take_out=take_out):
+                wanted[take_out][term.id] = term
+        for take_out, terms in wanted.items():
+            if reversed_ids := terms.keys() & here.decisions.made.keys():
+                every = load("")
+                same = [one for one in every.terms.list_all() if one.id in reversed_ids]
+                self.reverse(every, same, take_out=take_out)
+            self.record(here, terms.values(), take_out=take_out)
+
+
+def _may_spread(term: Term, review: Review, *, take_out: bool) -> bool:
+    """Whether "Hope" is the child is said of one sentence, and a letter's Keep of one reader."""
+    if term.registered:
+        return take_out and not term.row.doubt
+    return take_out or review.agency != PARTNERSHIP
+
+
+def has_decisions(case: str, uow: UnitOfWork) -> bool:
+    """Whether any mark of a case could follow a decision, or does."""
+    return bool(
+        uow.find(TermDecision, case=case, limit=1)
+        or uow.find(Proposal, case=case, decided_by=FOR_CASE, limit=1)
+    )
+
+
+def follow_decisions(
+    case: str, at: datetime, uow: UnitOfWork, vault: Vault, read_text: ReadText | None = None
+) -> int:
+    """Give the marks that no person decided the state that the case's decisions give them.
+
+    In a document that was sent on, nothing is reopened or newly kept, and what may no longer be
+    kept is taken out: its copies are withdrawn. Returns how many marks changed.
+    """
+    if not has_decisions(case, uow):
+        return 0
+    loaded = load_terms(case, uow, vault, read_text=read_text)
+    wanted: dict[Marks, ProposalState] = {}
+    for row in loaded.rows:
+        for term in row.terms:
+            for one in term.marks:
+                if one.state is _OPEN or one.decided_by == FOR_CASE:
+                    state = row.follow(term, one.state)
+                    sent_on = loaded.files[one.key.item][0].state is not ReviewState.PROPOSED
+                    certain = term.registered and one.key.confidence >= CERTAIN
+                    if sent_on or (certain and one.state is _OUT):
+                        state = _OUT if one.state is _KEPT and state is not _KEPT else one.state
+                    if state is not one.state:
+                        wanted[one] = state
+    changed = find_marks(wanted, uow)
+    for one, mark in changed:
+        by, when = ("", None) if wanted[one] is _OPEN else (FOR_CASE, at)
+        uow.save(replace(mark, state=wanted[one], decided_by=by, decided_at=when))
+    kept = any(_KEPT in {one.state, state} for one, state in wanted.items())
+    _act_on_changes(case, {mark.document for _, mark in changed}, uow, kept=kept)
+    return len(changed)
+
+
+def follow_if_undecided(
+    case: str, units: UnitOfWorkFactory, vault: Vault, clock: Clock, **where: Any
+) -> None:
+    """Let what was proposed since the last decision follow, if anything is open ``where``."""
+
+    def follow() -> None:
+        if uow.find(Proposal, case=case, state=_OPEN, limit=1, **where):
+            follow_decisions(case, clock.now(), uow, vault)
+
+    with ignore_destroyed_key():
+        commit_with_retry(follow, uow := units())
+
+
+def find_marks(marks: Collection[Marks], uow: UnitOfWork) -> list[tuple[Marks, Proposal]]:
+    """The proposals that these stand for."""
+    wanted = {one[:3]: one for one in marks}
+    values = sorted({one.key.fingerprint for one in marks})
+    items, states = {one.key.item for one in marks}, {one.state for one in marks}
+
+    def find() -> Iterator[Proposal]:
+        for at in range(0, len(values), _MOST_ASKED):
+            some = values[at : at + _MOST_ASKED]
+            yield from uow.find(Proposal, fingerprint=some, item=items, state=states)
+
+    found = ((wanted.get((MarkKey.of(one), one.state, one.decided_by)), one) for one in find())
+    return [(its, one) for its, one in found if its]
+
+
+def _act_on_changes(case: str, documents: Collection[str], uow: UnitOfWork, *, kept: bool) -> None:
+    """Withdraw the copies that the changed marks outdate; ``kept`` if a Keep began or ended."""
+    if not documents:
+        return
+    for review in uow.find(Review, id=tuple(documents), state=ReviewState.SUBMITTED):
+        uow.save(review)  # an approval from an earlier look is then refused
+        live = uow.find(Edition, document=review.id, state=LIVE)
+        withdraw_for_approval([one for one in live if not is_as_approved(one, uow)], uow)
+    withdraw_showing_more(case, documents, uow)
+    if kept:
+        announce_names(case, min(documents), uow)
+
+
+def list_kept_marks(review: Review, uow: UnitOfWork, vault: Vault) -> tuple[set[str], set[str]]:
+    """The ids of a document's marks whose Keep both readers agreed, and whose Keep waits."""
+    if not uow.find(TermDecision, case=review.case, take_out=False, limit=1):
+        return set(), set()
+    here = load_terms(review.case, uow, vault, document=review.id)
+    marks = uow.find(Proposal, item=tuple(here.files))
+    terms = [(one.id, term) for one in marks if (term := here.terms.find(one))]
+    return (
+        {key for key, term in terms if here.decisions.is_agreed_keep(term)},
+        {key for key, term in terms if here.decisions.is_waiting_keep(term)},
+    )

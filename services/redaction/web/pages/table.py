@@ -1,0 +1,172 @@
+"""The table of a case: one row at a time is decided by an officer and confirmed by a second reader.
+
+It is plain forms. ``case_table.js`` adds the keys, and sends them without loading the page again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Blueprint, redirect, render_template, request, url_for
+from marshmallow import Schema
+from werkzeug.wrappers import Response as Redirect
+
+from services.redaction.domain.case_table import KEEP_REASONS, Row, RowState, Section
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.terms import Owner
+from services.redaction.web.case_table import (
+    Table,
+    change_table,
+    open_roles,
+    open_table,
+    quote_row,
+)
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages.named import KINDS_OF_FINDING
+from services.redaction.web.table_api import TableChangeSchema, TableConfirmationSchema
+from shared.domain.errors import Conflict, Invalid, Refused
+from shared.domain.ids import new_id
+from shared.domain.policy import Action, Target
+from shared.web.forms import Form, read_form
+from shared.web.guard import get_case_target, guarded, identity, may
+
+ROWS_SHOWN = 25
+_SECTIONS = {
+    Section.PEOPLE: "People",
+    Section.PLACES: "Places",
+    Section.BODIES: "Schools and other bodies",
+    Section.NUMBERS: "Numbers and contacts",
+    Section.DETAILS: "Other details",
+}
+_DONE = {
+    "take-out": "The last row is taken out in the whole case.",
+    "keep": "The last row will be kept once the second reader agrees.",
+    "label": "The last row is taken out in the whole case, with its label and role.",
+    "merge": "The two rows are one now.",
+    "split": "They have a row each now.",
+    "agree": "The last row is confirmed.",
+    "disagree": "The last row goes back to the officer.",
+    "undo": "Undone.",
+}
+_STAYS = frozenset({"split", "undo"})
+_FIELDS = {
+    "label-identifies": "role", "label-given-up": "label", "label-fixed": "label",
+    "labels-into": "into", "labels-names": "forms", "row-forms": "forms",
+}  # fmt: skip
+Answer = Redirect | tuple[str, int]
+
+
+def add(pages: Blueprint, desk: Desk) -> None:
+    """The table's two forms; ``people`` has its address."""
+
+    @pages.post("/cases/<case>/table/changes")
+    @guarded(Action.REDACTION_DECIDE, get_case_target)
+    def decide_row(case: str) -> Answer:
+        return _change(desk, case, TableChangeSchema())
+
+    @pages.post("/cases/<case>/table/confirmations")
+    @guarded(Action.REDACTION_APPROVE, get_case_target)
+    def confirm_row(case: str) -> Answer:
+        return _change(desk, case, TableConfirmationSchema())
+
+
+def _change(desk: Desk, case: str, schema: Schema) -> Answer:
+    form, code = read_form(schema), ""
+    if form.ok:
+        try:
+            change_table(desk, case, form.values)
+        except (Conflict, Invalid, Refused) as error:
+            code = error.code
+            form = Form({}, form.typed, {_FIELDS.get(code, ""): error.message})
+    if not form.ok:
+        return show_table(desk, case, form, withdraws=code == "label-withdraws"), 422
+    op, row = form.values["op"], form.values["row"]
+    where: dict[str, Any] = {"did": op, "row": row if op in _STAYS else request.args.get("next")}
+    where |= {} if op == "undo" else {"change": form.values["key"], "was": row}
+    return redirect(url_for("redaction.people_page", case=case, **where, **_keep_asked()), 303)
+
+
+def _keep_asked() -> dict[str, Any]:
+    return {name: request.args.get(name) or None for name in ("section", "from")}
+
+
+def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) -> str:
+    """The page, at the row that is asked for or else the first that waits for this person."""
+    table, me, target = open_table(desk, case), identity().actor, Target(case=case)
+    decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
+    rows = [one for one in table.rows if request.args.get("section", "") in {"", one.section}]
+    waiting = {
+        one.id: one
+        for one in rows
+        if (decides and one.waits_for_officer)
+        or (confirms and one.waits_for_second_reader and me not in one.authors)
+    }
+    row = table.find(form.typed.get("row") or request.args.get("row", ""))
+    row = row if row in rows else next(iter(waiting.values()), None)
+    at = rows.index(row) if row else 0
+    first = at - at % ROWS_SHOWN
+    shown = rows[first : first + ROWS_SHOWN]
+    roles = open_roles(desk, case, shown)
+    later = (one.id for one in (*rows[at + 1 :], *rows[:at]) if one.id in waiting)
+    return render_template(
+        "redaction/table.html",
+        record=table.case.record,
+        asked=_keep_asked(),
+        sections=_SECTIONS,
+        kinds=KINDS_OF_FINDING,
+        rows=[table.describe(one) | {"role": roles.get(one.id, "")} for one in shown],
+        first=first,
+        total=len(rows),
+        to_decide=sum(one.waits_for_officer for one in table.rows),
+        to_confirm=sum(one.waits_for_second_reader for one in table.rows),
+        steps={
+            "next": next(later, None),
+            "before": rows[at - 1].id if at else None,
+            "after": rows[at + 1].id if at + 1 < len(rows) else None,
+            "earlier": rows[first - ROWS_SHOWN].id if first else None,
+            "further": next((one.id for one in rows[first + ROWS_SHOWN :]), None),
+        },
+        chosen=row and _describe_choices(desk, table, row, roles.get(row.id, "")),
+        decides=decides,
+        confirms=confirms and row and row.state is not RowState.OPEN and me not in row.authors,
+        reasons=KEEP_REASONS,
+        done=_DONE.get(request.args.get("did", ""), ""),
+        key=new_id("change"),
+        form=form,
+        errors=form.errors,
+        withdraws=withdraws,
+    )
+
+
+def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str, Any]:
+    """The chosen row with all that can be done to it."""
+    shown, own_label = table.describe(row), row.key.owner is Owner.LABEL
+    others = _list_others(table.rows, row) if own_label else {}
+    forms: dict[str, list[str]] = {}
+    for one in shown["forms"]:
+        forms.setdefault(one["id"], []).append(one["text"])
+    return shown | {
+        "role": role,
+        "sentences": quote_row(desk, table, row),
+        "own_label": own_label,
+        "is_kind": row.key.owner is Owner.KIND,
+        "is_person": row.category in PEOPLE,
+        "can_split": own_label and len({one.form for one in row.terms}) > 1,
+        "terms": [(key, "; ".join(texts)) for key, texts in forms.items()],
+        "others": sorted(others.values(), key=lambda one: one[1]),
+        "may_be": [others[one] for one in table.may_be.get(row.label, ()) if one in others],
+    }
+
+
+def _list_others(rows: Sequence[Row], row: Row) -> dict[str, tuple[str, str]]:
+    """By label, the id and name of each row that this one can be merged into."""
+    return {
+        one.label: (one.id, f"{name} ({one.label})")
+        for one in rows
+        if one.key.owner is Owner.LABEL
+        and one.label != row.label
+        and one.state is not RowState.KEPT
+        and (one.category in PEOPLE) == (row.category in PEOPLE)
+        for name in [max((text for term in one.terms for text in term.written), key=len)]
+    }

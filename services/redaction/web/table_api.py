@@ -1,0 +1,148 @@
+"""The API of a case's table: its rows, and what officers and second readers decide there."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from flask_smorest import Blueprint
+from marshmallow import Schema, fields, validate
+
+from services.redaction.handlers.deciding.table_changes import OFFICERS, SECOND_READERS
+from services.redaction.web.case_table import change_table, open_roles, open_table, quote_row
+from services.redaction.web.desk import Desk
+from shared.domain.audience import TYPED_LABEL
+from shared.domain.errors import Invalid
+from shared.domain.policy import Action
+from shared.web.guard import get_case_target, guarded
+
+MAX_ROLE = 80
+_KEY = validate.Regexp(r"\A[A-Za-z0-9_\-]{8,64}\Z")
+_LABEL = validate.Regexp(
+    rf"\A({TYPED_LABEL})?\Z",
+    error="Enter a label of up to 40 characters that starts with a letter, for example Neighbour 1",
+)
+_ROLE = validate.Regexp(
+    rf"\A[\w ,.'’()/&-]{{0,{MAX_ROLE}}}\Z",  # noqa: RUF001 - a typed apostrophe
+    error=f"Enter a role of up to {MAX_ROLE} letters and numbers, for example a neighbour",
+)
+
+
+class _RowChangeSchema(Schema):
+    key = fields.String(required=True, validate=_KEY)
+    row = fields.String(load_default="")
+    version = fields.String(load_default="")
+    change = fields.String(load_default="")
+
+
+class TableChangeSchema(_RowChangeSchema):
+    """A random ``key``, and an ``op`` on the ``version`` of a ``row``; or undo a ``change``.
+
+    ``keep`` may name ``forms``, and ``split`` must. ``label`` takes a ``label`` and a ``role``,
+    ``merge`` the row ``into``. With ``ask_first``, one that would withdraw copies is refused.
+    """
+
+    op = fields.String(required=True, validate=validate.OneOf(OFFICERS))
+    forms = fields.List(fields.String(), load_default=[])
+    label = fields.String(load_default="", validate=_LABEL)
+    role = fields.String(load_default="", validate=_ROLE)
+    into = fields.String(load_default="")
+    ask_first = fields.Boolean(load_default=False)
+
+
+class TableConfirmationSchema(_RowChangeSchema):
+    """The same for a second reader. To agree to a Keep takes a ``reason``, as for a risk."""
+
+    op = fields.String(required=True, validate=validate.OneOf(SECOND_READERS))
+    reason = fields.String(load_default="")
+
+
+class TableChangedSchema(Schema):
+    """How many marks followed the change."""
+
+    changed = fields.Integer()
+
+
+class TableFormSchema(Schema):
+    """One way in which a row is written."""
+
+    id = fields.String()
+    text = fields.String()
+    places = fields.Integer()
+
+
+class TableSentenceSchema(Schema):
+    """One place of a row, with the words around it."""
+
+    document = fields.String()
+    name = fields.String()
+    item = fields.String()
+    start = fields.Integer()
+    end = fields.Integer()
+    before = fields.String()
+    words = fields.String()
+    after = fields.String()
+
+
+class TableRowSchema(Schema):
+    """A person, place, body or detail, or the numbers of one kind."""
+
+    id = fields.String()
+    version = fields.String()
+    section = fields.String()
+    category = fields.String()
+    label = fields.String()
+    role = fields.String()
+    registered = fields.Boolean()
+    doubt = fields.Boolean()
+    forms = fields.List(fields.Nested(TableFormSchema))
+    places = fields.Integer()
+    undecided = fields.Integer()
+    taken_out = fields.Integer()
+    kept = fields.Integer()
+    documents = fields.Integer()
+    state = fields.String()
+    second_reader = fields.String()
+    sentences = fields.List(fields.Nested(TableSentenceSchema))
+
+
+def blueprint(desk: Desk) -> Blueprint:
+    """The routes."""
+    api = Blueprint("redaction_table_api", __name__, url_prefix="/api/v1/cases/<case>/table")
+
+    @api.get("")
+    @guarded(Action.REDACTION_SEE, get_case_target)
+    @api.response(200, TableRowSchema(many=True))
+    def list_rows(case: str) -> list[dict[str, Any]]:
+        """The people, places, bodies and numbers of a case, doubtful ones first."""
+        table = open_table(desk, case)
+        roles = open_roles(desk, case, table.rows)
+        return [table.describe(one) | {"role": roles.get(one.id, "")} for one in table.rows]
+
+    @api.get("/rows/<row>")
+    @guarded(Action.REDACTION_SEE, get_case_target)
+    @api.response(200, TableRowSchema)
+    def see_row(case: str, row: str) -> dict[str, Any]:
+        """One row, with three of its sentences."""
+        table = open_table(desk, case)
+        if (found := table.find(row)) is None:
+            raise Invalid("row-missing", "There is no such row in this table.")
+        role = open_roles(desk, case, [found]).get(row, "")
+        return table.describe(found) | {"role": role, "sentences": quote_row(desk, table, found)}
+
+    @api.post("/changes")
+    @guarded(Action.REDACTION_DECIDE, get_case_target)
+    @api.arguments(TableChangeSchema)
+    @api.response(200, TableChangedSchema)
+    def decide_row(body: dict[str, Any], case: str) -> object:
+        """Decide a row for every document of the case, earlier and later."""
+        return change_table(desk, case, body)
+
+    @api.post("/confirmations")
+    @guarded(Action.REDACTION_APPROVE, get_case_target)
+    @api.arguments(TableConfirmationSchema)
+    @api.response(200, TableChangedSchema)
+    def confirm_row(body: dict[str, Any], case: str) -> object:
+        """Agree or disagree with an officer's decision. A Keep spreads only once it is agreed."""
+        return change_table(desk, case, body)
+
+    return api
