@@ -104,7 +104,7 @@ def _finish(officer: Visitor, keep: Iterable[str] = ()) -> None:
     workbench_steps.decide_all(officer.page)
     workbench_steps.send_on(officer.page)
     officer.look("sent on")
-    officer.follow("Go to the queue")
+    workbench_steps.go_to_board(officer)
 
 
 def decide_rest(officer: Visitor) -> None:

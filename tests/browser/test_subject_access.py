@@ -117,7 +117,7 @@ def _prepare(officer: Visitor, approver: Visitor) -> None:
             page.get_by_role("button", name="Withhold", exact=True).click()
             workbench_steps.saved(page)
         workbench_steps.work_through(officer)
-        officer.follow("Go to the queue", "Redaction")
+        workbench_steps.go_to_board(officer)
         _open_documents(approver)
         _approve(approver, title)
     _open_documents(approver)

@@ -112,7 +112,7 @@ def test_text_is_decided_selected_and_withheld_by_keyboard(site, opened):
     officer = opened(NOTE)
     page, mark = officer.page, officer.page.locator("[data-mark]", has_text="Priya Raman")
     assert "<b>today</b>" in page.inner_text("#workbench-pages")
-    for key, state in (("Shift+K", "rejected"), ("u", "open"), ("r", "rejected")):
+    for key, state in (("k", "rejected"), ("u", "open"), ("r", "rejected")):
         keys(page, key)
         assert [one.get_attribute("data-state") for one in mark.all()] == [state] * 2
         saved(page)
@@ -186,7 +186,7 @@ def test_no_decision_is_lost_and_none_overwrites_a_colleague(site, opened):
     officer = opened(NOTE)
     page = officer.page
     page.context.set_offline(True)
-    keys(page, "a", "k", "u", "t", "k")  # the name; the date, kept by mistake; the telephone
+    keys(page, "k", "u", "t", "k")  # the name, kept by mistake; the telephone
     officer.reads("Lockgate cannot be reached")
     stored = page.evaluate("JSON.stringify(localStorage)")
     assert "decide" in stored

@@ -131,13 +131,19 @@ def decide_all(page: Page, *, keyboard: bool = False) -> None:
 
 
 def send_on(page: Page, *, keyboard: bool = False) -> None:
-    """Send the document to the approver; with nothing left, Next leads to that button."""
-    send = page.locator("#workbench-send")
-    if keyboard and not send.evaluate("one => one === document.activeElement"):
-        page.keyboard.press("n")
-        page.locator("#workbench-send:focus").wait_for()
-    _use(page, send, "Enter", keyboard=keyboard)
-    page.get_by_role("heading", name=SENT).wait_for()
+    """Send the document to the approver; the next that waits, if any, then stands in its place."""
+    sent = f"{page.inner_text('h1')} was sent to the approver"
+    _use(page, page.locator("#workbench-send"), "o", keyboard=keyboard)
+    page.locator("#workbench-said", has_text=sent).wait_for()
+    settle(page)
+
+
+def go_to_board(officer: Visitor) -> None:
+    """After sending on: from the end of the case, or from the next document."""
+    if officer.page.get_by_role("heading", name=SENT).is_visible():
+        officer.follow("Go to the board")
+    else:
+        officer.back()
 
 
 def work_through(officer: Visitor, *, keyboard: bool = False) -> Effort:
@@ -146,7 +152,7 @@ def work_through(officer: Visitor, *, keyboard: bool = False) -> Effort:
     settle(page)
     shown = page.evaluate(_SHOWN)
     page.evaluate(_COUNT)
-    page.on("framenavigated", lambda frame: loads.append(frame.url))
+    page.on("load", lambda loaded: loads.append(loaded.url))
     decide_all(page, keyboard=keyboard)
     send_on(page, keyboard=keyboard)
     pages = sum(len(item["pages"]) for item in shown["items"])

@@ -12,9 +12,11 @@ from typing import Any
 
 from PIL import Image
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import places_of
 from services.redaction.domain.formatting import Formatting
+from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.pagination import ShownPage
@@ -33,13 +35,15 @@ from services.redaction.domain.records import (
     Spot,
 )
 from services.redaction.domain.register import Register
-from services.redaction.domain.second_reading import Approval, Reopening
+from services.redaction.domain.second_reading import Reopening
 from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.terms import IN_PLACE, LISTED
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving.secret_questions import describe_repeats
+from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import case_places, changes, differences, faults
 from services.redaction.handlers.deciding.labels import open_labels
 from services.redaction.handlers.deciding.marks import Marks
@@ -170,6 +174,8 @@ class Workbench:
             items = [item for item, _ in rows.views]
             listed = {item.id: len(listed_words.find_listed(item, uow)) for item in items}
             by_rules = listed_words.list_found_by_rules(items, uow)
+            ids = tuple(item.id for item in items)
+            in_place = uow.tally(Proposal, ("id",), item=ids, detector=tuple(IN_PLACE))
         loading = not marks and sum(rows.revisions.values()) > _MANY_MARKS
         files = {item.id: self._open(item) for item, _ in rows.views}
         shown = {
@@ -194,6 +200,7 @@ class Workbench:
                 _some(one, _PASSAGE) | {"source": rows.sources.get(one.id, "")}
                 for one in rows.passages
             ],
+            "case_wide": _describe_case_wide(rows.review, in_place),
             "faults": self._describe_faults(rows, files),
             "doubts": len(case_places.list_doubts(rows.hits, rows.passages)),
             "recipients": self._recipients_of(rows),
@@ -443,11 +450,23 @@ class Workbench:
         return [{"audience": audience, "name": name} for audience, name in every]
 
 
+def _describe_case_wide(review: Review, in_place: Iterable[tuple[Any, ...]]) -> Json:
+    """Which decisions can hold for the case, so that the page promises no other that it will."""
+    return {
+        "categories": LISTED,
+        "named": sorted(NAMED),
+        "in_place": sorted(key for (key,) in in_place),
+        "keeps": review.agency != PARTNERSHIP,
+    }
+
+
 def _describe_left(case: str, uow: UnitOfWork) -> str:
     """How many documents of a case wait for what, in sentences."""
-    reviews = uow.tally(Review, ("id", "state"), case=case)
-    approved = uow.tally(Approval, ("id",), case=case, stands=True)
-    states = [s for key, s in reviews if s != ReviewState.SUBMITTED or (key,) not in approved]
+    states = [
+        one.review.state
+        for one in list_case_work(case, uow)
+        if one.review.state is not ReviewState.SUBMITTED or one.waits_for_approver
+    ]
     said = [
         f"{count} {f'document {one}' if count == 1 else f'documents {many}'} {what}."
         for state, one, many, what in (

@@ -212,6 +212,12 @@ class WorkbenchSchema(Schema):
     withheld = _shape(
         "Passage", "id item reason source", "start end", "whole lost implied", audiences=_TEXTS
     )
+    case_wide = fields.Dict(
+        metadata={
+            "description": "A decision can hold for the case on marks of these categories, but "
+            "not on those in_place, and a Keep only if keeps. Each of a named kind has a label."
+        }
+    )
     faults = _shape("Fault", "id item words why advice", "page start end", "visited")
     doubts = fields.Integer()
     recipients = _shape("Recipient", "audience name")

@@ -138,4 +138,4 @@ def _plan_taking_out(difference: Difference) -> list[Json]:
 
 def _decide(marks: Sequence[Proposal], state: ProposalState) -> Json:
     seen = {one.id: str(one.state) for one in marks}
-    return {"op": "decide", "marks": seen, "state": str(state)}
+    return {"op": "decide", "marks": seen, "state": str(state), "scope": "here"}

@@ -388,7 +388,8 @@ def _approving(pages: Blueprint, desk: Desk) -> None:
         except Conflict as error:
             return _page(desk, document, Form(errors={"": error.message})), 409
         flash("The document was sent to the approver.", "success")
-        return redirect(url_for("redaction.index"), 303)
+        case = desk.document_target(document).case
+        return redirect(url_for("redaction.board_page", case=case), 303)
 
 
 def _back(document: str, decided: str | None = None) -> Redirect:

@@ -12,6 +12,8 @@ export const STATES = {
   covered: "Covered",
   left: "Left to be seen",
   checked: "Checked",
+  unvisited: "To look at",
+  visited: "Looked at",
 };
 
 const named = (choices, key, value) => choices.find((one) => one[key] === value)?.name ?? value;
@@ -53,10 +55,24 @@ function describeReaders(view, { category, added_by }) {
 const isHiddenBySender = (view, { item, start, end }) =>
   view.ordered.some((one) => one.added_by === "sender" && one.state === "accepted" && one.item === item && one.start <= start && end <= one.end);
 
+const FOR_CASE = { scope: "case" };
+
+// Whether a decision about a mark can hold for the case. That a registered name is somebody else, or is to be kept, is said of one sentence.
+function spreads({ case_wide: { categories, in_place, keeps } }, { id, category, added_by, registered, doubt }, state) {
+  if (added_by || !categories.includes(category) || in_place.includes(id)) return false;
+  return state === "accepted" ? !(registered && doubt) : keeps && !registered;
+}
+
+function describeDecision(marks, state, { scope, everywhere }) {
+  const places = `${STATES[state]}: ${counted(marks.length, "place")}.`;
+  if (everywhere) return "Taken out everywhere.";
+  if (scope !== "case") return places;
+  return state === "accepted" ? "Taken out in the whole case." : `${places} The rest of the case follows once the second reader agrees.`;
+}
+
 function mark(bench, thing) {
   const { view } = bench;
-  const decide = (marks, state, everywhere) => () =>
-    bench.decide(`${STATES[state]}${everywhere ? " everywhere" : `: ${counted(marks.length, "place")}`}.`, decision(marks, state, everywhere));
+  const decide = (marks, state, reach = { scope: "here" }) => () => bench.decide(describeDecision(marks, state, reach), decision(marks, state, reach));
   const same = marksOf(view, thing.value ? [thing.value] : []);
   const all = thing.state === "open" ? alike(view, thing) : [];
   const labelling = (answer) => ({ op: "label", marks: same.map((one) => one.id), was: thing.state === "rejected" ? "" : thing.label, ask_first: true, ...answer });
@@ -64,14 +80,15 @@ function mark(bench, thing) {
     const answer = await askLabel(view, bench.textOf(thing), thing);
     if (answer && answer.label !== thing.label) bench.perform(`The label is now ${answer.label}.`, labelling(answer));
   };
-  const confirmKeeping = (marks, everywhere) => async () => {
+  const confirmKeeping = (marks, reach) => async () => {
     if (marks.some((one) => one.registered) && !(await askKeeping(bench.textOf(thing)))) return bench.say("Not kept.");
-    decide(marks, "rejected", everywhere)();
+    decide(marks, "rejected", reach)();
   };
-  const keep = thing.state !== "rejected" && ["k", "Keep", confirmKeeping([thing])];
+  const only = thing.state !== "open" && (thing.by_case || spreads(view, thing, "accepted")) ? " here only" : "";
+  const keep = thing.state !== "rejected" && ["k", `Keep${only}`, confirmKeeping([thing])];
   const guess = thing.handwritten && "These words are a machine’s guess at handwriting.";
   const move = thing.handwritten && ["m", "Move or resize", () => bench.selecting.boxMark(thing)];
-  const takeOut = thing.state !== "accepted" && ["t", "Take out", decide([thing], "accepted")];
+  const takeOut = thing.state !== "accepted" && ["t", `Take out${only}`, decide([thing], "accepted")];
   if (thing.added_by === "sender") {
     return {
       title: bench.textOf(thing),
@@ -99,9 +116,18 @@ function mark(bench, thing) {
   };
   const hidden = isHiddenBySender(view, thing);
   const readers = !hidden && describeReaders(view, thing);
-  const others = new Set(all.map((one) => one.value).filter((value) => value !== thing.value));
+  // An undecided mark is decided for the case, if it can be: taking out goes for the whole person, keeping for these words.
+  const [outForCase, keptForCase] = ["accepted", "rejected"].map((state) => thing.state === "open" && spreads(view, thing, state));
+  const sameWords = all.filter((one) => one.value === thing.value);
+  const taken = !outForCase ? [thing] : view.case_wide.named.includes(thing.category) ? all : sameWords;
+  const listOthers = (marks) => {
+    const others = [...new Set(marks.map((one) => one.value).filter((value) => value !== thing.value))];
+    return `${others.slice(0, 2).map((value) => value.text).join(", ")}${others.length > 2 ? ` and ${others.length - 2} more` : ""}`;
+  };
+  const more = all.length > taken.length;
   return {
     title: bench.textOf(thing),
+    state: `${STATES[thing.state]}${thing.by_case ? " in the whole case" : ""}`,
     asks: known.length > 0,
     facts: [
       known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer holds for this name in the whole case. If not:`,
@@ -111,22 +137,24 @@ function mark(bench, thing) {
       readers,
       hidden && "It lies in what the sender hid, which nobody reads unless you keep that too.",
       thing.doubt && !known.length && thing.state === "open" && "Lockgate is not sure about this one.",
-      others.size && `“All” also takes ${[...others].slice(0, 2).map((value) => value.text).join(", ")}${others.size > 2 ? ` and ${others.size - 2} more` : ""}.`,
+      thing.keep_waits && "Keeping this in the whole case waits for the second reader.",
+      all.length > sameWords.length && `${more ? "“All”" : "Taking out"} also takes ${listOthers(all)}.`,
     ],
     actions: [
       ...known.map(({ label }, at) => [`${at + 1}`, `It is ${label}`, () => bench.decide(`Taken out as ${label}.`, labelling({ label, everywhere: true }))]),
-      all.length > 1 && ["a", `Take out all ${all.length}`, decide(all, "accepted")],
-      takeOut,
-      keep,
-      ["e", "Take out everywhere", decide(same, "accepted", true)],
-      ["K", "Keep everywhere", confirmKeeping(same, true)],
+      outForCase ? ["t", "Take out in the whole case", decide(taken, "accepted", FOR_CASE)] : takeOut,
+      keptForCase ? ["k", "Keep in the whole case", confirmKeeping(sameWords, FOR_CASE)] : keep,
+      outForCase && ["T", "Take out here only", takeOut[2]],
+      keptForCase && ["K", "Keep here only", keep[2]],
+      more && ["a", `Take out all ${all.length}`, decide(all, "accepted", outForCase ? FOR_CASE : undefined)],
+      thing.added_by && ["e", "Take out everywhere", decide(same, "accepted", { everywhere: true })],
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
       readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
       move,
       ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Taken out as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
     ],
-    // With one of its kind left, the key for all takes that one.
-    also: all.length === 1 && { a: "t" },
+    // With nothing else of its kind left, the key for all does what the usual one does.
+    also: { T: "t", K: "k", ...(all.length && { a: "t" }) },
   };
 }
 
@@ -206,7 +234,43 @@ function check(bench, { item, page, state, sheet }) {
   };
 }
 
+// A place at which a document came back: some words, a page, or with page 0 its file as a whole.
+function fault(bench, thing) {
+  const { view } = bench;
+  const { item, page, start, end } = thing;
+  const goOn = () => {
+    bench.visit(thing);
+    bench.guide.stay(thing);
+  };
+  const done = thing.state === "unvisited" && ["k", end ? "Leave it as it is" : page ? "I have looked" : "I have read this", goOn];
+  const facts = [thing.why, thing.advice];
+  const change = (said, ...changes) => () => {
+    bench.perform(said, ...changes);
+    goOn();
+  };
+  if (!end) {
+    const picture = page > 0 && bench.viewer.sheets[thing.sheet].shown?.picture;
+    const draw = () => {
+      bench.visit(thing);
+      bench.selecting.startFrame();
+    };
+    const covering = picture ? [["b", "Draw a box", draw], ["P", "Cover the whole page", change("The page is covered.", { op: "cover", item, page })]] : [];
+    const file = view.items.length > 1 && view.pages[thing.sheet].file;
+    return { title: page ? bench.viewer.sheets[thing.sheet].name : `${file || "This document"} came back`, facts, actions: [...covering, done] };
+  }
+  const marks = view.ordered.filter((one) => one.type === "mark" && one.added_by !== "sender" && one.item === item && one.start < end && start < one.end);
+  const shown = marks.filter((one) => one.state !== "accepted");
+  const held = marks.some((one) => one.start <= start && end <= one.end);
+  const changes = [shown.length && decision(shown, "accepted", { scope: "here" }), !held && { op: "select", item, start, end }].filter(Boolean);
+  return {
+    title: thing.words,
+    facts: [...facts, !changes.length && "They are taken out now.", shown.some((one) => one.state === "rejected") && "They were kept."],
+    actions: [changes.length && ["t", "Take out", change("Taken out.", ...changes)], ["w", "Withhold from…", () => withhold(bench, thing)], done],
+  };
+}
+
 const TYPES = {
+  fault,
   mark,
   spot,
   words,

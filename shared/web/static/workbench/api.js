@@ -10,9 +10,9 @@ const NOT_OURS = [401, 403, 404];
 export class Unreachable extends Error {}
 export class SignedOut extends Error {}
 export class Refused extends Error {}
+export const isFailure = (error) => [Unreachable, SignedOut, Refused].some((kind) => error instanceof kind);
 
 const meta = (page, name) => page.querySelector(`meta[name="${name}"]`)?.content;
-const base = document.getElementById("workbench").dataset.api;
 export const person = meta(document, "lockgate-person");
 let token = meta(document, "csrf-token");
 let touched = Date.now();
@@ -32,16 +32,18 @@ async function reach(url, options) {
 // What the page asks by itself keeps nobody signed in.
 const UNATTENDED = { "X-Unattended": "yes" };
 
-// A new sign-in has a new form token. It must be the same person's: nobody sends another's decisions.
-async function rejoin() {
-  const { text } = await reach(window.location.href, { headers: UNATTENDED });
+/** A page of the site, parsed. A new sign-in has a new form token. It must be the same person's: nobody sends another's decisions. */
+export async function fetchPage(address, headers = {}) {
+  const { text } = await reach(address, { headers });
   const page = new DOMParser().parseFromString(text, "text/html");
   if (meta(page, "lockgate-person") !== person) throw new SignedOut();
   token = meta(page, "csrf-token");
+  return page;
 }
 
-/** Answers `{data, tag}`; `data` is null where there is none, or none newer than `tag`. With a body it is a POST. */
-export async function call(path, { body, tag } = {}) {
+/** Answers `{data, tag}`; `data` is null where there is none, or none newer than `tag`. With a body it is a POST.
+ * Unless `base` says otherwise, it is about the document that is shown. */
+export async function call(path, { body, tag, base = document.getElementById("workbench").dataset.api } = {}) {
   const send = () =>
     reach(base + path, {
       method: body ? "POST" : "GET",
@@ -51,7 +53,7 @@ export async function call(path, { body, tag } = {}) {
   let answer = await send();
   if (answer.status === 401) answer = await reach(RENEW, { headers: UNATTENDED }).then(send);
   if (answer.status === 401) throw new SignedOut();
-  if (NOT_OURS.includes(answer.status)) answer = await rejoin().then(send);
+  if (NOT_OURS.includes(answer.status)) answer = await fetchPage(window.location.href, UNATTENDED).then(send);
   let data;
   try {
     data = answer.text ? JSON.parse(answer.text) : null;

@@ -1,11 +1,12 @@
 // The workbench's state: the view, the thing that is chosen, and what the officer is told.
 
 import { described, STATES } from "./actions.js";
-import { call, Refused, SignedOut, Unreachable } from "./api.js";
 import { Changes } from "./changes.js";
+import { Differences } from "./differences.js";
 import { counted, el, part, shortened, write } from "./dom.js";
 import { Guide } from "./guide.js";
 import { viewOf } from "./model.js";
+import { Paging } from "./paging.js";
 import { followList, showCard, showList } from "./panel.js";
 import { Places } from "./places.js";
 import { Search } from "./search.js";
@@ -15,6 +16,7 @@ import { Viewer } from "./viewer.js";
 export class Bench {
   view = null;
   current = null;
+  warnings = 0; // how many there have been
   #sent = false;
   #stale = false;
   #from = [];
@@ -24,16 +26,14 @@ export class Bench {
 
   constructor(root) {
     this.root = root;
-    this.changes = new Changes(root.dataset.document);
     this.viewer = new Viewer(part("pages"));
     this.guide = new Guide(this);
     this.selecting = new Selecting(this);
     this.search = new Search(this);
     this.places = new Places(this);
-    this.changes.addEventListener("change", () => this.#update());
-    this.changes.addEventListener("conflict", ({ detail }) => this.#conflict(detail));
-    this.changes.addEventListener("refused", ({ detail }) => this.warn(`${counted(detail.length, "change was", "changes were")} not saved. ${detail[0]}`));
-    this.changes.addEventListener("withdraws", ({ detail }) => this.#confirmLabel(detail));
+    this.differences = new Differences(this);
+    this.paging = new Paging(this);
+    this.#listenTo(new Changes(root.dataset.document, root.dataset.api));
     this.viewer.addEventListener("signed-out", () => this.changes.sync());
     this.viewer.addEventListener("seen", ({ detail: page }) => {
       if (!this.view.may_decide || this.#asked.has(page.sheet)) return;
@@ -42,6 +42,38 @@ export class Bench {
       this.#asked.add(page.sheet);
       setTimeout(() => this.#asked.delete(page.sheet), 5000); // should it be refused, not again at every look
     });
+  }
+
+  #listenTo(changes) {
+    this.changes = changes;
+    changes.addEventListener("change", () => this.#update());
+    changes.addEventListener("conflict", ({ detail }) => this.#conflict(detail));
+    changes.addEventListener("refused", ({ detail }) => this.warn(`${counted(detail.length, "change was", "changes were")} not saved. ${detail[0]}`));
+    changes.addEventListener("withdraws", ({ detail }) => this.#confirmLabel(detail));
+    changes.addEventListener("reach", ({ detail }) => this.places.tellReach(detail));
+    changes.addEventListener("decided", () => this.differences.refresh());
+  }
+
+  /** Shows another document, whose `changes` are loaded, and forgets all about the one before. */
+  async open(changes) {
+    this.changes.close();
+    this.#listenTo(changes);
+    [this.current, this.#sent] = [null, false];
+    this.#asked.clear();
+    this.search.reset();
+    this.differences.reset();
+    this.selecting.setCovering(this.selecting.covering);
+    part("filter").value = "";
+    write(part("chosen"), "");
+    for (const message of part("alerts").querySelectorAll("[data-passing]")) message.remove();
+    this.#update();
+    changes.sync();
+    await this.#arrive();
+  }
+
+  /** Whether a decision can be made at this moment. */
+  get deciding() {
+    return this.view.may_decide && !this.paging.busy;
   }
 
   #update() {
@@ -63,7 +95,7 @@ export class Bench {
     if (this.#sent) this.view.may_decide = false;
     if (this.current?.id) this.current = this.#findAgain(this.current) ?? null;
     this.#stale = true;
-    if (first) this.#open();
+    if (first) this.#arrive({ first }).then(() => (this.root.dataset.ready = ""));
     else queueMicrotask(() => this.#stale && this.draw()); // once, also if the next thing is chosen meanwhile
   }
 
@@ -73,20 +105,22 @@ export class Bench {
     return this.view.things.get(old.id) ?? (old.unsaved && old.type === "mark" ? this.view.ordered.find(same) : null);
   }
 
-  async #open() {
+  async #arrive({ first = false } = {}) {
     this.draw();
     const { item, page } = this.root.dataset;
     const sheet = this.viewer.sheets.find((one) => one.page.item === item && String(one.page.number) === page) ?? this.viewer.sheets[0];
-    this.root.dispatchEvent(new Event("ready"));
+    if (first) this.root.dispatchEvent(new Event("ready"));
     await this.viewer.goTo(sheet);
     if (this.view.loading) this.changes.sync();
     while (this.view.loading) await new Promise((resolve) => this.changes.addEventListener("change", resolve, { once: true }));
     const linked = this.view.things.get(window.location.hash.slice(1));
     const [, start, end] = window.location.hash.match(/^#at-(\d+)-(\d+)$/)?.map(Number) ?? [];
+    const fault = this.view.open.find((thing) => thing.type === "fault");
     if (linked) await this.choose(linked);
     else if (end) await this.places.choose({ item, start, end });
+    else if (!this.current && fault) await this.choose(fault);
     else if (!this.current) this.guide.stay();
-    this.root.dataset.ready = "";
+    this.differences.refresh();
   }
 
   draw() {
@@ -97,7 +131,7 @@ export class Bench {
     showCard(this);
     this.#drawList();
     this.places.draw(view);
-    const decided = view.loading ? "Loading" : open.length ? `${open.length} to decide` : "All decided";
+    const decided = view.loading ? "Loading" : open.length ? `${open.length} to ${open.every(({ type }) => type === "fault") ? "look at" : "decide"}` : "All decided";
     write(part("progress"), `${decided} · ${pages.length - unseen.length} of ${counted(pages.length, "page")} seen`);
     Object.assign(part("bar"), { max: view.things.size + pages.length, value: view.things.size + pages.length - open.length - unseen.length });
     part("send").classList.toggle("govuk-button--secondary", Boolean(this.guide.left));
@@ -130,7 +164,7 @@ export class Bench {
     }
     if (!this.current) return;
     const { title, state, facts } = described(this, this.current);
-    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : ""}`);
+    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : thing.type === "fault" ? facts.join(" ") : ""}`);
   }
 
   #around({ item, start, end }) {
@@ -152,14 +186,14 @@ export class Bench {
   }
 
   perform(said, ...changes) {
-    if (!this.view.may_decide) return;
+    if (!this.deciding) return;
     this.changes.perform(...changes);
     this.say(said);
   }
 
   /** Performs a change that makes a mark or a box, and chooses that. */
   create(said, change, { reveal = false } = {}) {
-    if (!this.view.may_decide) return;
+    if (!this.deciding) return;
     const key = this.changes.perform(change);
     this.choose(this.view.things.get(key) ?? null, { reveal });
     this.say(said);
@@ -174,7 +208,7 @@ export class Bench {
 
   /** Undoes or redoes, and shows where. */
   reverse(which) {
-    const step = this.view.may_decide && this.changes[which]();
+    const step = this.deciding && this.changes[which]();
     this.say(step ? { undo: "Undone.", redo: "Done again." }[which] : `There is nothing to ${which}.`);
     if (!step) return;
     const ids = step.flatMap(({ marks = [], spots = [] }) => [...(Array.isArray(marks) ? marks : Object.keys(marks)), ...spots]);
@@ -192,8 +226,9 @@ export class Bench {
       message.remove();
       part("pages").focus();
     };
-    const message = el("p", { class: "workbench-alert" }, `${text} `, more, el("button", { type: "button", onclick: close }, "Close"));
+    const message = el("p", { class: "workbench-alert", "data-passing": true }, `${text} `, more, el("button", { type: "button", onclick: close }, "Close"));
     part("alerts").append(message);
+    this.warnings += 1;
     return message;
   }
 
@@ -217,30 +252,26 @@ export class Bench {
     this.warn(`A colleague decided differently, and their decision stands. ${first}${rest}.`, el("button", { type: "button", onclick }, "Show"));
   }
 
-  finished() {
-    this.choose(null);
-    this.say("Nothing is left. You can send the document on.");
-    part("send").focus();
+  /** Goes on. A place that was to be looked at has been, once the officer goes on from it. */
+  next() {
+    if (this.paging.busy || this.viewer.element.hasAttribute("aria-busy")) return;
+    this.visit(this.current);
+    this.guide.next();
   }
 
-  async send() {
-    if (this.guide.left) {
-      const left = this.guide.left;
-      await this.guide.next();
-      if (this.guide.left) return this.say(`Not sent. You still have ${left}.`);
-    }
-    if (!(await this.changes.drained())) return this.say("Not sent. Your decisions must be saved first.");
-    if (this.guide.left) return this.say(`Not sent. You still have ${this.guide.left}.`);
-    try {
-      await call("/submission", { body: {} });
-    } catch (error) {
-      if (![Unreachable, SignedOut, Refused].some((kind) => error instanceof kind)) throw error;
-      this.warn(`Not sent. ${error instanceof Refused ? error.message : "Lockgate did not answer. Try again."}`);
-      return this.changes.sync();
-    }
-    this.#sent = true;
-    this.current = null;
+  visit(thing) {
+    if (thing?.state === "unvisited" && this.deciding) this.changes.record({ op: "visit", faults: [thing.id] });
+  }
+
+  // The focus stays where it is: no key that goes on may come to send.
+  finished() {
+    this.choose(null);
+    this.say(this.view.may_decide ? "Nothing is left. Press O to send the document on." : "");
+  }
+
+  /** After the document was sent on. */
+  close() {
+    [this.#sent, this.current] = [true, null];
     this.#update();
-    part("sent").showModal();
   }
 }

@@ -12,11 +12,13 @@ const IDLE = 15; // times as long as the last whole answer took, before colleagu
 
 export const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 
+const LOOKS = ["seen", "visit"]; // the changes that are no decisions
 const looksOf = (entry) => entry.looks ?? entry.change;
 const opposite = (change) => (change.op === "undone" ? change.change : { op: "undone", change });
 
 /** Events: "change" (`saved`, `overlay` or `trouble` is new), "conflict" (detail: mark ids), "refused" (detail: why),
- * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {change, message}). */
+ * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {change, message}),
+ * "decided" (Lockgate has answered a decision). */
 export class Changes extends EventTarget {
   saved = null; // the workbench as Lockgate last gave it
   trouble = ""; // "unreachable" or "signed-out"
@@ -26,14 +28,17 @@ export class Changes extends EventTarget {
   #queue = []; // {change, at, tried, cancelled, looks: what an undo stands for}; once answered, also {undo}
   #applied = []; // confirmed, and not yet in `saved`
   #prefix;
+  #base;
+  #closed = false;
   #tag;
   #busy = false;
   #timer;
   #at = 0;
   #interval = POLL;
 
-  constructor(documentId) {
+  constructor(documentId, base) {
     super();
+    this.#base = base;
     this.#prefix = `lockgate-changes:${person}:${documentId}:`;
     this.#storage((storage) => {
       const keys = Object.keys(storage).filter((key) => key.startsWith(this.#prefix));
@@ -48,7 +53,7 @@ export class Changes extends EventTarget {
 
   /** How many decisions are not saved. */
   get decisions() {
-    return this.#queue.filter((entry) => entry.change.op !== "seen").length;
+    return this.#queue.filter((entry) => !LOOKS.includes(entry.change.op)).length;
   }
 
   get unsaved() {
@@ -79,13 +84,13 @@ export class Changes extends EventTarget {
 
   /** Sends what waits, or else asks what colleagues did; goes on by itself until the sign-in ends. */
   async sync() {
-    if (this.#busy) return;
+    if (this.#busy || this.#closed) return;
     this.#busy = true;
     clearTimeout(this.#timer);
     const before = [this.saved, this.trouble, this.unsaved];
     try {
       if (this.#queue.length) await this.#send();
-      else if (!document.hidden || !this.saved || this.trouble) await this.#poll();
+      else if (!document.hidden || !this.saved || this.trouble) await this.load();
       this.trouble = "";
     } catch (error) {
       if (error instanceof Unreachable) this.trouble = "unreachable";
@@ -106,10 +111,16 @@ export class Changes extends EventTarget {
     return !this.unsaved;
   }
 
-  async #poll() {
+  /** Stops asking about a document that is no longer shown. What still waits stays stored. */
+  close() {
+    this.#closed = true;
+  }
+
+  /** Fetches `saved`, and fails as a call does. */
+  async load() {
     const began = Date.now();
     // At first without the marks of a long document, so that its first page does not wait for them.
-    const { data, tag } = await call(this.saved ? "/workbench" : "/workbench?marks=false", { tag: this.#tag });
+    const { data, tag } = await call(this.saved ? "/workbench" : "/workbench?marks=false", { tag: this.#tag, base: this.#base });
     if (data) this.#interval = Math.max(POLL, IDLE * (Date.now() - began));
     if (data) [this.saved, this.#tag, this.#applied] = [data, tag, []];
   }
@@ -130,7 +141,8 @@ export class Changes extends EventTarget {
     const conflicts = results.flatMap((result) => result.conflicts);
     const asks = ({ error }) => error?.code === "label-withdraws";
     results.forEach((result, at) => asks(result) && this.#tell("withdraws", { change: batch[at].change, message: result.error.message }));
-    const refusals = results.filter((result, at) => result.error && !asks(result) && batch[at].change.op !== "seen");
+    const refusals = results.filter((result, at) => result.error && !asks(result) && !LOOKS.includes(batch[at].change.op));
+    if (batch.some((entry) => !LOOKS.includes(entry.change.op))) this.#tell("decided");
     for (const { reach } of results) if (reach) this.#tell("reach", reach);
     if (conflicts.length) this.#tell("conflict", conflicts);
     if (refusals.length) this.#tell("refused", refusals.map((result) => result.error.message));
@@ -138,11 +150,11 @@ export class Changes extends EventTarget {
 
   // The whole workbench of a long document is large: it is not asked for where the outcome is known.
   async #post(changes) {
-    const known = changes.every(({ op, everywhere }) => op === "seen" || (op === "decide" && !everywhere));
-    const { data } = await call("/changes", { body: { changes, workbench: !known } });
+    const known = changes.every(({ op, everywhere, scope }) => LOOKS.includes(op) || (op === "decide" && !everywhere && scope !== "case"));
+    const { data } = await call("/changes", { body: { changes, workbench: !known }, base: this.#base });
     this.#tag = undefined;
     if (data.workbench) [this.saved, this.#applied] = [data.workbench, []];
-    else if (data.results.some((result) => result.error || result.conflicts.length)) await this.#poll();
+    else if (data.results.some((result) => result.error || result.conflicts.length)) await this.load();
     else this.#applied.push(...changes);
     return data.results;
   }
@@ -205,6 +217,6 @@ export class Changes extends EventTarget {
   }
 
   #tell(type, detail) {
-    this.dispatchEvent(new CustomEvent(type, { detail }));
+    if (!this.#closed) this.dispatchEvent(new CustomEvent(type, { detail }));
   }
 }

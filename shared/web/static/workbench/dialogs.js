@@ -2,6 +2,8 @@
 
 import { el, part, shortened } from "./dom.js";
 
+const MOST_LISTED = 5;
+
 const options = (select, choices) => {
   const chosen = select.value;
   select.replaceChildren(...choices.map(({ value, name }) => el("option", { value, selected: value === chosen }, name)));
@@ -73,6 +75,15 @@ export async function askKind(view, text) {
 export async function askKeeping(text) {
   const asked = ask(part("keep"), text, () => null);
   part("keep").querySelector("[data-close]").focus();
+  return Boolean(await asked);
+}
+
+/** Whether to send a document on although it differs from its copies. Cancel has the focus. */
+export async function askSending(differences) {
+  const more = differences.length > MOST_LISTED && el("li", {}, `And ${differences.length - MOST_LISTED} more.`);
+  part("differ-list").replaceChildren(...differences.slice(0, MOST_LISTED).map(({ said }) => el("li", {}, said)), more || "");
+  const asked = ask(part("differ"), "The second reader cannot approve either document until both are decided alike.", () => null);
+  part("differ").querySelector("[data-close]").focus();
   return Boolean(await asked);
 }
 

@@ -15,7 +15,9 @@ export class Guide {
   /** What is left, in words; empty when the document can be sent on. */
   get left() {
     const { open, unseen } = this.bench.view;
-    return [open.length && `${open.length} to decide`, unseen.length && `${counted(unseen.length, "page")} to see`].filter(Boolean).join(" and ");
+    const faults = open.filter((thing) => thing.type === "fault").length;
+    const parts = [faults && `${counted(faults, "place")} to look at`, open.length > faults && `${open.length - faults} to decide`, unseen.length && `${counted(unseen.length, "page")} to see`];
+    return new Intl.ListFormat("en-GB").format(parts.filter(Boolean));
   }
 
   /** Chooses what waits on this screen, if anything does. The page does not move: it may not be read yet. */

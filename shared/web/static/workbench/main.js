@@ -11,9 +11,9 @@ const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], Arrow
 
 const root = document.getElementById("workbench");
 part("style").media = "all"; // for browsers whose style sheets cannot tell that scripts run
-if (part("notices")) part("filters").before(part("notices"));
+part("filters").before(part("notices"));
 const bench = new Bench(root);
-const { viewer, guide, selecting, changes } = bench;
+const { viewer, guide, selecting, differences, paging } = bench;
 
 function coverPage() {
   const { page, shown, name } = viewer.sheet;
@@ -38,7 +38,7 @@ function leave() {
 }
 
 const BUTTONS = {
-  next: () => guide.next(),
+  next: () => bench.next(),
   undo: () => bench.reverse("undo"),
   redo: () => bench.reverse("redo"),
   cover: () => {
@@ -48,12 +48,13 @@ const BUTTONS = {
   "cover-page": coverPage,
   whole: () => bench.view.may_decide && withhold(bench),
   rest: takeOutSure,
-  send: () => bench.send(),
+  send: () => paging.send(),
 };
 
 // Those of the current thing (actions.js) come first. The help overlay lists both.
 const KEYS = {
   n: BUTTONS.next,
+  o: BUTTONS.send,
   u: BUTTONS.undo,
   r: BUTTONS.redo,
   P: BUTTONS["cover-page"],
@@ -69,8 +70,9 @@ const WITH_CONTROL = { z: BUTTONS.undo, Z: BUTTONS.redo, y: BUTTONS.redo, f: () 
 function meaning(event) {
   const { target, shiftKey } = event;
   const key = readKey(event);
-  if (event.altKey || document.querySelector("dialog[open]") || changes.trouble === "signed-out") return null;
-  if (event.repeat && key === "Enter") return () => null; // held down, it would go on and send the document
+  if (event.altKey || document.querySelector("dialog[open]") || bench.changes.trouble === "signed-out") return null;
+  if (event.repeat && key === "Enter") return () => null; // held down, it would press a button again and again
+  if (paging.busy) return null;
   if (target.matches(TYPING)) return key === "Escape" && (() => part("pages").focus());
   if (event.ctrlKey || event.metaKey) return WITH_CONTROL[key];
   if (key === "Escape") return leave;
@@ -79,7 +81,7 @@ function meaning(event) {
   if ((making || onBox) && ARROWS[key]) return () => selecting.arrow(...ARROWS[key], shiftKey);
   if (key === "Enter" && target === part("pages")) return making ? () => bench.act("t") : BUTTONS.next;
   if (key.length > 1 || key === " " || !part("letters").checked || (event.repeat && !REPEATING.includes(key))) return null;
-  return () => bench.act(key) || KEYS[key]?.();
+  return () => bench.act(key) || differences.act(key) || KEYS[key]?.();
 }
 
 function offerCovering() {
@@ -101,10 +103,11 @@ root.addEventListener("ready", () => {
   if (document.activeElement === document.body) part("pages").focus({ preventScroll: true });
 });
 
-for (const type of ["keydown", "pointerdown", "wheel"]) document.addEventListener(type, () => changes.trouble || inUse(), { passive: true });
-for (const type of ["online", "focus"]) window.addEventListener(type, () => changes.sync());
+for (const type of ["keydown", "pointerdown", "wheel"]) document.addEventListener(type, () => bench.changes.trouble || inUse(), { passive: true });
+for (const type of ["online", "focus"]) window.addEventListener(type, () => bench.changes.sync());
 window.addEventListener("beforeunload", (event) => {
+  const { changes } = bench;
   const comesBack = changes.trouble === "signed-out" && changes.stored;
   if (!comesBack && changes.decisions) event.preventDefault();
 });
-changes.sync();
+bench.changes.sync();

@@ -1,8 +1,9 @@
 // What the officer sees: the saved workbench with the waiting changes laid over it.
 //
 // A "thing" is whatever can be chosen and decided: a mark, a box, a spot (a picture or handwriting),
-// a withheld passage, or the check of a page that is handwritten or was not read. Each has `type`, `id`,
-// `sheet` (the place of its page among all pages of the document) and `state`.
+// a withheld passage, the check of a page that is handwritten or was not read, or a fault (a place to
+// look at in a document that came back). Each has `type`, `id`, `sheet` (the place of its
+// page among all pages of the document) and `state`.
 
 export const REMOVED = "Removed"; // the label of what is taken out without a kind
 
@@ -25,8 +26,9 @@ function put(view, type, thing, page = pageOf(view, thing.item, thing.page)) {
 const EXPECTED = {
   decide(view, { marks, state, everywhere }) {
     const ids = Object.keys(marks);
-    setState(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, state);
+    alter(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, { state, by_case: false });
   },
+  visit: (view, { faults }) => setState(view, faults, "visited"),
   label: (view, { marks, label }) => alter(view, marks, { label, state: "accepted" }),
   identify: (view, { marks, entry }) => alter(view, Object.keys(marks), { state: "accepted", ...(entry && { label: entry }) }),
   select: (view, change) => put(view, "mark", { label: REMOVED, category: "other", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
@@ -80,6 +82,9 @@ function indexOf(saved) {
     }
   }
   for (const passage of saved.withheld) put(view, "passage", passage, pageAt(view, passage.item, passage.start) ?? pages[0]);
+  for (const fault of saved.faults) {
+    put(view, "fault", { ...fault, state: fault.visited ? "visited" : "unvisited" }, numbered.get(`${fault.item}/${fault.page || 1}`));
+  }
   for (const group of saved.groups) {
     for (const value of group.values) for (const id of value.marks) Object.assign(view.things.get(id) ?? {}, { group, value });
   }
@@ -106,7 +111,7 @@ export function viewOf(saved, overlay, early = "") {
   }
   view.ordered = [...view.things.values()];
   if (view.ordered.at(-1)?.unsaved) view.ordered.sort(inOrder);
-  view.open = view.ordered.filter((thing) => thing.state === "open" && !thing.waitsForPage);
+  view.open = view.ordered.filter((thing) => (thing.state === "open" && !thing.waitsForPage) || thing.state === "unvisited");
   view.unseen = pages.filter((page) => !page.seen);
   return view;
 }
@@ -120,10 +125,10 @@ export const marksOf = (view, values) => values.flatMap((value) => value.marks.m
 export const alike = (view, mark) =>
   marksOf(view, mark.group?.values ?? []).filter((one) => one.state === "open" && (!one.doubt || one.value === mark.value));
 
-/** The change that decides marks, telling Lockgate how they stood on this screen. */
-export const decision = (marks, state, everywhere = false) => ({
+/** The change that decides marks, telling Lockgate how they stood on this screen. `reach` is `{scope}` or `{everywhere}`. */
+export const decision = (marks, state, reach = {}) => ({
   op: "decide",
   marks: Object.fromEntries(marks.map((mark) => [mark.id, mark.state])),
   state,
-  everywhere,
+  ...reach,
 });

@@ -26,17 +26,17 @@ function show(holder, looks, children) {
   holder.shows = shows;
 }
 
-function resting({ view, guide }) {
+function resting({ view, guide, paging }) {
   if (view.loading) return { title: "Loading the marks", facts: ["This is a long document. You can start to read."], actions: [] };
   if (!view.may_decide) return { title: "Nothing can be changed now", facts: ["This document is no longer open for decisions."], actions: [] };
-  if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen."], actions: [] };
+  if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen. The next document that waits will take its place."], actions: [["o", "Send it on", () => paging.send()]] };
   return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click a mark to change it."], actions: [] };
 }
 
 export function showCard(bench) {
   const { current } = bench;
   const { title, state, facts, actions, asks } = current ? described(bench, current) : resting(bench);
-  const usual = current?.state === "open" || !current?.id;
+  const usual = ["open", "unvisited"].includes(current?.state) || !current?.id;
   show(part("card"), [title, state, facts, actions, usual], () => [
     el(
       "div",
@@ -45,8 +45,11 @@ export function showCard(bench) {
       state && el("span", { class: "workbench-state", "data-state": current.state ?? current.type }, state),
     ),
     el("p", {}, facts.join(" ")),
-    el("div", { class: "workbench-card__actions" }, actions.map(([key, words], at) => button([key, words, () => bench.act(key)], usual && !asks && !at))),
+    el("div", { class: "workbench-card__actions" }, actions.map(([key, words, run], at) => button([key, words, current ? () => bench.act(key) : run], usual && !asks && !at))),
   ]);
+  const differs = bench.differences.describe();
+  const offer = ([key, words]) => button([key, words, () => bench.differences.act(key)]);
+  show(part("differs"), differs, () => (differs ? [el("p", {}, el("b", {}, "Copies differ. "), differs.facts.join(" ")), el("div", { class: "workbench-card__actions" }, differs.actions.map(offer))] : []));
   part("next").classList.toggle("govuk-button--secondary", Boolean(current && usual) || !bench.guide.left);
 }
 
@@ -81,17 +84,17 @@ function rows(bench) {
     const more = some.length < groups.length ? [{ key: `more/${doubt}`, name: "Show more", standing: ["", `${groups.length - some.length} not listed`] }] : [];
     return [...some.flatMap(ofGroup), ...more];
   };
-  const others = view.ordered
-    .filter((thing) => thing.type !== "mark" && (!wanted || thing.state === wanted))
-    .map((thing) => {
-      const { title, state } = described(bench, thing);
-      const values = [{ marks: [thing.id] }];
-      return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? thing.type, state], current: thing === current, values };
-    });
+  const others = view.ordered.filter((thing) => thing.type !== "mark" && (!wanted || thing.state === wanted));
+  const ofThing = (thing) => {
+    const { title, state } = described(bench, thing);
+    const values = [{ marks: [thing.id] }];
+    return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? thing.type, state], current: thing === current, values };
+  };
   const sections = [
+    ["Why it came back", others.filter((thing) => thing.type === "fault").map(ofThing)],
     ["Not sure", ofGroups(true)],
     ["People and details", ofGroups(false)],
-    ["Pictures, boxes and passages", others],
+    ["Pictures, boxes and passages", others.filter((thing) => thing.type !== "fault").map(ofThing)],
   ];
   const all = sections.flatMap(([heading, some]) => (some.length ? [{ key: heading, heading }, ...some] : []));
   return all.length || view.loading ? all : [{ key: "none", heading: "Nothing to show" }];

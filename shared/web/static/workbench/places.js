@@ -21,7 +21,6 @@ export class Places {
       this.#takeOut(false);
     });
     part("places-everywhere").addEventListener("click", () => this.#takeOut(true));
-    bench.changes.addEventListener("reach", ({ detail }) => this.#tellReach(detail));
   }
 
   draw({ doubts, items }) {
@@ -40,7 +39,8 @@ export class Places {
     return page && this.bench.choose(thing ?? { type: "words", item, start, end, page: page.number, sheet: page.sheet, anchor: start, head: start, from: [start, end] });
   }
 
-  #tellReach({ secrets, said }) {
+  /** Says how far in the case a new secret was found. */
+  tellReach({ secrets, said }) {
     this.#notice?.remove();
     const onclick = () => this.#open("Places in this case", "/places", { secrets });
     this.#notice = this.bench.warn(said, el("button", { type: "button", onclick }, "Go through them"));
@@ -106,7 +106,7 @@ export class Places {
       const refused = done?.results.find((result) => result.error);
       if (refused) write(part("places-status"), `Not all were taken out. ${refused.error.message}`);
       if (!done || refused) return;
-      if (done.results[0].reach) this.#tellReach(done.results[0].reach);
+      if (done.results[0].reach) this.tellReach(done.results[0].reach);
     }
     part("places").close();
     if (changesIn(here).length) this.bench.changes.perform(...changesIn(here));

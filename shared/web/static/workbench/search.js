@@ -21,6 +21,12 @@ export class Search {
     field.addEventListener("input", () => field.value || this.#find(""));
   }
 
+  /** Forgets what was found, for another document. */
+  reset() {
+    [this.hits, this.#words, part("words").value] = [[], "", ""];
+    write(part("found"), "");
+  }
+
   async #find(words) {
     if (words && words === this.#words) return this.step(1);
     let hits = [];

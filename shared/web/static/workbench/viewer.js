@@ -14,7 +14,7 @@ const KEPT = 8;
 const AT_ONCE = 2;
 const RETRY = 4000;
 const SHARP = 1.5; // screen pixels for each pixel of a picture at 100 dpi, from which 200 dpi is fetched
-const LAYERS = ["question", "passage", "difference", "spot", "mark", "box", "hit", "words", "frame"];
+const LAYERS = ["question", "fault", "passage", "difference", "spot", "mark", "box", "hit", "words", "frame"];
 
 const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 

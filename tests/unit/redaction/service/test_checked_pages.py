@@ -74,6 +74,8 @@ def test_a_change_to_the_checked_page_reopens_its_twin_and_withdraws_its_copies(
     assert (count_copies(second), first.site.review("doc-2").state) == (0, ReviewState.PROPOSED)
     assert not get_page(second)["seen"]
     assert "More is hidden there" in get_page(second)["repeats"]["advice"]
+    [fault] = second.view["faults"]
+    assert (fault["page"], "that page has changed" in fault["why"]) == (1, True)
     submit(first)
     assert (second.states(PLACE), get_page(second)["seen"]) == (["accepted"], True)
 
