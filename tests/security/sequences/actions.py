@@ -245,6 +245,16 @@ def approve(case: Case, name: str, recipient: str) -> None:
     )
 
 
+def take_off(case: Case, name: str, recipient: str) -> None:
+    """The officer says on the board that a recipient is not to get a document after all."""
+    require(name in case.list_documents(_OPEN, _SENT_ON))
+    approvals = case.model.documents[name].approvals
+    require(recipient in approvals)
+    sent = {"documents": [case.make_id(name)], "audiences": [AUDIENCES[recipient]], "give": False}
+    case.ask("officer", "POST", f"/cases/{case.id}/recipients", json=sent | {"withdraw": True})
+    del approvals[recipient]
+
+
 def _find_asked(
     case: Case, name: str, marks: Iterable[str], risks: Sequence[dict[str, Any]]
 ) -> frozenset[str]:
@@ -454,6 +464,11 @@ def _offer_approvals(case: Case) -> Choices:
     return list(product(case.list_documents(_SENT_ON), list_readers(case)))
 
 
+def _offer_take_offs(case: Case) -> Choices:
+    names = case.list_documents(_OPEN, _SENT_ON)
+    return [(name, whom) for name in names for whom in case.model.documents[name].approvals]
+
+
 def _offer_withholdings(case: Case) -> Choices:
     return [
         (name, what, whom)
@@ -495,6 +510,7 @@ ACTIONS: dict[str, Action] = {
     "withhold": Action(withhold, 1.5, _offer_withholdings),
     "stop-withholding": Action(stop_withholding, 0.6, _offer_stops, before="send-back"),
     "approve": Action(approve, 1, _offer_approvals),
+    "take-off": Action(take_off, 0.3, _offer_take_offs),
     "begin-building": Action(begin_building, 3, _offer_jobs(BUILD, new=True)),
     "build": Action(finish_building, 3, _offer_jobs(BUILD, (), ("late",))),
     "release": Action(release, 2, _offer_jobs(RELEASE)),

@@ -115,7 +115,9 @@ EVERY_ACTION = (
     f"upload B word green; read B; {share('B')}; twin C B; read C; withhold C green1 father; "
     f"approve B reviewer; build B reviewer; take-out C B1 everywhere; {share('C', 'mother')}; "
     f"send-back C; withdraw C; upload D photo red; read D; {share('D')}; correct E D; finish; "
-    "cover E; withhold E whole mother; stop-withholding E"
+    "cover E; withhold E whole mother; stop-withholding E; "
+    f"upload F note blue; read F; {share('F')}; approve F mother; begin-building F mother; "
+    "take-off F father; take-off F mother; finish"
 )
 _OPENED = [
     *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),

@@ -3,6 +3,7 @@
 import pytest
 
 from services.intake.domain.standing import Standing
+from services.intake.handlers.documents import file_name
 from services.intake.people.handlers import directory
 from tests.unit.intake.room import MANAGER
 from tests.unit.intake.site import Site
@@ -42,3 +43,14 @@ def test_the_queue_may_ask_who_redacts_and_who_sent_and_learns_of_nobody_else(si
     assert len(names) == 1
     assert set(names) < set(site.agencies)
     assert site.browser("per-reviews").api("GET", path).status_code == 404
+
+
+def test_only_the_manager_is_told_the_names_of_files_in_force(site):
+    """A withdrawn file may be another child's."""
+    case = site.open_case()
+    request = site.ask(case, *site.agencies)[0]
+    kept, wrong = (site.document(request, data) for data in (b"%PDF one", b"%PDF two"))
+    site.take_back(wrong)
+    names = site.browser(MANAGER).api("GET", f"/cases/{case}/queue-names").json["names"]
+    assert names[kept.id] == file_name(kept, site.desk)
+    assert wrong.id not in names

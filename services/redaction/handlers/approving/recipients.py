@@ -59,7 +59,7 @@ class CaseRecipients:
         self.members = uow.find(MembershipFact, case=case, revoked=False, order_by="id")
         self.relatives = list_relatives(case, uow)
         self._choices = {one.id: one for one in uow.find(RecipientChoice, case=case)}
-        self._addressees = dict(uow.tally(Authorship, ("id", "audience"), case=case).keys())
+        self._addressees = {one.id: one.audience for one in uow.find(Authorship, case=case)}
         self._made: dict[str, set[str]] = defaultdict(set)
         self._holders: dict[str, set[str]] = defaultdict(set)
         for key, whom, state in uow.tally(Edition, ("document", "audience", "state"), case=case):

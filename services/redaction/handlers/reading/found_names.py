@@ -162,7 +162,8 @@ def _find_late_names(
     current = {(one.id, one.version) for one in reviews}
     rows = uow.find(FileFindings, document=[one.id for one in reviews], waiting=True)
     rows = [one for one in rows if (one.document, one.version) in current]
-    marks, late = defaultdict(list), defaultdict(list)
+    marks = defaultdict(list)
+    late: dict[str, list[tuple[int, Risk]]] = defaultdict(list)
     for mark in uow.tally(
         Proposal, ("item", "start", "end", "detector", "state"), item=[one.id for one in rows]
     ):
