@@ -243,20 +243,21 @@ function fault(bench, thing) {
     bench.guide.stay(thing);
   };
   const done = thing.state === "unvisited" && ["k", end ? "Leave it as it is" : page ? "I have looked" : "I have read this", goOn];
-  const facts = [thing.why, thing.advice];
   const change = (said, ...changes) => () => {
     bench.perform(said, ...changes);
     goOn();
   };
   if (!end) {
     const picture = page > 0 && bench.viewer.sheets[thing.sheet].shown?.picture;
-    const draw = () => {
+    const draw = async () => {
+      const { viewer } = bench;
       bench.visit(thing);
+      if (viewer.sheet.page.sheet !== thing.sheet) await viewer.goTo(viewer.sheets[thing.sheet]);
       bench.selecting.startFrame();
     };
     const covering = picture ? [["b", "Draw a box", draw], ["P", "Cover the whole page", change("The page is covered.", { op: "cover", item, page })]] : [];
     const file = view.items.length > 1 && view.pages[thing.sheet].file;
-    return { title: page ? bench.viewer.sheets[thing.sheet].name : `${file || "This document"} came back`, facts, actions: [...covering, done] };
+    return { title: page ? bench.viewer.sheets[thing.sheet].name : `${file || "This document"} came back`, facts: [thing.why, thing.advice], actions: [...covering, done] };
   }
   const marks = view.ordered.filter((one) => one.type === "mark" && one.added_by !== "sender" && one.item === item && one.start < end && start < one.end);
   const shown = marks.filter((one) => one.state !== "accepted");
@@ -264,7 +265,7 @@ function fault(bench, thing) {
   const changes = [shown.length && decision(shown, "accepted", { scope: "here" }), !held && { op: "select", item, start, end }].filter(Boolean);
   return {
     title: thing.words,
-    facts: [...facts, !changes.length && "They are taken out now.", shown.some((one) => one.state === "rejected") && "They were kept."],
+    facts: [thing.why, shown.some((one) => one.state === "rejected") && "They were kept.", changes.length ? thing.advice : `${thing.advice} They are taken out now.`],
     actions: [changes.length && ["t", "Take out", change("Taken out.", ...changes)], ["w", "Withhold from…", () => withhold(bench, thing)], done],
   };
 }

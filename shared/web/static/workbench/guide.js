@@ -65,6 +65,7 @@ export class Guide {
 
   #before(thing, { sheet, share }) {
     if (thing.sheet !== sheet.page.sheet) return thing.sheet < sheet.page.sheet;
+    if (thing.type === "fault" && !thing.end) return true; // what to look for comes before the page
     const page = sheet.element.getBoundingClientRect();
     return this.viewer.elementOf(thing)?.getBoundingClientRect().bottom < page.top + share * page.height;
   }
