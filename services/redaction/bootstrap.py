@@ -43,6 +43,7 @@ from services.redaction.web import (
     chronology_api,
     labels_api,
     pages,
+    second_reading_api,
     table_api,
     workbench_api,
 )
@@ -127,6 +128,7 @@ def build(
             api.blueprint(desk),
             workbench_api.blueprint(desk),
             labels_api.blueprint(desk),
+            second_reading_api.blueprint(desk),
             board_api.blueprint(desk),
             table_api.blueprint(desk),
             chronology.blueprint(workshop, releases),

@@ -273,7 +273,7 @@ _INPUTS = {
         intake/work_connect code
         notification/collect code
         redaction/AddStrangerSchema stranger
-        redaction/AnswerSchema risk
+        redaction/AnswerSchema audiences risk
         redaction/AnswersSchema audiences
         redaction/ApproveSchema audiences
         redaction/AssignmentSchema documents person
@@ -293,7 +293,9 @@ _INPUTS = {
         redaction/RelabellingSchema into stranger
         redaction/RowMarkSchema key
         redaction/SearchSchema words
+        redaction/SecondReadingSchema seen
         redaction/SecretsSchema secrets
+        redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
         redaction/_parts from to words
         redaction/board words

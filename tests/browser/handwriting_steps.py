@@ -59,21 +59,19 @@ def confirm_and_approve(approver: Visitor, *recipients: str) -> None:
     """Be refused without confirming; then compare the one page large, confirm it and approve."""
     page = approver.page
     approval_steps.tick(page, recipients)
-    expect(page.locator("[data-confirm]")).to_have_count(1)
-    with page.expect_navigation():
-        page.locator("#approve").click()
-    approver.reads("Confirm page 1, or send the document back")
-    page.locator("[data-pictures]").scroll_into_view_if_needed()
-    page.locator("[data-pictures] img").evaluate_all(_LOADED)
+    expect(page.locator("#left")).to_contain_text("1 question to answer")
+    approval_steps.press(page, "Approve")
+    approver.reads("There is a problem")
+    card = approval_steps.go_to_question(page)
+    expect(card).to_contain_text("Page 1 has handwriting")
+    card.locator("img").evaluate_all(_LOADED)
     approver.look("asked to confirm")
-    page.locator("#workbench-pages").focus()
     page.keyboard.press("1")
     original, copy = page.locator("dialog[open] img").all()
     approver.look("the original beside the copy")
     assert abs(original.bounding_box()["y"] - copy.bounding_box()["y"]) < 5
     assert copy.bounding_box()["width"] > 550
     page.locator("dialog[open] [value=confirm]").click()
-    expect(page.locator("[value=page-confirmed]")).to_be_checked()
-    with page.expect_navigation():
-        page.locator("#approve").click()
+    expect(card).to_be_hidden()
+    assert approval_steps.answer_and_approve(page) == 0
     approver.reads("was approved")

@@ -154,7 +154,7 @@ def approve_all(approver: Visitor, count: int) -> None:
     approver.page.evaluate("document.querySelector('details:has([name=audience])').open = true")
     for box in approver.page.locator("[name=audience]").all():
         box.uncheck()
-    approver.press("Approve")
+    approval_steps.press(approver.page, "Approve")
     approver.refuses("audience", says="Choose at least one recipient")
     approval_steps.tick(approver.page, RECIPIENTS)
     for _ in range(count):
@@ -166,8 +166,9 @@ def approve_all(approver: Visitor, count: int) -> None:
 
 def _answer_risks(approver: Visitor) -> None:
     """Say of everything that remains visible why it may stand, and approve."""
-    if approver.page.locator(approval_steps.REASONS).count():
-        approver.press("Approve")
+    if "question" in approver.page.inner_text("#left"):
+        approval_steps.press(approver.page, "Approve")
         approver.reads("There is a problem")
+        approval_steps.go_to_question(approver.page)
         approver.look("what remains visible")
     approval_steps.answer_and_approve(approver.page)

@@ -1,8 +1,8 @@
 """What redacting and approving cost in clicks and keystrokes, as the browser itself counts them.
 
 The redaction service runs alone, with its real readers and detectors and no worker, so that 200
-copies are ordered and none is built. Signing in and scrolling are not counted; a second reader has
-all nine pages before them without turning any.
+copies are ordered and none is built. Signing in and scrolling are not counted; a second reader
+scrolls through all nine pages.
 """
 
 from __future__ import annotations
@@ -126,7 +126,7 @@ def test_a_report_of_nine_pages_is_redacted_in_thirty_actions(served, keyboard, 
 @pytest.mark.long
 @by_hand
 def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, record_property):
-    """From the board to the board, with at least two questions about each."""
+    """From the board to the board; each has the same two telling sentences, which are asked once."""
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
         submitted(served.site, document, another_report(number))
@@ -144,6 +144,7 @@ def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, re
         approval_steps.settle(page)
         assert page.locator(".workbench-page").count() == 9
         approval_steps.tick(page, RECIPIENTS, keyboard=keyboard)
+        approval_steps.scroll_through(page)
         questions.append(approval_steps.answer_and_approve(page, keyboard=keyboard))
     approver.reads(f"Released to 0 of {len(RECIPIENTS)}")
     clicks, keys = counted(approver)
@@ -151,7 +152,7 @@ def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, re
     for document in documents:
         ordered = served.site.editions(document, EditionState.APPROVED)
         assert sorted(one.audience for one in ordered) == sorted(RECIPIENTS)
-    assert min(questions) >= len(TELLING)
+    assert questions[0] >= len(TELLING) > min(questions)
     assert sum(questions) + DOCUMENTS <= clicks + keys <= 200
     assert not (keyboard and clicks)
     assert served.faults == []
@@ -168,9 +169,9 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     page = approver.page
     approver.follow("Document 1", "nobody ticked")
     loads = []
-    page.on("framenavigated", lambda frame: loads.append(frame.url))
+    page.on("load", lambda loaded: loads.append(loaded.url))
     approval_steps.tick(page, ["FAMILY:Father B"])
-    page.locator(approval_steps.REASONS).first.check()
+    approval_steps.go_to_question(page).get_by_role("button", name="The learning needs it").click()
     approval_steps.tick(page, ["REVIEWER"])
     page.get_by_role("button", name="Father B").click()
     approver.reads("As read by Father B")
@@ -178,15 +179,15 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     assert name.get_attribute("data-state") == "rejected"
     page.keyboard.press("r")
     name.and_(page.locator("[data-label='Father B']")).wait_for()
-    assert page.locator(approval_steps.REASONS).first.is_checked()
+    approver.reads("1 question answered here")
     assert loads == []
     page.get_by_text("differences between recipients").first.click()
     approver.look("differences")
     page.get_by_text("Send it back").click()
-    approver.press("Send back with this note")
+    approval_steps.press(page, "Send back with this note")
     approver.refuses("note", says="Say what the officer should change")
     page.locator("#note").press_sequentially("Rd 1: take out the teaching assistant.")
-    approver.press("Send back with this note")
+    approval_steps.press(page, "Send back with this note")
     approver.reads("Document 1 was sent back")
     site.add_words("doc-0", "teaching assistant")
     site.submit("doc-0")

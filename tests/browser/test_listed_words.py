@@ -41,6 +41,7 @@ def test_an_officer_takes_out_a_listed_word_and_sees_where_a_name_comes_from(ser
     late.look("names found later")
     approver = served.visit(APPROVER, "/documents/waiting/approval")
     approval_steps.tick(approver.page, ["REVIEWER"])
+    approval_steps.go_to_question(approver.page)
     approver.reads("Found as a name in Document 4")
     approver.look("asked about a late name")
     assert served.faults == []

@@ -1,21 +1,26 @@
 """The second reader in the workbench's viewer."""
 
 import io
+from functools import partial
 
 import pytest
 from openpyxl import Workbook
+from playwright.sync_api import expect
 
 from services.commands.demo import files
+from services.redaction.domain.second_reading import Reopening
 from tests.browser import approval_steps
-from tests.browser.test_effort import served
+from tests.browser.test_effort import TELLING, served
+from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import offered, saved, settle
 from tests.builders.files import pdf_text, zip_of
-from tests.unit.redaction.service.site import APPROVER, OFFICER, submitted
+from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, submitted
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 
 PAGE = "/documents/doc-1/approval"
+FATHER = "FAMILY:Father B"
 
 
 def make_workbook(rows: int = 2) -> bytes:
@@ -61,11 +66,91 @@ def test_a_question_leads_to_what_the_sender_hid_in_another_file(served):
         page.keyboard.press(key)
     page.locator(".workbench-copy").evaluate("picture => picture.decode()")
     assert page.locator(".workbench-copy").bounding_box()["width"] > box["width"]
-    page.locator("#questions section", has_text="The sender hid").get_by_role("button").click()
-    page.locator("[data-words]", has_text="keeps pigeons").wait_for()
+    page.keyboard.press("d")
+    approval_steps.find_card(page).get_by_text("The sender hid").wait_for()
+    page.locator("[data-question][data-current]", has_text="keeps pigeons").wait_for()
     assert approval_steps.answer_and_approve(page, keyboard=True) == 1
     assert site.editions("doc-1")
     assert not [url for url in asked if url.endswith("/changes")]
+    assert served.faults == []
+
+
+def answer_by_keys(approver: Visitor, site: Site) -> None:
+    """Answer, go back, be signed out for a while, withhold and approve."""
+    page, card = approver.page, approval_steps.find_card(approver.page)
+    press = partial(approval_steps.press_keys, page)
+    press("n")
+    expect(card).to_contain_text("1 of 3")
+    expect(page.locator("#approval-status")).to_contain_text("Question 1 of 3")
+    approver.look("a question")
+    with page.expect_response(lambda one: "risk" in (one.request.post_data or "")):
+        press("1")
+    assert sum(bool(one.answers) for one in site.look("doc-1", FATHER).risks) == 2
+    expect(card).to_contain_text("2 of 3")
+    page.route("**/second-reading", lambda route: route.fulfill(status=401))
+    press("p", "2")
+    approver.reads("You were signed out")
+    page.unroute("**/second-reading")
+    expect(card).to_be_visible(timeout=60_000)
+    press("3")
+    approval_steps.go_to_question(page).get_by_text("A neighbour reported").wait_for()
+    press("w")
+    approver.look("withholding")
+    press("Escape", "7")
+    approver.reads("It is withheld")
+    assert not page.get_by_text("There is a problem").count()
+    assert approval_steps.answer_and_approve(page, keyboard=True) == 0
+
+
+def page_on(approver: Visitor) -> None:
+    """Find the answer carried to the next document, go back and forth, and send one back."""
+    page, card = approver.page, approval_steps.find_card(approver.page)
+    press = partial(approval_steps.press_keys, page)
+    approver.reads("Document 1 was approved")
+    assert page.url.endswith("/doc-2/approval")
+    assert page.title().startswith("Second reading of Document 2")
+    expect(page.locator("h1")).to_be_focused()
+    approval_steps.tick(page, [FATHER])
+    page.get_by_text("1 question answered for the same words elsewhere").click()
+    approver.look("the next document")
+    page.locator("#listed button").click()
+    expect(card).to_contain_text("same words in Document 1 by you")
+    expect(card.get_by_role("button", pressed=True)).to_contain_text("knows it already")
+    press("Escape")
+    page.go_back()
+    expect(page.locator("h1")).to_have_text("Document 1")
+    page.go_forward()
+    expect(page.locator("h1")).to_have_text("Document 2")
+    page.get_by_role("link", name="Next document").click()
+    expect(page.locator("h1")).to_have_text("Document 3")
+    approval_steps.tick(page, [FATHER])
+    press("n", "b")
+    page.keyboard.type("The bus gives her away.")
+    approver.look("sending back")
+    approval_steps.press(page, "Send back with this note")
+    approver.reads("Document 3 was sent back")
+
+
+def test_a_case_is_read_by_keys_without_a_page_load(served):
+    """One question at a time; a copy asks nothing; nothing is lost to a lapse; Back works."""
+    site = served.site
+    filler = [f"Paragraph {number} says nothing of note about anybody." for number in range(45)]
+    lines = [*TELLING, *filler, "A neighbour reported shouting on most weekends.", TELLING[0]]
+    submitted(site, "doc-1", "\n\n".join(lines).encode())
+    submitted(site, "doc-2", f"A short note.\n\n{TELLING[0]}".encode())
+    submitted(site, "doc-3", b"Tilly said that the big red bus was late.")
+    approver = served.visit(APPROVER, PAGE)
+    page, loads = approver.page, []
+    approval_steps.tick(page, [FATHER])
+    page.on("load", lambda loaded: loads.append(loaded.url))
+    answer_by_keys(approver, site)
+    page_on(approver)
+    officer = served.visit(OFFICER, "/documents/doc-3")
+    officer.reads("The bus gives her away.")
+    [item] = site.items("doc-3")
+    with site.units() as uow:
+        assert any(item.id in one for one in uow.get(Reopening, "doc-3").reasons)
+    assert loads == []
     assert served.faults == []
 
 

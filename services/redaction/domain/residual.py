@@ -5,7 +5,7 @@ four, a headline: each leaves the text whole and gives the child away to whoever
 thing. So before a document goes to a family or to the public, and wherever days counted from the
 incident stand beside an exact age, what remains visible in that edition is listed, and the approver
 answers each line. A registered value that was kept is asked about for whoever may not read it.
-A risk's id follows from what is visible: change that, and it is asked again.
+A risk's id follows from its places; ``engine.passage_keys`` says which risks take one answer.
 The list helps a person to look; that it is empty promises nothing. This module does no I/O.
 """
 
@@ -76,6 +76,7 @@ class Risk:
 
     ``source`` says in words which of the case's secrets it is about, if any. A question
     about a whole ``page`` has no places, and is put with the copy of the audience ``shown_as``.
+    ``about`` is what tells it from another with the same words: who spoke, or which secret it is.
     """
 
     id: str
@@ -85,6 +86,7 @@ class Risk:
     source: str = ""
     page: int = 0
     shown_as: str = ""
+    about: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,7 +201,7 @@ def residual_risks(
         *_birth_dates(item, text, shown, visible, style),
         *_combinations(item, siblings, visible, style),
         *(
-            make_risk(item, RiskKind.REPORTED, [place])
+            replace(make_risk(item, RiskKind.REPORTED, [place]), about=tuple(sorted(speakers)))
             for place, speakers in (reported or {}).items()
             if set(speakers) - {audience.label} and _LETTER.search(shown, *place)
         ),

@@ -96,7 +96,7 @@ class Look:
 
 @dataclass(frozen=True, slots=True)
 class PassageAnswer:
-    """An index entry: the id of a ``RiskAnswer`` that a person gave, under a key of its passages."""
+    """An index entry: the id of a ``RiskAnswer`` that a person gave, under one of its keys."""
 
     id: str
     case: str

@@ -225,6 +225,9 @@ class RiskAnswerSchema(Schema):
     answer = fields.String()
     answered_by = fields.String()
     answered_at = fields.AwareDateTime()
+    carried_from = fields.String(
+        allow_none=True, metadata={"description": "The document in which a copy was answered."}
+    )
 
 
 class RiskSchema(Schema):
@@ -240,6 +243,12 @@ class RiskSchema(Schema):
     places = fields.List(fields.List(fields.Integer()), attribute="risk.places")
     audiences = fields.List(fields.String())
     open_for = fields.List(fields.String())
+    new_places = fields.List(
+        fields.List(fields.Integer()), metadata={"description": "Those that nobody has answered."}
+    )
+    same_as = fields.String(
+        metadata={"description": "An earlier open risk whose answer will hold for this one."}
+    )
     source = fields.String(attribute="risk.source")
     answers = fields.Function(
         lambda one: RiskAnswerSchema(many=True).dump(one.answers.values()),
@@ -289,6 +298,12 @@ class AnswerSchema(Schema):
     risk = fields.String(required=True)
     reason = fields.Enum(Answer, by_value=True, required=True)
     note = fields.String(load_default="", validate=validate.Length(0, MAX_NOTE))
+    audiences = fields.List(
+        fields.String(),
+        load_default=[],
+        validate=validate.Length(0, 50),
+        metadata={"description": "Only for these; the others keep their answers."},
+    )
 
 
 class AnswersSchema(Schema):
@@ -473,7 +488,7 @@ def _clearing_routes(api: Any, desk: Desk) -> None:
     def answer_risks(body: dict[str, Any], document: str) -> dict[str, int]:
         """Say why residual risks may stand; approval waits until each has an answer."""
         audiences = [Audience.parse(text) for text in body["audiences"]]
-        given = [Answered(one["risk"], one["reason"], one["note"]) for one in body["answers"]]
+        given = [Answered(**one) for one in body["answers"]]
         return {"changed": desk.answer_risks(document, audiences, given)}
 
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from functools import partial
 
+from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -18,6 +20,7 @@ from services.redaction.domain.records import (
     ProposalState,
     Region,
     Review,
+    ReviewState,
     RiskAnswer,
     Spot,
     SpotState,
@@ -26,7 +29,14 @@ from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Reason, Replacement
 from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange, PageCopy
-from services.redaction.handlers.approving import approvals, clearance, relatives, requesters
+from services.redaction.handlers.approving import (
+    approvals,
+    clearance,
+    relatives,
+    requesters,
+    second_reading,
+    second_views,
+)
 from services.redaction.handlers.approving.authorship import addressee_of, writers_of
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
@@ -49,7 +59,7 @@ from services.redaction.handlers.reading.reviews import (
 )
 from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.domain.audience import Audience, AudienceKind
-from shared.domain.errors import Invalid
+from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action, Target
 from shared.ports.clock import Clock
@@ -57,6 +67,8 @@ from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.web.guard import identity, may
+
+_CHANGED = "The decisions changed while you were reading. Look at what changed, then approve."
 
 
 @dataclass(frozen=True, slots=True)
@@ -380,14 +392,18 @@ class Desk:
     def look(self, document: str, audiences: Sequence[Audience]) -> clearance.Clearance:
         """What must be seen before a document is approved for these audiences.
 
-        Raises Invalid ``audience-unknown`` for a family member who is not on the register.
+        In a browser that includes every new page. Raises Invalid ``audience-unknown`` for a family
+        member who is not on the register.
         """
         if any(one.kind is AudienceKind.FAMILY for one in audiences):
             known = self.family(self._review(document).case)
             if any(one.label and one not in known for one in audiences):
                 raise Invalid("audience-unknown", "This family member is not on the register.")
         actor = Actor(identity().actor, "approve")
-        return clearance.look(document, audiences, units=self.units, vault=self.vault, actor=actor)
+        return clearance.look(
+            document, audiences, units=self.units, vault=self.vault, actor=actor,
+            with_pages=identity().by_cookie,
+        )  # fmt: skip
 
     def answer_risks(
         self,
@@ -401,6 +417,28 @@ class Desk:
             return clearance.answer_risks(
                 looked, given, person=identity().actor, uow=uow, vault=self.vault, clock=self.clock
             )
+
+    def see_pages(self, document: str, seen: str, pages: Iterable[tuple[str, int]]) -> None:
+        """Record that a second reader was shown these files' pages, with the decisions ``seen``.
+
+        Raises Refused ``own-work``; Conflict ``review-not-submitted`` or ``decisions-changed``;
+        Invalid ``item-missing`` or ``page-missing``.
+        """
+        person, by_file = identity().actor, defaultdict(list)
+        for item, page in pages:
+            by_file[item].append(page)
+        require_other_person(self.authors(document), person)
+        files = {key: self.file(document, key) for key in by_file}
+        readings = {key: self.reading(file) for key, file in files.items()}
+        with self._change() as uow:
+            review = uow.get(Review, document)
+            if review.state is not ReviewState.SUBMITTED:
+                raise Conflict("review-not-submitted", "This document is not waiting for approval.")
+            if seen != second_reading.digest_of(second_reading.decisions_of(review, uow)):
+                raise Conflict("decisions-changed", _CHANGED)
+            now = self.clock.now()
+            for key, file in files.items():
+                second_views.mark_seen(file, readings[key], by_file[key], person, now, uow)
 
     def note(self, answer: RiskAnswer) -> str:
         """What the approver wrote beside a reason."""

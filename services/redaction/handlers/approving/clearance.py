@@ -1,8 +1,8 @@
 """What an approver must see before a document goes out, and what they answered.
 
 Three lists, made from the documents as they stand. *Residual risks*: what remains visible in the
-edition of an audience, and the pages that only a person can read; each wants an answer.
-*Clashes*: a value taken out here that can be read in
+edition of an audience, and the pages that only a person can read; each wants an answer, which
+holds for the copies of its passage too. *Clashes*: a value taken out here that can be read in
 a near copy of the same text elsewhere in the case, or the other way round; they block approval.
 *Two ways*: the same value taken out of one document and kept in another, without a near copy.
 
@@ -14,9 +14,11 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import partial
+from dataclasses import dataclass, field, replace
+from functools import cache, partial
+from typing import cast
 
+from services.redaction.domain.comparison import under_boxes
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.likeness import Seen, visible_elsewhere
 from services.redaction.domain.passages import Passage
@@ -26,6 +28,7 @@ from services.redaction.domain.records import (
     Item,
     Proposal,
     ProposalState,
+    Region,
     Review,
     ReviewState,
     RiskAnswer,
@@ -42,7 +45,10 @@ from services.redaction.domain.residual import (
     require_answered,
     residual_risks,
 )
+from services.redaction.domain.spans import Replacement
+from services.redaction.engine import pipeline
 from services.redaction.engine.kept_values import find_kept_values
+from services.redaction.engine.passage_keys import FilePassages
 from services.redaction.engine.reported_speech import reported
 from services.redaction.handlers.approving.near_copies import (
     CaseFile,
@@ -50,13 +56,20 @@ from services.redaction.handlers.approving.near_copies import (
     make_compared,
 )
 from services.redaction.handlers.approving.page_questions import (
-    PAGE_KINDS,
     ask_about_pages,
     list_pages_to_confirm,
 )
+from services.redaction.handlers.approving.passage_answers import (
+    CaseAnswers,
+    keep_answer,
+    name_answer,
+)
 from services.redaction.handlers.approving.requesters import list_requesters
+from services.redaction.handlers.approving.second_views import list_unseen
 from services.redaction.handlers.approving.secret_questions import load_file_secrets
 from services.redaction.handlers.approving.subject_access import load_requesters_copy
+from services.redaction.handlers.building.edition_plans import wanted_for
+from services.redaction.handlers.deciding.labels import reserving
 from services.redaction.handlers.deciding.secret_origins import list_secrets
 from services.redaction.handlers.deciding.secret_search import (
     apply_secrets,
@@ -120,11 +133,27 @@ class TwoWays:
 
 @dataclass(frozen=True, slots=True)
 class AskedRisk:
-    """A residual risk with the audiences it concerns and the answers so far, by audience."""
+    """A residual risk with the audiences it concerns and the answers so far, by audience.
+
+    ``keys`` has, by audience, the key of the passage at each place. ``new`` are those of them that
+    nobody has answered. ``same_as`` is an earlier open risk whose answer will hold for this one.
+    """
 
     risk: Risk
     audiences: tuple[str, ...]
     answers: Mapping[str, RiskAnswer]
+    keys: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    new: frozenset[str] = frozenset()
+    same_as: str = ""
+
+    @property
+    def new_places(self) -> tuple[tuple[int, int], ...]:
+        """The places whose passage is still to be answered for somebody."""
+        return tuple(
+            place
+            for at, place in enumerate(self.risk.places)
+            if any(keys[at] in self.new for keys in self.keys.values())
+        )
 
     @property
     def open_for(self) -> tuple[str, ...]:
@@ -143,6 +172,8 @@ class Clearance:
     clashes: tuple[Clash, ...]
     two_ways: tuple[TwoWays, ...]
     requesters: frozenset[Audience] = frozenset()
+    unseen: tuple[tuple[str, int], ...] = ()
+    """The files and pages that a second reader is yet to be shown, if they were looked for."""
 
     def risks_for(self, audience: str) -> list[str]:
         """The ids of the risks that one audience's edition carries."""
@@ -172,8 +203,9 @@ def look(
     vault: Vault,
     actor: Actor,
     register: Register | None = None,
+    with_pages: bool = False,
 ) -> Clearance:
-    """The lists for a document and the audiences it may go to."""
+    """The lists for a document and the audiences it may go to; ``with_pages``, its new pages."""
     with units() as uow:
         case = uow.get(Review, document).case
     apply_secrets(case, units, vault, document, strict=True)
@@ -196,21 +228,27 @@ def look(
         has_secrets = bool(list_secrets(case, uow))
         pages = {file.item: list_pages_to_confirm(file.item, uow) for file in mine if audiences}
     shelf = _Shelf(vault, actor, {})
-    risks: tuple[AskedRisk, ...] = ()
+    risks: list[AskedRisk] = []
     kept = any(one.state is ProposalState.REJECTED for file in mine for one in file.proposals)
     if any(has_secrets or kept or late or asked(one) for one in audiences):
-        known = register or open_register(record, vault, actor).register
-        risks = _risks(mine, audiences, known, answers, shelf, passages, items, units, late)
-    risks = (*_ask_about_pages(pages, audiences, answers, shelf, units), *risks)
+        opened = open_register(record, vault, actor)
+        known, salt = register or opened.register, opened.salt
+        risks = _risks(mine, audiences, known, salt, shelf, passages, items, units, late)
+    risks[:0] = _ask_about_pages(pages, audiences, answers, shelf, units)
+    readings = {file.item: shelf.reading(file.item) for file in mine if with_pages}
+    with units() as uow:
+        answered = _add_answers(review, risks, uow)
+        unseen = list_unseen(review, readings, uow) if readings else ()
     clashes = [clash for pair in near for clash in _clashes(*pair, shelf)]
     return Clearance(
         document,
         review.revision,
         tuple(map(str, audiences)),
-        risks,
+        answered,
         tuple(clashes),
         _two_ways(mine, opposite, shelf),
         requesters,
+        unseen,
     )
 
 
@@ -229,22 +267,23 @@ def _risks(
     files: Sequence[CaseFile],
     audiences: Sequence[Audience],
     register: Register,
-    answers: Sequence[RiskAnswer],
+    salt: bytes,
     shelf: _Shelf,
     passages: Sequence[Passage],
     items: Mapping[str, Item],
     units: UnitOfWorkFactory,
     late: Sequence[Risk],
-) -> tuple[AskedRisk, ...]:
+) -> list[AskedRisk]:
     def text_of(item: str) -> str:
         return shelf.reading(items[item]).text
 
     family = any(one.kind is AudienceKind.FAMILY for one in audiences)
-    found: dict[str, tuple[Risk, list[str]]] = {}
+    found: dict[str, tuple[Risk, dict[str, tuple[str, ...]]]] = {}
     for file in files:
         item, reading = file.item.id, shelf.reading(file.item)
         said = reported(reading, file.proposals, register) if family else {}
         secrets = load_file_secrets(file.item, reading.text, register, units, shelf.vault)
+        worded = cache(partial(FilePassages, reading, file.proposals, salt))
         for audience in audiences:
             gone = withheld_from(audience, item, passages, register, text_of)
             about_secrets = {one.id: one for one in secrets.list_risks(audience, gone)}
@@ -266,23 +305,30 @@ def _risks(
             others += make_kept_risks(item, reading.text, kept)
             others += find_unhidden_risks(item, file.proposals, audience, withheld)
             others += [one for one in late if one.item == item and is_readable(one, withheld)]
-            for risk in (*about_secrets.values(), *others):
-                found.setdefault(risk.id, (risk, []))[1].append(str(audience))
-    given: dict[str, dict[str, RiskAnswer]] = {}
-    for answer in answers:
-        given.setdefault(answer.risk, {})[answer.audience] = answer
+            theirs = (*about_secrets.values(), *others)
+            made = _write_copy(file.item, audience, shelf, units) if theirs else []
+            reader = f"{audience} as a requester" if hers else str(audience)
+            for risk in theirs:
+                keys = worded().list_keys(risk, reader, made)
+                found.setdefault(risk.id, (risk, {}))[1][str(audience)] = keys
     order = {file.item.id: at for at, file in enumerate(files)}
     kinds = list(RiskKind)
-    asked_risks = [
-        AskedRisk(risk, tuple(concerned), given.get(risk.id, {}))
-        for risk, concerned in found.values()
-    ]
-    return tuple(
-        sorted(
-            asked_risks,
-            key=lambda one: (order[one.risk.item], kinds.index(one.risk.kind), one.risk.places),
-        )
+    return sorted(
+        (AskedRisk(risk, tuple(keys), {}, keys) for risk, keys in found.values()),
+        key=lambda one: (order[one.risk.item], kinds.index(one.risk.kind), one.risk.places),
     )
+
+
+def _write_copy(
+    item: Item, audience: Audience, shelf: _Shelf, units: UnitOfWorkFactory
+) -> list[Replacement]:
+    """What an audience reads in place of what, with the words under boxes gone too."""
+    reading = shelf.reading(item)
+    wanted = wanted_for(item, reading, audience, units, shelf.vault, shelf.actor, open_too=True)
+    write = partial(pipeline.written, reading, wanted)
+    made = reserving(item.case, write, units=units, vault=shelf.vault)
+    # A planned box has the page, edges and label of a drawn one.
+    return under_boxes(reading, made, cast("Sequence[Region]", wanted.regions))
 
 
 def _ask_about_pages(
@@ -292,10 +338,9 @@ def _ask_about_pages(
     shelf: _Shelf,
     units: UnitOfWorkFactory,
 ) -> list[AskedRisk]:
-    """A page's answer holds for all whom its question is for, whoever it was given for."""
-    given = {one.risk: one for one in answers}
+    """They have no keys: no machine can tell that a copy of such a page shows the same."""
     return [
-        AskedRisk(risk, whom, dict.fromkeys(whom, given[risk.id]) if risk.id in given else {})
+        AskedRisk(risk, whom, {})
         for item, its in pages.items()
         if its
         for risk, whom in ask_about_pages(
@@ -304,13 +349,40 @@ def _ask_about_pages(
     ]
 
 
+def _add_answers(
+    review: Review, risks: Sequence[AskedRisk], uow: UnitOfWork
+) -> tuple[AskedRisk, ...]:
+    """The risks with the answers that hold for them now, and with what is new in each."""
+    if not risks:
+        return ()
+    every = {key for one in risks for keys in one.keys.values() for key in keys}
+    known, answered = CaseAnswers(review, every, uow), []
+    askers: dict[str, str] = {}
+    for one in risks:
+        answers, new = {}, set[str]()
+        for whom in one.audiences:
+            keys = one.keys.get(whom, ())
+            if answer := known.find_answer(one.risk, whom, keys):
+                answers[whom] = answer
+            else:
+                new |= known.list_unanswered(one.risk, whom, keys)
+        same_as = askers[min(new)] if new and new <= askers.keys() else ""
+        askers.update(dict.fromkeys(new - askers.keys(), one.risk.id))
+        answered.append(replace(one, answers=answers, new=frozenset(new), same_as=same_as))
+    return tuple(answered)
+
+
 @dataclass(frozen=True, slots=True)
 class Answered:
-    """One answer as given: the risk, the reason's code, and what was written beside it."""
+    """One answer as given: the risk, the reason's code, and what was written beside it.
+
+    With ``audiences`` it is for those only, and the others keep the answers that they have.
+    """
 
     risk: str
     reason: str
     note: str = ""
+    audiences: Sequence[str] = ()
 
 
 def answer_risks(
@@ -324,6 +396,7 @@ def answer_risks(
 ) -> int:
     """Record an approver's answers for every audience a risk concerns; return how many changed.
 
+    An answer that holds already, given here or carried, stays that of whoever gave it.
     Raises Refused ``own-work``, Conflict ``review-changed`` when the document is not as it was
     looked at, Invalid ``risk-missing``, ``risk-answer`` or ``risk-note``.
     """
@@ -347,21 +420,28 @@ def answer_risks(
             reason = Answer.WITHHELD  # a second reader alone cannot show it
         elif reason is Answer.WITHHELD:
             raise Invalid("risk-answer", "This is not withheld. Withhold it, or choose a reason.")
-        for audience in [risk.risk.shown_as] if risk.risk.page else risk.audiences:
+        whom = [to for to in risk.audiences if to in (one.audiences or risk.audiences)]
+        for audience in whom[:1] if risk.risk.page else whom:
+            before, keys = risk.answers.get(audience), risk.keys.get(audience, ())
+            if before and (before.answer, open_note(before, vault)) == (reason, note):
+                continue
+            given_for = risk.risk.shown_as or audience
             answer = RiskAnswer(
-                id=f"{_short(f'{review.id}.{review.version}.{audience}')}.{one.risk}",
+                id=name_answer(review, given_for, one.risk),
                 document=review.id,
                 case=review.case,
                 version=review.version,
-                audience=audience,
+                audience=given_for,
                 risk=one.risk,
                 kind=str(risk.risk.kind),
                 answer=str(reason),
                 sealed_note=sealed,
                 answered_by=person,
                 answered_at=clock.now(),
+                passages=keys or None,
             )
-            changed += _keep(answer, uow)
+            keep_answer(answer, uow, keys if before else risk.new.intersection(keys))
+            changed += 1
     return changed
 
 
@@ -371,18 +451,6 @@ def _log_confirmation(review: Review, risk: Risk, person: str, vault: Vault) -> 
         "risk": risk.id,
     }  # fmt: skip
     vault.log(LogEntry(f"page.{risk.id}.{_short(person)}", "page-confirmed", review.case, facts))
-
-
-def _keep(answer: RiskAnswer, uow: UnitOfWork) -> int:
-    known = uow.find(RiskAnswer, id=answer.id)
-    if not known:
-        uow.add(answer)
-        return 1
-    before = known[0]
-    if (before.answer, before.sealed_note) == (answer.answer, answer.sealed_note):
-        return 0
-    uow.save(replace(answer, revision=before.revision))
-    return 1
 
 
 def as_looked_at(clearance: Clearance, uow: UnitOfWork) -> Review:
@@ -400,8 +468,9 @@ def require_clear(
 ) -> dict[str, str]:
     """The hash of the answers for each audience, when nothing is in the way of approval.
 
+    Carried answers are stored as the document's own, so that whatever checks its copies finds them.
     Raises Conflict ``review-changed`` for an audience that was not looked at, ``near-copy-differs``
-    while a near copy shows what is taken out here, and ``risks-unanswered``.
+    while a near copy shows what is taken out here, ``risks-unanswered`` and ``pages-unseen``.
     """
     review = as_looked_at(clearance, uow)
     newly_asking = list_requesters(review.case, uow).intersection(audiences) - clearance.requesters
@@ -413,14 +482,20 @@ def require_clear(
             "What is taken out of one copy of a text can be read in another. Decide both alike.",
             places=len(clearance.clashes),
         )
-    given = uow.find(RiskAnswer, document=review.id, version=review.version)
-    hashes = {}
+    risks, hashes = _add_answers(review, clearance.risks, uow), {}
     for audience in map(str, audiences):
-        risks = set(clearance.risks_for(audience))
-        theirs = (one for one in given if one.audience == audience or one.kind in PAGE_KINDS)
-        answers = [one for one in theirs if one.risk in risks]
-        require_answered(risks, [one.risk for one in answers])
+        answers = [one.answers[audience] for one in risks if audience in one.answers]
+        require_answered(clearance.risks_for(audience), [one.risk for one in answers])
         hashes[audience] = answers_hash(answers)
+        for answer in (one for one in answers if one.carried_from):
+            keep_answer(answer, uow)
+    if left := len(clearance.unseen):
+        raise Conflict(
+            "pages-unseen",
+            "Look at every page before you approve. "
+            f"{left} {'page has' if left == 1 else 'pages have'} not been shown to you yet.",
+            pages=left,
+        )
     return hashes
 
 

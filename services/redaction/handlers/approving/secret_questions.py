@@ -53,7 +53,8 @@ class FileSecrets:
         for secret, wording, source in self._select(audience):
             for risk in self._ask(secret, wording, audience, withheld):
                 whole = risk.places == ((0, TO_THE_END),)
-                yield replace(risk, source=f"{source}. {_WHOLE_FILE}" if whole else source)
+                said = f"{source}. {_WHOLE_FILE}" if whole else source
+                yield replace(risk, source=said, about=(secret.id,))
 
     def describe_for_verifier(
         self, audience: Audience, withheld: Sequence[Replacement]

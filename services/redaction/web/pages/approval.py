@@ -1,52 +1,66 @@
 """The second reader's page: read a document as any recipient, then approve it or send it back.
 
 All of it is one form, so that choosing another recipient or part loses no tick, answer or note.
+Its script sends the same form with the header ``X-In-Place`` and shows the answer without a load.
 """
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
-from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
+from services.redaction.domain.second_reading import NamedPlace
 from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.approving.second_reading import Change, Copies
 from services.redaction.handlers.deciding.page_views import list_checked_elsewhere, unseen
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
-from services.redaction.web.pages import release, sides
+from services.redaction.web.pages import question_cards, release, sides
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
     audience_named,
     documents_named,
     files_named,
-    meant_for,
     recipients_of,
 )
 from services.redaction.web.pages.queue import next_document, state_of
 from shared.domain.audience import Audience
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Target
 from shared.reader.screens import number_in
 from shared.web.forms import Form
 from shared.web.guard import guarded, identity, may
 
 _LOOK_FIRST = frozenset({"risks-unanswered", "near-copy-differs"})
-_CHANGED = "The decisions changed while you were reading. Look at what changed, then approve."
+_IN_PLACE = "X-In-Place"
 
 Answer = Redirect | tuple[str, int]
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
-    """The page and its two forms."""
+    """The page and what its form is sent to."""
 
     @pages.route("/documents/<document>/approval", methods=["GET", "POST"])
     @guarded(Action.REDACTION_SEE, desk.find_target)
     def approval_page(document: str) -> Answer:
+        if "shown" in request.form and may(
+            Action.REDACTION_APPROVE, desk.document_target(document)
+        ):
+            # Whoever cannot approve it as it was shown may still read on; the pages stay new.
+            with suppress(Conflict, Refused):
+                _record_shown(desk, document)
         return _page(desk, document)
+
+    @pages.post("/documents/<document>/answers")
+    @guarded(Action.REDACTION_APPROVE, desk.find_target)
+    def save_second_reading(document: str) -> Answer:
+        audiences = [Audience.parse(text) for text in request.form.getlist("audience")]
+        return _answer(desk, document, audiences, then_approve=False)
 
     @pages.post("/documents/<document>/approve")
     @guarded(Action.REDACTION_APPROVE, desk.find_target)
@@ -55,7 +69,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         if not audiences:
             return _page(desk, document, {"audience": "Choose at least one recipient"}, 422)
         if "seen" in request.form:
-            return _answer_and_approve(desk, document, audiences)
+            return _answer(desk, document, audiences, then_approve=True)
         return _approve_only(desk, document, audiences)
 
     @pages.post("/documents/<document>/send-back")
@@ -73,7 +87,7 @@ def _send_back(desk: Desk, document: str) -> Answer:
         with desk.units() as uow:
             approvals.send_back_with_note(
                 document, note.replace("\r\n", "\n"), person=identity().actor, uow=uow,
-                vault=desk.vault, clock=desk.clock,
+                vault=desk.vault, clock=desk.clock, places=_read_places(),
             )  # fmt: skip
             uow.commit()
     except Invalid as error:
@@ -86,19 +100,42 @@ def _send_back(desk: Desk, document: str) -> Answer:
     return redirect(url_for("redaction.document_page", document=document), 303)
 
 
-def _answer_and_approve(desk: Desk, document: str, audiences: list[Audience]) -> Answer:
-    with desk.units() as uow:
-        now = second_reading.decisions_of(uow.get(Review, document), uow)
-    if request.form["seen"] != second_reading.digest_of(now):
-        return _page(desk, document, {"": _CHANGED}, 409)
+def _read_places() -> list[NamedPlace]:
+    """The form's places, each ``item:start:end:page``. Raises Invalid ``place-missing``."""
     try:
-        answered = release.save_answers(desk, document, audiences)
+        return [
+            NamedPlace(item, int(start), int(end), int(page))
+            for item, start, end, page in (one.split(":") for one in request.form.getlist("place"))
+        ]
+    except ValueError as error:
+        raise Invalid("place-missing", "There is no such place in this document.") from error
+
+
+def _record_shown(desk: Desk, document: str) -> None:
+    """Record the pages that the form was shown with, as text beside its result."""
+    shown = (one.rpartition(":") for one in request.form.getlist("shown"))
+    pages = [(item, number_in(page)) for item, _, page in shown]
+    desk.see_pages(document, request.form.get("seen", ""), pages)
+
+
+def _answer(desk: Desk, document: str, audiences: list[Audience], *, then_approve: bool) -> Answer:
+    """Keep what the form withholds and answers. The page says what is wrong or what was done."""
+    told = ""
+    try:
+        _record_shown(desk, document)
+        answered, told = release.apply_answers(desk, document, audiences)
         if not answered.ok:
             return _page(desk, document, dict(answered.errors), 422)
-        made = desk.approve(document, audiences)
+        made = desk.approve(document, audiences) if then_approve else None
     except Conflict as error:
-        return _page(desk, document, {"": error.message}, 409)
-    return _lead_on(desk, document, f"was approved. {_being_made(made)}")
+        if not told:
+            return _page(desk, document, {"": error.message}, 409)
+        flash(f"{told} The document is not approved yet. {error.message}", "warning")
+        return _page(desk, document, status=409, saved=True)
+    if made is None:
+        flash(told or "Your answers are on the record.", "success")
+        return _page(desk, document, saved=True)
+    return _lead_on(desk, document, f"was approved. {_being_made(made)} {told}".strip())
 
 
 def _approve_only(desk: Desk, document: str, audiences: list[Audience]) -> Answer:
@@ -122,19 +159,27 @@ def _being_made(made: list[str]) -> str:
 
 
 def _lead_on(desk: Desk, document: str, happened: str) -> Redirect:
-    """To the next document that waits for this person, or to the queue after the last."""
+    """To the next document that waits for this person, or to the board after the last."""
     with desk.units() as uow:
         review = uow.get(Review, document)
     flash(f"{documents_named(desk, review.case)[document]} {happened}", "success")
     approves = may(Action.REDACTION_APPROVE, Target(case=review.case))
     if approves and (following := next_document(desk, review, approving=True)):
         return redirect(url_for("redaction.approval_page", document=following), 303)
-    return redirect(url_for("redaction.index"), 303)
+    # A script is only told where to go, so that the banner is still there when it arrives.
+    board = url_for("redaction.board_page", case=review.case)
+    return redirect(board, 204 if _IN_PLACE in request.headers else 303)
 
 
 def _page(
-    desk: Desk, document: str, errors: dict[str, str] | None = None, status: int = 200
+    desk: Desk,
+    document: str,
+    errors: dict[str, str] | None = None,
+    status: int = 200,
+    *,
+    saved: bool = False,
 ) -> Answer:
+    """The page; ``saved`` says that what the form withheld and answered has been kept."""
     sight, errors = desk.sight(document), errors or {}
     review, files = sight.review, files_named(sight.items)
     if review.state not in UNDER_REVIEW or not files:
@@ -151,15 +196,21 @@ def _page(
         checked_elsewhere = len(list_checked_elsewhere(review, uow))
         note = approvals.sent_back_note(review, uow, desk.vault, answered=waits)
     offered = dict(recipients_of(desk, review))
-    wanted = _ticked(desk, review, copies)
+    wanted = _ticked(desk, review)
     ticked = [one for one in offered if one in wanted]
     looked = desk.look(document, [Audience.parse(one) for one in ticked])
     seen, changes = _look(desk, review, copies, approving=approving)
-    form = Form(typed=_typed(), errors=errors)
+    form = Form(typed=_typed(saved=saved), errors=errors)
+    called, shown = (
+        documents_named(desk, review.case),
+        _document(desk, sight, list(offered), ticked),
+    )
+    risks = release.shown_risks(desk, looked, most=None) if approving else []
+    here = {(shown["item"].id, page.number) for page in shown["sides"]["pages"]}
     page = render_template(
         "redaction/approval.html",
         review=review,
-        called=documents_named(desk, review.case),
+        called=called,
         state=state_of(desk, review),
         waits=waits,
         own_work=own_work,
@@ -172,7 +223,7 @@ def _page(
         changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),
         more_changes=max(0, len(changes or ()) - sides.MOST_LINES),
         # Showing another part of the document does not make changes to the rest seen.
-        seen=seen if errors else request.form.get("seen", seen),
+        seen=seen if errors or saved else request.form.get("seen", seen),
         offered=offered,
         copies_made=copies,
         files=files,
@@ -181,29 +232,31 @@ def _page(
         ticked=ticked,
         form=form,
         looked=looked,
-        **_document(desk, sight, list(offered), ticked),
-        **release.questions(desk, looked, form),
+        in_place=_IN_PLACE in request.headers,
+        cards=question_cards.describe_cards(looked, risks, called),
+        unseen_elsewhere=[one for one in looked.unseen if one not in here],
+        **shown,
+        **release.questions(desk, looked, form, risks),
     )
     return page, status
 
 
-def _typed() -> dict[str, str | list[str]]:
-    """The form as it was sent, to be shown again."""
+def _typed(*, saved: bool) -> dict[str, str | list[str]]:
+    """The form as it was sent, to be shown again; without its answers once they are ``saved``."""
     sent = request.form
     return {
-        name: sent.getlist(name) if name.startswith("withhold-") else sent[name] for name in sent
+        name: sent.getlist(name) if name.startswith("withhold-") else sent[name]
+        for name in sent
+        if not saved or name == "note"
     }
 
 
-def _ticked(desk: Desk, review: Review, copies: Copies) -> list[str]:
-    """As sent with the form; else as last approved, as written for, or as for the last return."""
+def _ticked(desk: Desk, review: Review) -> list[str]:
+    """As sent with the form; else those for whom the document is chosen."""
     if request.method == "POST":
         return request.form.getlist("audience")
-    if known := [*copies.wanted, *copies.earlier] or meant_for(desk, review):
-        return known
     with desk.units() as uow:
-        own = review.agency == PARTNERSHIP
-        return [] if own else list(second_reading.remembered(review.case, uow))
+        return list(list_chosen(review, uow))
 
 
 def _look(

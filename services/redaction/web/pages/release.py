@@ -20,7 +20,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.passages import REASONS, TO_THE_END
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import ReviewState
+from services.redaction.domain.records import ReviewState, RiskAnswer
 from services.redaction.domain.residual import Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
@@ -80,13 +80,13 @@ _GROUPS = {
 }
 """A requester's questions that can be answered together, with their heading."""
 _WITHHOLD = "withhold"
-_DISCLOSURES = (
+DISCLOSURES = (
     (str(Answer.REASONABLE), "It is reasonable to disclose it"),
     (str(Answer.KNOWN), "The recipient knows it already"),
     (str(Answer.CONSENT), "That person has agreed"),
     (str(Answer.THEIRS), "It is about nobody else"),
 )
-_CONFIRMATIONS = ((str(Answer.WITHHELD), "Yes, withhold it here too"),)
+CONFIRMATIONS = ((str(Answer.WITHHELD), "Yes, withhold it here too"),)
 ANSWERS = (
     ("", "Choose a reason"),
     (str(Answer.NEEDED), "The learning needs it"),
@@ -94,8 +94,17 @@ ANSWERS = (
     (str(Answer.PUBLISHED), "It is public already"),
     (str(Answer.NOBODY), "It identifies nobody here"),
 )
-_PAGE_ANSWERS = ((str(Answer.CONFIRMED), "I have read it, and it may go like this"),)
-_IN_WORDS = dict(ANSWERS + _CONFIRMATIONS + _DISCLOSURES + _PAGE_ANSWERS)
+PAGE_ANSWERS = ((str(Answer.CONFIRMED), "I have read it, and it may go like this"),)
+_IN_WORDS = dict(ANSWERS + CONFIRMATIONS + DISCLOSURES + PAGE_ANSWERS)
+
+
+@dataclass(frozen=True, slots=True)
+class ShownAnswer:
+    """An answer with its note, and the recipients for whom it holds, in words."""
+
+    answer: RiskAnswer
+    note: str
+    whom: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +112,7 @@ class ShownRisk:
     """A residual risk as the page shows it: words around each place, pages, and its answers.
 
     ``readings`` has the places once for each group of recipients who would read them alike.
+    While it is open, only its new places are shown, for the recipients who lack an answer.
     """
 
     asked: AskedRisk
@@ -116,6 +126,7 @@ class ShownRisk:
     """What the file is called, if the question is about all of it: it may have no words."""
     shown_as: str = ""
     """Whose copy of a page is shown beside its original."""
+    given: tuple[ShownAnswer, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,6 +174,14 @@ def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Fo
     The error named "" says that the document has moved on. A question that withholding changes is
     asked again.
     """
+    form, told = apply_answers(desk, document, audiences)
+    if told:
+        flash(told, "success")
+    return form
+
+
+def apply_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> tuple[Form, str]:
+    """The same without a banner: the form and, if it has no error, how far withholding reached."""
     looked = desk.look(document, audiences)
     typed: dict[str, Any] = {name: value.strip() for name, value in request.form.items()}
     errors: dict[str, str] = {}
@@ -174,25 +193,27 @@ def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Fo
         chosen += _to_withhold(one, typed, errors)
         if set(one.audiences) - set(whom):
             given += _answer(one, typed, errors)
-    for key, risks in _group_risks(looked).items():
+    for key, risks in group_risks(looked).items():
         withheld, answers = _answer_group(key, risks, typed, errors)
         chosen += _join_places(desk, withheld)
         given += answers
     if errors:
-        return Form(typed=typed, errors=errors)
+        return Form(typed=typed, errors=errors), ""
+    told = ""
     try:
         if chosen:
             require_other_person(desk.authors(document), identity().actor)
-            flash(withhold_all(desk, document, chosen, at_approval=True), "success")
+            told = withhold_all(desk, document, chosen, at_approval=True)
             left = {one.risk.id for one in desk.look(document, audiences).risks}
             given = [one for one in given if one.risk in left]
-        desk.answer_risks(document, audiences, given)
+        if given or not told:
+            desk.answer_risks(document, audiences, given)
     except (Conflict, Invalid) as error:
-        return Form(typed=typed, errors={"": error.message})
-    return Form(typed=typed)
+        return Form(typed=typed, errors={"": f"{told} {error.message}".strip()}), ""
+    return Form(typed=typed), told
 
 
-def _group_risks(looked: Clearance) -> dict[str, list[AskedRisk]]:
+def group_risks(looked: Clearance) -> dict[str, list[AskedRisk]]:
     """Requesters' questions by kind and requester, under the id of the answer for them all."""
     groups: dict[str, list[AskedRisk]] = {}
     for one in looked.risks:
@@ -214,8 +235,8 @@ def _answer_group(
             withheld.append(one)
         elif len(note) > MAX_NOTE:
             errors[f"note-{own}"] = f"A note may have up to {MAX_NOTE} characters"
-        elif reason in dict(_DISCLOSURES):
-            given.append(Answered(one.risk.id, reason, note))
+        elif reason in dict(DISCLOSURES):
+            given.append(Answered(one.risk.id, reason, note, one.open_for))
         elif own == key and key in request.form.getlist("asked"):
             errors[f"reason-{key}"] = (
                 f"Choose a reason or withhold: {_GROUPS[one.risk.kind].lower()}"
@@ -247,41 +268,53 @@ def _to_withhold(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str
 
 
 def _answer(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) -> list[Answered]:
-    """Its answer, if the form showed it."""
+    """Its answer, if the form showed it: for those who lack one, or else for all."""
     key = one.risk.id
     shown = request.form.getlist("asked") + request.form.getlist("reported")
     if f"reason-{key}" not in typed and key not in shown:
         return []
     reason, note = typed.get(f"reason-{key}", ""), typed.get(f"note-{key}", "")
+    if not reason and not one.open_for:
+        return []
     if one.risk.page and reason != Answer.CONFIRMED:
         errors[f"reason-{key}"] = f"Confirm page {one.risk.page}, or send the document back"
     elif not one.risk.page and reason not in {
-        value for value, _ in ANSWERS + _CONFIRMATIONS if value
+        value for value, _ in ANSWERS + CONFIRMATIONS if value
     }:
         errors[f"reason-{key}"] = f"Choose a reason: {RISKS[one.risk.kind].lower()}"
     elif len(note) > MAX_NOTE:
         errors[f"note-{key}"] = f"A note may have up to {MAX_NOTE} characters"
-    return [Answered(one.risk.id, reason, note)]
+    return [Answered(one.risk.id, reason, note, one.open_for)]
 
 
-def questions(desk: Desk, looked: Clearance, form: Form) -> dict[str, Any]:
-    """The context of ``redaction/_questions.html``, besides ``review`` and ``approving``."""
-    shown = shown_risks(desk, looked)
+def questions(
+    desk: Desk, looked: Clearance, form: Form, every: Sequence[ShownRisk] | None = None
+) -> dict[str, Any]:
+    """The context of ``redaction/_questions.html``, besides ``review`` and ``approving``.
+
+    ``every`` are the document's ``shown_risks`` without a limit, if they are at hand.
+    """
+    listed = [
+        one
+        for one in (shown_risks(desk, looked, most=None) if every is None else every)
+        if not one.asked.same_as or one.asked.risk.kind in _GROUPS
+    ]
+    shown = listed[:RISKS_SHOWN]
     single = [one for one in shown if one.asked.risk.kind not in _GROUPS]
     single = [one for one in single if not one.asked.risk.page]
     return {
         "pages_to_confirm": [one for one in shown if one.asked.risk.page],
-        "page_answers": _PAGE_ANSWERS,
-        "said": [one for one in single if _is_passage(one)],
-        "risks": [one for one in single if not _is_passage(one)],
-        "groups": [_show_group(key, risks, shown) for key, risks in _group_risks(looked).items()],
-        "disclosures": (*_DISCLOSURES, (_WITHHOLD, "Withhold it")),
-        "hidden": len(looked.risks) - len(shown),
-        "unanswered": sum(1 for one in looked.risks if one.open_for),
+        "page_answers": PAGE_ANSWERS,
+        "said": [one for one in single if is_passage(one)],
+        "risks": [one for one in single if not is_passage(one)],
+        "groups": [_show_group(key, risks, shown) for key, risks in group_risks(looked).items()],
+        "disclosures": (*DISCLOSURES, (_WITHHOLD, "Withhold it")),
+        "hidden": len(listed) - len(shown),
+        "unanswered": sum(1 for one in looked.risks if one.open_for and not one.same_as),
         "withheld": shown_passages(desk, looked.document),
         "answers": ANSWERS,
         "answer_words": _IN_WORDS,
-        "confirmations": _CONFIRMATIONS,
+        "confirmations": CONFIRMATIONS,
         "whys": [("", "Choose a reason"), *REASONS.items()],
         "typed": form.typed or _given(shown),
         "errors": form.errors,
@@ -300,7 +333,8 @@ def _show_group(key: str, risks: Sequence[AskedRisk], shown: Sequence[ShownRisk]
     )
 
 
-def _is_passage(one: ShownRisk) -> bool:
+def is_passage(one: ShownRisk) -> bool:
+    """Whether a question is about a passage that can be withheld in place of an answer."""
     return bool(one.asked.risk.source) or one.asked.risk.kind is RiskKind.REPORTED
 
 
@@ -328,22 +362,38 @@ def _page(desk: Desk, document: str, form: Form) -> str:
     )
 
 
-def shown_risks(desk: Desk, looked: Clearance) -> list[ShownRisk]:
+def shown_risks(desk: Desk, looked: Clearance, most: int | None = RISKS_SHOWN) -> list[ShownRisk]:
     """The risks with the words around them, as each recipient concerned would read them."""
     read = cache(lambda item: desk.reading(desk.item(item)))
     write = cache(
         lambda item, whom: desk.preview(desk.item(item), read(item), Audience.parse(whom))
     )
-    first = sorted(looked.risks, key=lambda risk: not risk.open_for)[:RISKS_SHOWN]
-    return [_shown_risk(desk, one, read(one.risk.item), write) for one in first]
+    first = sorted(looked.risks, key=lambda risk: not risk.open_for)[:most]
+    return [
+        replace(_shown_risk(desk, one, read(one.risk.item), write), given=_show_answers(desk, one))
+        for one in first
+    ]
+
+
+def _show_answers(desk: Desk, one: AskedRisk) -> tuple[ShownAnswer, ...]:
+    """Each answer once, with all for whom it was given."""
+    alike: dict[tuple[object, ...], list[str]] = {}
+    for whom, answer in one.answers.items():
+        key = (answer.answer, answer.sealed_note, answer.answered_by, answer.carried_from)
+        alike.setdefault(key, []).append(whom)
+    return tuple(
+        ShownAnswer(one.answers[whom[0]], desk.note(one.answers[whom[0]]), name_audiences(whom))
+        for whom in alike.values()
+    )
 
 
 def _shown_risk(
     desk: Desk, one: AskedRisk, reading: Reading, write: Callable[[str, str], Sequence[Replacement]]
 ) -> ShownRisk:
-    places = one.risk.places[:PLACES_SHOWN]
+    every, asked_for = one.new_places or one.risk.places, one.open_for or one.audiences
+    places = every[:PLACES_SHOWN]
     note = next((desk.note(answer) for answer in one.answers.values() if answer.sealed_note), "")
-    named = tuple(audience_named(text) for text in one.audiences)
+    named = tuple(audience_named(text) for text in asked_for)
     if one.risk.page:
         file = withhold.name_file(desk.item(one.risk.item))
         shown_as = audience_named(one.risk.shown_as)
@@ -353,7 +403,7 @@ def _shown_risk(
         file = withhold.name_file(desk.item(one.risk.item))
         return ShownRisk(one, title, (), 0, named, note, file=file)
     readers: dict[_Places, list[str]] = {}
-    for whom in one.audiences:
+    for whom in asked_for:
         # The recipient reads "[Withheld]", by which nobody could judge the passage.
         made = () if one.risk.kind is RiskKind.WITHHELD_ELSEWHERE else write(one.risk.item, whom)
         shown = tuple(
@@ -366,18 +416,18 @@ def _shown_risk(
         title=RISKS[one.risk.kind],
         places=next(iter(readers)),
         readings=tuple((name_audiences(whom), shown) for shown, whom in readers.items()),
-        more=len(one.risk.places) - len(places),
+        more=len(every) - len(places),
         audiences=named,
         note=note,
     )
 
 
 def _given(risks: Sequence[ShownRisk]) -> dict[str, str]:
-    """The answers there are, to be shown in the form again."""
+    """The answers that hold for all recipients alike, to be shown in the form again."""
     typed: dict[str, str] = {}
     for one in risks:
-        reasons = {answer.answer for answer in one.asked.answers.values()}
-        if len(reasons) == 1 and not (one.asked.open_for and _is_passage(one)):
-            typed[f"reason-{one.asked.risk.id}"] = reasons.pop()
-            typed[f"note-{one.asked.risk.id}"] = one.note
+        answers = {(given.answer.answer, given.note) for given in one.given}
+        if len(answers) == 1 and not one.asked.open_for:
+            key = one.asked.risk.id
+            typed[f"reason-{key}"], typed[f"note-{key}"] = answers.pop()
     return typed

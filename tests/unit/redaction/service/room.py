@@ -9,6 +9,7 @@ from functools import partial
 from hashlib import sha256
 
 from services.redaction.bootstrap import RECORDS
+from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import (
     Block,
@@ -32,7 +33,13 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.signing import signed_pdf
-from services.redaction.handlers.approving import approvals, clearance, decision_texts, waiting_work
+from services.redaction.handlers.approving import (
+    approvals,
+    clearance,
+    decision_texts,
+    second_views,
+    waiting_work,
+)
 from services.redaction.handlers.approving.clearance import Answered, Clearance
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import proposals
@@ -377,6 +384,13 @@ class Room:
             clearance.answer_risks, looked, given, person=person, vault=self.vault,
             clock=self.clock,
         )  # fmt: skip
+
+    def see_pages(self, document: str, person: str = APPROVER) -> None:
+        """Be shown every page as a second reader."""
+        for item in (one for one in self.items(document) if one.state == "read"):
+            reading = reviews.open_reading(item, self.vault, Actor(person, "review"))
+            pages = [page.number for page in Pagination(reading).pages]
+            self.do(second_views.mark_seen, item, reading, pages, person, self.clock.now())
 
     def through(self, document: str, *audiences: str) -> None:
         """Decide, submit, approve and build."""

@@ -101,6 +101,7 @@ def test_a_title_reaches_recipients_only_once_the_second_reader_was_shown_it(sit
     assert "A title was added" in page
     site.work()
     assert list_titles(site) == [STANDARD, ATTACHED]
+    site.see_pages("doc-1")
     approve(seen=seen_on(page))
     site.work()
     assert list_titles(site) == [STANDARD, f"H-02 {TITLE}"]

@@ -169,6 +169,7 @@ def test_no_route_approves_before_the_second_reader_confirms(site):
     assert (risk["kind"], risk["page"], risk["shown_as"]) == ("handwriting", 1, "REVIEWER")
     other = [{"risk": risk["id"], "reason": "needed-for-learning"}]
     call(site, APPROVER, "POST", f"{API}/risks", 422, json=asked | {"answers": other})
+    site.see_pages("doc-1")
     browser, page = site.browser(APPROVER), "/documents/doc-1/approval"
     shown = browser.post(page, "/documents/doc-1/approve", audience="REVIEWER")
     assert "Page 1 has handwriting" in shown

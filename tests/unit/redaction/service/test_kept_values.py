@@ -115,10 +115,12 @@ def test_giving_a_name_the_recipients_own_label_does_not_excuse_it(site: Site):
 
 
 def test_a_keep_that_is_carried_to_a_new_version_is_asked_about_again(site: Site):
-    """The decision goes along; the reason does not."""
+    """The decision goes along; the reason only while its sentence is the same."""
     keep(site, "Tilly Doyle")
     release(site, "PANEL")
     site.accept("doc-1", f"{NOTE} Nothing else.".encode(), version=2)
+    assert [one.open_for for one in site.look("doc-1", "PANEL").risks] == [()]
+    site.accept("doc-1", NOTE.replace(".", " as well.", 1).encode(), version=3)
     assert find_mark(site, "Tilly Doyle").state is ProposalState.REJECTED
     [asked] = site.look("doc-1", "PANEL").risks
     assert (asked.risk.kind, asked.open_for) == (KIND, ("PANEL",))

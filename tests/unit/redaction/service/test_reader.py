@@ -257,13 +257,13 @@ def ticked(page: str) -> list[str]:
 
 
 def test_the_rapid_review_comes_ticked_for_the_panel_and_the_partners(site: Site):
-    """A return comes with nobody ticked, and boxes that were cleared stay so."""
+    """A return comes ticked only for those on the case, and boxes that were cleared stay so."""
     approver, path = site.browser(APPROVER), own(site, "rapid-review")
     assert ticked(approver.get(f"{path}/approval")) == ["PANEL", "PARTNER"]
     assert ticked(approver.post(path, f"{path}/approve", 422)) == []
     site.approve("doc-1", "PANEL")
     path = submitted(site, "doc-2", b"Nothing happened.")
-    assert ticked(approver.get(f"{path}/approval")) == []
+    assert ticked(approver.get(f"{path}/approval")) == ["PARTNER"]
 
 
 def test_a_letter_is_approved_for_its_relative_and_no_other(site: Site):
@@ -277,6 +277,7 @@ def test_a_letter_is_approved_for_its_relative_and_no_other(site: Site):
     site.answer("doc-1", "FAMILY:Father", "FAMILY:Mother")
     with pytest.raises(Conflict, match="wrong-recipient"):
         site.approve("doc-1", "FAMILY:Mother", "FAMILY:Father")
+    site.see_pages("doc-1")
     assert "1 copy is being" in approver.post(path, f"{path}/approve", audience="FAMILY:Mother")
 
 

@@ -62,6 +62,7 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     text = approver.post(there, there, **given, **notes)
     assert "Your answers are on the record" in text
     assert text.count("It is public already</strong>. Said by Becky") == 2
+    site.see_pages("doc-1")
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "2 copies are being built" in done
     assert "Answers of the approver" in done
@@ -341,7 +342,7 @@ def test_a_document_is_shown_with_its_reference(site: Site):
     site.accept("doc-1", PLAIN)
     site.hear("document.named", document="doc-1", reference="P-02", purpose="police", audience="")
     officer = site.browser(OFFICER)
-    for path in ("/", PATH):
+    for path in (f"/cases/{CASE}/board", PATH):
         assert ">P-02 Police return<" in officer.get(path)
 
 

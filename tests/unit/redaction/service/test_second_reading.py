@@ -50,7 +50,9 @@ def seen_on(page: str) -> str:
 def send(who: Browser, path: str, action: str, status: int = 303, **form: object) -> str:
     """Press a button of the second reader's page."""
     page = f"{path}/approval"
-    return who.post(page, f"{path}/{action}", status, seen=seen_on(who.get(page)), **form)
+    text = who.get(page)
+    hidden = {"seen": seen_on(text), "shown": re.findall(r'name="shown" value="([^"]+)"', text)}
+    return who.post(page, f"{path}/{action}", status, **hidden | form)
 
 
 def queue(who: Browser) -> tuple[str, str]:
@@ -156,7 +158,7 @@ def test_dates_that_differ_alike_are_one_line_and_a_withheld_passage_comes_first
 
 
 def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site: Site):
-    """Nothing is approved while a question is open; after the last document comes the queue."""
+    """Nothing is approved while a question is open; after the last document comes the board."""
     submitted(site, "doc-1", b"Amelia is the youngest of four.")
     second = submitted(site, "doc-2", PLAIN)
     approver = site.browser(APPROVER)
@@ -169,7 +171,7 @@ def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site:
     assert "Document 1 was approved. 2 copies are being built" in page
     assert "Second reading of Document 2" in page
     assert ticked(page) == ["REVIEWER"]
-    assert "<title>Redaction" in send(approver, second, "approve", audience=BOTH)
+    assert "<title>Documents" in send(approver, second, "approve", audience=BOTH)
 
 
 def test_a_note_reaches_the_officer_and_the_second_reader_sees_what_changed(site: Site):

@@ -198,6 +198,7 @@ def test_approval_waits_for_those_answers_and_for_each_professional(site: Site):
 
 def answer_on_page(site: Site, status: int = 303, **by_kind: str) -> str:
     """Approve for her on the page, with answers for all questions of a kind, or for one by id."""
+    site.see_pages("doc-1")
     approver = site.browser(APPROVER)
     page = approver.post(PATH, f"{PATH}/approval", 200, audience=HER)
     form = {

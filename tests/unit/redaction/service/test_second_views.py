@@ -1,0 +1,118 @@
+"""The pages that a second reader is shown before approving in a browser."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.redaction.domain.second_reading import SecondView
+from services.redaction.handlers.approving import approvals, clearance
+from shared.ports.vault import Actor
+from tests.builders.files import pdf_text
+from tests.unit.redaction.service.room import REGISTER, worded_pages
+from tests.unit.redaction.service.site import (
+    APPROVER,
+    OFFICER,
+    Site,
+    make_site,
+    reading_site,
+    submitted,
+)
+from tests.unit.redaction.service.test_release_api import ask
+from tests.unit.redaction.service.test_second_reading import PAGE, PATH, seen_on, send
+
+
+@pytest.fixture
+def site(make_database, clock) -> Site:
+    """A case in which ``long`` is a file of twelve pages and ``short`` one of two."""
+    made = reading_site(make_database, clock)
+    made.read.readings[b"long"] = worded_pages(*(f"Amelia came on day{n}" for n in range(12)))
+    made.read.readings[b"short"] = worded_pages("Amelia sleeps", "Becky calls")
+    return made
+
+
+def list_new(site: Site, document: str) -> list[int]:
+    """The pages that a second reader still has to see."""
+    actor = Actor(APPROVER, "approve")
+    looked = clearance.look(
+        document, [], units=site.units, vault=site.vault, actor=actor, with_pages=True
+    )
+    return [page for _, page in looked.unseen]
+
+
+def test_a_browser_approves_only_once_every_page_was_shown(site: Site):
+    """Without a script each part counts once the form is sent from it."""
+    submitted(site, "doc-1", b"long")
+    approver = site.browser(APPROVER)
+    assert "Still to see before you approve: page 11, page 12." in approver.get(PAGE)
+    refused = approver.post(PAGE, f"{PATH}/approve", 409, audience="REVIEWER")
+    assert "Look at every page before you approve. 12 pages have not" in refused
+    assert "2 pages have not" in send(approver, PATH, "approve", 409, audience="REVIEWER")
+    assert not site.editions("doc-1")
+    assert not site.vault.logged("edition-approved")
+    [item] = site.items("doc-1")
+    assert f'"shown" value="{item.id}:12"' in send(
+        approver, PATH, "approval", 200, **{"to-part": 2}
+    )
+    send(approver, PATH, "approve", audience="REVIEWER", shown=[f"{item.id}:{n}" for n in (11, 12)])
+    with site.units() as uow:
+        assert uow.tally(SecondView, ("seen_by",)) == {(APPROVER,): 12}
+
+
+def test_a_program_approves_unseen_and_its_approval_stands_for_a_later_recipient(site: Site):
+    """As does one of release 0.3.0, which recorded no page."""
+    submitted(site, "doc-1", b"long")
+    ask(site, APPROVER, "POST", f"{PATH}/approvals", 202, {"audiences": ["REVIEWER"]})
+    site.browser(APPROVER).post(PAGE, f"{PATH}/approve", audience=["REVIEWER", "PANEL"])
+    assert len(site.editions("doc-1")) == 2
+
+
+def test_only_the_page_whose_decisions_changed_is_new_again(site: Site):
+    """What was shown with other decisions, or to an author, is not recorded."""
+    submitted(site, "doc-1", b"long")
+    before = seen_on(site.browser(APPROVER).get(PAGE))
+    site.see_pages("doc-1")
+    site.do(approvals.send_back, "doc-1")
+    site.add_words("doc-1", "day3")
+    [item] = site.items("doc-1")
+    site.draw("doc-1", item.id, page=7)
+    site.submit("doc-1")
+    assert list_new(site, "doc-1") == [4, 7]
+    now, save = seen_on(site.browser(APPROVER).get(PAGE)), f"{PATH}/second-reading"
+    pages = [{"item": item.id, "page": 4}]
+    ask(site, APPROVER, "POST", save, 409, {"seen": before, "pages": pages})
+    ask(site, APPROVER, "POST", save, 404, {"seen": now, "pages": [{"item": item.id, "page": 13}]})
+    send(site.browser(OFFICER), PATH, "approval", 200)
+    assert list_new(site, "doc-1") == [4, 7]
+    ask(site, APPROVER, "POST", save, 204, {"seen": now, "pages": pages})
+    assert list_new(site, "doc-1") == [7]
+    site.see_pages("doc-1", OFFICER)
+    assert 7 in list_new(site, "doc-1")
+
+
+def test_an_identical_file_needs_no_second_look_but_where_it_is_decided_otherwise(site: Site):
+    """Whichever of the two came first."""
+    for document in ("doc-1", "doc-2", "doc-3"):
+        site.accept(document, b"short")
+        site.decide_all(document)
+    site.draw("doc-3", site.items("doc-3")[0].id, page=2)
+    assert list_new(site, "doc-1") == [1, 2]
+    site.see_pages("doc-2")
+    assert (list_new(site, "doc-1"), list_new(site, "doc-3")) == ([], [2])
+
+
+@pytest.mark.slow
+def test_a_page_that_another_file_repeats_is_seen_once(make_database, clock, without_ocr):
+    """It lies elsewhere in that file, and is new again once more is taken out there."""
+    site = make_site(make_database, clock)
+    site.open_case(REGISTER)
+    page = [
+        f"Amelia was seen at home on visit number {n} and the house was warm." for n in range(9)
+    ]
+    cover = [f"Please find the {n} records which you asked for in your letter." for n in range(9)]
+    submitted(site, "doc-1", pdf_text([page]))
+    site.accept("doc-2", pdf_text([cover, page]))
+    site.decide_all("doc-2")
+    site.see_pages("doc-1")
+    assert list_new(site, "doc-2") == [1]
+    site.add_words("doc-2", "warm")
+    assert list_new(site, "doc-2") == [1, 2]
