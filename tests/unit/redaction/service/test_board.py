@@ -227,7 +227,9 @@ def test_given_work_comes_first_and_a_colleagues_is_skipped_and_warns(site: Site
         return re.findall(r'/documents/(\w+)">Next document', officer.get(BOARD))[0]
 
     assert (find_next(), listed(officer.get(BOARD))) == ("d", list("dcab"))
-    officer.get("/documents/a")
+    assert "given to another" not in officer.get("/documents/d")
+    assert "given to another officer" in officer.get("/documents/a")
+    assert "given to another" not in site.browser(APPROVER).get("/documents/a")
     assert (row(site, "a")["officer"], row(site, "a")["last_opened_by"]) == (COLLEAGUE, OFFICER)
     site.hear("work.asked", person=OFFICER)
     assert site.sent("work.counted") == [{"person": OFFICER, "documents": 2}]
