@@ -297,11 +297,15 @@ class SqlUnitOfWork:
         statement, values = statements.tallying(table, tuple(by), equals, dialect=self._dialect)
         with database_errors():
             rows = self._begun().execute(statement, values).all()
-        read = [table.codecs[name].from_sql for name in by]
-        return {
-            tuple(decode(value) for decode, value in zip(read, row, strict=False)): int(row[-1])
-            for row in rows
-        }
+        if not rows:
+            return {}
+        *columns, counts = zip(*rows, strict=True)
+        read = [
+            column if codec.is_as_it_is else map(codec.from_sql, column)
+            for codec, column in zip((table.codecs[name] for name in by), columns, strict=True)
+        ]
+        keys = zip(*read, strict=True) if by else [()]
+        return dict(zip(keys, map(int, counts), strict=True))
 
     def add(self, record: object) -> None:
         """Insert; raises Conflict ``<table>-exists`` for a key or unique group that is there."""

@@ -12,7 +12,7 @@ from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.domain.case_table import Row, Section
 from services.redaction.domain.person_labels import suggest_people
 from services.redaction.domain.records import CaseRegister, ProposalState
-from services.redaction.domain.terms import Marks, Owner
+from services.redaction.domain.terms import Owner
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.secret_matching import widen_to_sentence
 from services.redaction.handlers.deciding import table_changes
@@ -29,6 +29,7 @@ from shared.web.guard import identity
 
 Json = dict[str, Any]
 SENTENCES = 3
+_TRIED = 12  # places, since many are copies of one sentence
 _AROUND = 60  # characters, where there is no sentence
 _SECTIONS = list(Section)
 
@@ -111,17 +112,16 @@ def open_roles(desk: Desk, case: str, rows: Sequence[Row]) -> dict[str, str]:
 def quote_row(desk: Desk, table: Table, row: Row) -> list[Json]:
     """Three sentences, of different forms and files if there are any. Each opening is logged."""
     in_turn = [one for some in zip_longest(*(t.marks for t in row.terms)) for one in some if one]
-    by_file: dict[str, Marks] = {}
-    for one in in_turn:
-        by_file.setdefault(one.key.item, one)
-    chosen = list(dict.fromkeys([*by_file.values(), *in_turn]))[:SENTENCES]
+    by_file = {one.key.item: one for one in reversed(in_turn[:_TRIED])}
+    chosen = list(dict.fromkeys([*reversed(by_file.values()), *in_turn[:_TRIED]]))[:_TRIED]
     with desk.units() as uow:
         found, names = find_marks(chosen, uow), name_documents(table.case.record.id, uow)
     first = dict(found)
-    marks = list(dict.fromkeys([*first.values(), *(mark for _, mark in found)]))[:SENTENCES]
+    marks = [*(first[one] for one in chosen if one in first), *(mark for _, mark in found)]
+    different = {one.anchor: one for one in reversed(marks)}
     read = cache(partial(open_text, vault=desk.vault, actor=Actor(identity().actor, "review")))
     quoted = []
-    for mark in marks:
+    for mark in [one for one in dict.fromkeys(marks) if different[one.anchor] is one][:SENTENCES]:
         text = read(table.case.files[mark.item][1])
         start, end = widen_to_sentence(text, mark.start, mark.end)
         if start >= mark.start and end <= mark.end:
