@@ -134,7 +134,7 @@ class Terms:
         self.labeller = labeller
         self._salt, self._entries = salt, entries
         self._terms: dict[tuple[object, ...], Term] = {}
-        self._by_mark: dict[MarkKey, Term] = {}
+        self._by_mark: dict[tuple[object, ...], Term] = {}
         labeller.avoid(entries)
 
     def list_all(self) -> list[Term]:
@@ -143,32 +143,35 @@ class Terms:
 
     def find(self, mark: Proposal) -> Term | None:
         """The term of a proposal, if it has one."""
-        return self._by_mark.get(MarkKey.of(mark))
+        return self._by_mark.get(_shorten(MarkKey.of(mark)))
 
     def add_file(self, marks: Sequence[Marks], noted: FileWords) -> None:
         """Add the marks of one file."""
         self.labeller.avoid(one.key.label for one in marks if one.key.detector == BY_HAND)
-        people = sorted({one.key for one in marks if one.key.start >= 0}, key=lambda k: k.start)
-        forms = [_read_form(noted.forms[str(key.start)]) for key in people]
-        mentions = [Mention(f, without_number(k.label)) for k, f in zip(people, forms, strict=True)]
-        homes, labels = owners(forms), label_people(mentions, self.labeller)
-        for key, form, label in zip(people, forms, labels, strict=True):
-            self._by_mark[key] = self._meet_person(key, form, homes[form], label)
+        self._meet_people([one.key for one in marks if one.key.start >= 0], noted)
         for one in marks:
-            words = noted.words[one.key.fingerprint[:_KEY]]
-            term = self._by_mark.get(one.key) or self._meet_value(one.key, words)
-            self._by_mark[one.key] = term
+            key = one.key
+            words = noted.words[key.fingerprint[:_KEY]]
+            if (term := self._by_mark.get(known := _shorten(key))) is None:
+                term = self._by_mark[known] = self._meet_value(key, words)
             term.marks.append(one)
             term.written[words] = term.written.get(words, 0) + one.many
 
-    def _meet_person(self, key: MarkKey, form: NameForm, home: NameForm | None, label: str) -> Term:
-        doubt = is_unsure(key.detector, key.confidence)
-        if (known := (form, home, doubt)) not in self._terms:
-            said = f"term\0{form.key}\0{home.key if home else ''}\0{doubt}".encode()
-            name = hmac.digest(self._salt, said, "sha256").hex()[:32]
-            row = RowKey(Owner.LABEL, label, doubt)
-            self._terms[known] = Term(name, row, key.category, form=form.key)
-        return self._terms[known]
+    def _meet_people(self, keys: Sequence[MarkKey], noted: FileWords) -> None:
+        forms = {key: _read_form(noted.forms[str(key.start)]) for key in keys}
+        homes = owners(forms.values())
+        known = {k: (f, homes[f], is_unsure(k.detector, k.confidence)) for k, f in forms.items()}
+        if not all(one in self._terms for one in known.values()):
+            in_order = sorted(forms, key=lambda key: key.start)
+            mentions = [Mention(forms[key], without_number(key.label)) for key in in_order]
+            for key, label in zip(in_order, label_people(mentions, self.labeller), strict=True):
+                form, home, doubt = known[key]
+                if known[key] not in self._terms:
+                    said = f"term\0{form.key}\0{home.key if home else ''}\0{doubt}".encode()
+                    name = hmac.digest(self._salt, said, "sha256").hex()[:32]
+                    row = RowKey(Owner.LABEL, label, doubt)
+                    self._terms[known[key]] = Term(name, row, key.category, form=form.key)
+        self._by_mark.update((key, self._terms[one]) for key, one in known.items())
 
     def _meet_value(self, key: MarkKey, words: str) -> Term:
         matched, by_hand = key.detector == "register", key.detector == BY_HAND
@@ -193,6 +196,11 @@ class Terms:
             row = RowKey(Owner.LABEL, self.labeller.label(key.label, words), doubt)
         self._terms[known] = Term(name, row, key.category, registered, form)
         return self._terms[known]
+
+
+def _shorten(key: MarkKey) -> tuple[object, ...]:
+    """Without its file, where that makes no difference to the term."""
+    return key if key.start >= 0 else key[1:]
 
 
 def gather_terms(

@@ -3,6 +3,8 @@
 
 const RENEW = "/session/refresh?next=/session/alive";
 const TYPING = "input:not([type=checkbox]), select, textarea";
+const MINUTE = 60 * 1000;
+let renewed = 0;
 const main = document.getElementById("main-content");
 const status = Object.assign(document.createElement("p"), { className: "govuk-visually-hidden", role: "status" });
 const work = () => document.getElementById("table-work");
@@ -16,7 +18,7 @@ async function show(url, options, otherwise) {
   work().ariaBusy = "true";
   let page, answer;
   try {
-    if (options.body) await fetch(RENEW);
+    if (Date.now() - renewed > MINUTE) await fetch(RENEW).then(() => (renewed = Date.now()));
     answer = await fetch(url, options);
     page = new DOMParser().parseFromString(await answer.text(), "text/html");
   } catch {

@@ -6,6 +6,7 @@ import json
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import chain
 
 from services.redaction.domain.case_table import Decisions, Row, list_rows
 from services.redaction.domain.overlap import PEOPLE
@@ -111,12 +112,13 @@ def _count_marks(
     found: dict[str, list[Marks]] = {item: [] for item in files}
     people = uow.tally(Proposal, (*_COLUMNS, "start"), category=tuple(PEOPLE), entry="", **where)
     every = uow.tally(Proposal, _COLUMNS, category=LISTED, **where)
-    for rows, named in ((people, True), (every, False)):
-        for row, many in rows.items():
-            key = MarkKey._make((*row[:7], row[9] if named else -1))
-            wanted = key.item in found and key.detector not in IN_PLACE
-            if wanted and is_stranger(key.category, key.entry, key.detector) is named:
-                found[key.item].append(Marks(key, row[7], row[8], many))
+    for row, many in chain(people.items(), every.items()):
+        item, value, kind, label, entry, detector, confidence, state, by, *start = row
+        named = is_stranger(kind, entry, detector)
+        if named is bool(start) and item in found and detector not in IN_PLACE:
+            at = start[0] if named else -1
+            key = MarkKey(item, value, kind, label, entry, detector, confidence, at)
+            found[item].append(Marks(key, state, by, many))
     return {item: its for item, its in found.items() if its}
 
 

@@ -96,7 +96,8 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         work = _Work(by, register, loaded, Deciding(key, by.person, now, cast(UnitOfWork, log)))
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
-        changed = follow_decisions(case, now, uow, by.vault)
+        stale = work.renamed or log.list_documents()
+        changed = follow_decisions(case, now, uow, by.vault, None if stale else loaded)
         rows = (*log.entries(), *work.renamed)
         uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows))
         row = change["row"] if op != "undo" else ""

@@ -21,7 +21,7 @@ from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.handlers.approving.decision_hashes import is_as_approved
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
-from services.redaction.handlers.deciding.case_terms import CaseTerms, ReadText, load_terms
+from services.redaction.handlers.deciding.case_terms import CaseTerms, load_decisions, load_terms
 from services.redaction.handlers.reading.found_names import announce_names
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
@@ -132,16 +132,20 @@ def has_decisions(case: str, uow: UnitOfWork) -> bool:
 
 
 def follow_decisions(
-    case: str, at: datetime, uow: UnitOfWork, vault: Vault, read_text: ReadText | None = None
+    case: str, at: datetime, uow: UnitOfWork, vault: Vault, known: CaseTerms | None = None
 ) -> int:
     """Give the marks that no person decided the state that the case's decisions give them.
 
     In a document that was sent on, nothing is reopened or newly kept, and what may no longer be
-    kept is taken out: its copies are withdrawn. Returns how many marks changed.
+    kept is taken out: its copies are withdrawn. ``known`` are the case's terms, if no mark or
+    label changed since they were loaded. Returns how many marks changed.
     """
     if not has_decisions(case, uow):
         return 0
-    loaded = load_terms(case, uow, vault, read_text=read_text)
+    if known:
+        loaded = replace(known, decisions=load_decisions(case, uow))
+    else:
+        loaded = load_terms(case, uow, vault)
     wanted: dict[Marks, ProposalState] = {}
     for row in loaded.rows:
         for term in row.terms:

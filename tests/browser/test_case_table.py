@@ -1,0 +1,63 @@
+"""The table of a case, by keyboard."""
+
+import pytest
+
+from tests.browser.test_effort import served
+from tests.unit.redaction.service.room import CASE
+from tests.unit.redaction.service.site import APPROVER, OFFICER
+from tests.unit.redaction.service.test_case_table import FIRST, SECOND
+
+__all__ = ["served"]
+pytestmark = [pytest.mark.server, pytest.mark.slow]
+
+
+def press(person, key):
+    """Press a key, and answer what the card then says."""
+    person.page.keyboard.press(key)
+    person.page.locator("#table-work:not([aria-busy])").wait_for()
+    return person.page.inner_text("#table-card")
+
+
+def go_to(person, heading):
+    """Go from one waiting row to the next until this one is chosen."""
+    for _ in range(10):
+        if person.page.inner_text("#table-chosen") == heading:
+            return
+        press(person, "n")
+    raise AssertionError(f"no row waits for {heading}")
+
+
+def test_both_readers_go_through_the_table_with_one_key_a_row_and_no_page_load(served):
+    """A role with a name in it is refused at its field, and a slip is undone."""
+    site = served.site
+    site.accept("one", FIRST.encode())
+    site.accept("two", SECOND.encode())
+    site.work()
+    officer = served.visit(OFFICER, f"/cases/{CASE}/people")
+    officer.page.evaluate("window.stayed = true")
+    officer.look("table")
+    go_to(officer, "Edith Crabtree")
+    press(officer, "k")
+    assert "To decide" in press(officer, "u")
+    press(officer, "l")
+    officer.page.keyboard.type("Edith next door")
+    press(officer, "Enter")
+    officer.refuses("role", says="recipients would read it")
+    officer.page.fill("#role", "a neighbour")
+    press(officer, "Enter")
+    go_to(officer, "Dewsbury")
+    card = press(officer, "k")
+    while "Nothing here waits" not in card:
+        card = press(officer, "t")
+    assert officer.page.evaluate("window.stayed")
+
+    second = served.visit(APPROVER, f"/cases/{CASE}/people")
+    go_to(second, "Dewsbury")
+    second.look("a Keep to agree")
+    assert "Why may they?" in press(second, "c"), "the usual key agrees to no Keep"
+    card = press(second, "1")
+    while "Nothing here waits" not in card:
+        card = press(second, "c")
+    second.reads("0 to decide, 0 to confirm")
+    assert [str(one) for one in site.states("two")] == ["accepted", "accepted", "rejected"]
+    assert served.faults == []
