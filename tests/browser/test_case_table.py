@@ -30,8 +30,8 @@ def go_to(person, heading):
 def test_both_readers_go_through_the_table_with_one_key_a_row_and_no_page_load(served):
     """A role with a name in it is refused at its field, and a slip is undone."""
     site = served.site
-    site.accept("one", FIRST.encode())
-    site.accept("two", SECOND.encode())
+    for document, text in {"one": FIRST, "two": SECOND}.items():
+        site.accept(document, text.replace("Dewsbury", "Holmfirth").encode())  # not registered
     site.work()
     officer = served.visit(OFFICER, f"/cases/{CASE}/people")
     officer.page.evaluate("window.stayed = true")
@@ -45,14 +45,14 @@ def test_both_readers_go_through_the_table_with_one_key_a_row_and_no_page_load(s
     officer.refuses("role", says="recipients would read it")
     officer.page.fill("#role", "a neighbour")
     press(officer, "Enter")
-    go_to(officer, "Dewsbury")
+    go_to(officer, "Holmfirth")
     card = press(officer, "k")
     while "Nothing here waits" not in card:
         card = press(officer, "t")
     assert officer.page.evaluate("window.stayed")
 
     second = served.visit(APPROVER, f"/cases/{CASE}/people")
-    go_to(second, "Dewsbury")
+    go_to(second, "Holmfirth")
     second.look("a Keep to agree")
     assert "Why may they?" in press(second, "c"), "the usual key agrees to no Keep"
     card = press(second, "1")
