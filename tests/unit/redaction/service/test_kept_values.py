@@ -119,9 +119,10 @@ def test_a_keep_that_is_carried_to_a_new_version_is_asked_about_again(site: Site
     keep(site, "Tilly Doyle")
     release(site, "PANEL")
     site.accept("doc-1", f"{NOTE} Nothing else.".encode(), version=2)
+    assert find_mark(site, "Tilly Doyle").state is ProposalState.REJECTED
     assert [one.open_for for one in site.look("doc-1", "PANEL").risks] == [()]
     site.accept("doc-1", NOTE.replace(".", " as well.", 1).encode(), version=3)
-    assert find_mark(site, "Tilly Doyle").state is ProposalState.REJECTED
+    keep(site, "Tilly Doyle")
     [asked] = site.look("doc-1", "PANEL").risks
     assert (asked.risk.kind, asked.open_for) == (KIND, ("PANEL",))
 
