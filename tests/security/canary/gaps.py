@@ -40,6 +40,7 @@ UNMARKED = {
         redaction/documents/decisions/value.proposal redaction/documents/spots.spots
         redaction/documents/withhold.first,last redaction/documents/withhold/at-approval.first,last
         redaction/labels.into,names,stranger redaction/documents/case-search.words
+        redaction/documents/second-reading.pages,seen
         redaction/documents/places.secrets cases/find.words library/export.recipient
         redaction/board.words redaction/assignments.documents,person
         redaction/recipients.audiences,documents""",
@@ -66,7 +67,7 @@ UNMARKED = {
         notification-pack.circumstances_attachments
         seats.body-icb,body-la,body-police library/bundles/read/pages/note.text
         redaction/chronology/row.note redaction/documents/words.words
-        redaction/documents/approval.note
+        redaction/documents/approval.note redaction/documents/second-reading.answers
         redaction/people.names,role,stranger redaction/register/forecast.register
         redaction/register/import.register redaction/register/table.addresses,dob,names,nhs
         redaction/register/entry.addresses,emails,handles,identifiers,names,phones""",
