@@ -161,8 +161,10 @@ _INPUTS = {
         redaction/AddStrangerSchema label
         redaction/EntrySchema label
         redaction/StrangerSchema label
+        redaction/TableChangeSchema label
         redaction/entry label
-        redaction/person label""",
+        redaction/person label
+        redaction/table label""",
     DOCUMENT: """
         intake/ContributionSchema words
         intake/OwnContributionSchema words
@@ -206,12 +208,14 @@ _INPUTS = {
         redaction/RelabelSchema parted
         redaction/RelabellingSchema names
         redaction/StrangerSchema names role
+        redaction/TableChangeSchema role
         redaction/WordsSchema words
         redaction/_questions note-
         redaction/approval note
         redaction/document words
         redaction/entry addresses emails handles identifiers names phones
         redaction/import register
+        redaction/table role
         redaction/withhold first last""",
     OWN_NOTE: """
         redaction/RowMarkSchema note
@@ -297,6 +301,8 @@ _INPUTS = {
         redaction/SecretsSchema secrets
         redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
+        redaction/TableChangeSchema change forms into key row version
+        redaction/TableConfirmationSchema change key reason row version
         redaction/_parts from to words
         redaction/board words
         redaction/document bottom left right top

@@ -375,7 +375,7 @@ def redaction(world: World) -> Tested:
         "item": _pair("itm"),
         "region": _pair("reg"),
     }
-    return _tested(world, service, things, {"page": "1"})
+    return _tested(world, service, things, {"page": "1", "row": "0" * 32})
 
 
 class TwoDeadLetters:

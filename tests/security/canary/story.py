@@ -242,6 +242,7 @@ class Story:
         tables = {one["mapping"]: [it["role"] for it in one["columns"]] for one in file["tables"]}
         self.fill(case.officer, f"{place}/columns", item=file["item"], tables=tables)
         self._type_title(self.returns[0])
+        self._give_role(case)
         for document in self.returns:
             self.approve(case, document, *AUDIENCES)
         pasted = {"asked": self.secrets[PASTED[2]], "contact": self.secrets[PASTED[1]]}
@@ -252,6 +253,20 @@ class Story:
         self.fill(officer, page, **{"title": None, "title-1": PHRASE})
         for secret in PASTED:  # refused or held back, it must not get out
             officer.send("POST", page, form={"title-1": self.secrets[secret]})
+
+    def _give_role(self, case: Case) -> None:
+        """The officer says in the case's table who the child is, and the second reader confirms."""
+        table = f"/redaction{case.api}/table"
+
+        def name_row(key: str) -> dict[str, Any]:
+            row = next(one for one in case.officer.call("GET", table) if one["label"] == "Child A")
+            self.arguments.append({"case": case.id, "row": row["id"]})
+            return {"key": key, "row": row["id"], "version": row["version"], "change": None}
+
+        unused = dict.fromkeys(("forms", "into", "label"))
+        self.fill(case.officer, f"{table}/changes", op="label", **name_row("role-given"), **unused)
+        agreed = {"op": "agree", "reason": None, **name_row("role-agreed")}
+        self.fill(case.approver, f"{table}/confirmations", **agreed)
 
     def _make_secrets(self, case: Case, *passages: str) -> None:
         words = f"{case.tag} words taken out".strip()

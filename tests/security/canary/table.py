@@ -99,6 +99,7 @@ READERS = {
     "national-terms.*": f"{_LEADS} national-manager",
     # Within the case. A new field that only its manager and partners read needs no row.
     "facts.*, notification.*": _STAFF,
+    "redaction/table/changes.*": _REDACTORS,
     "redaction/documents/risks.*": "approver ?officer",
     "*": _LEADS,
 }
