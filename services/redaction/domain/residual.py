@@ -170,13 +170,15 @@ def residual_risks(
     withheld: Sequence[tuple[int, int]] = (),
     registered: Sequence[tuple[int, int]] = (),
     own: Collection[tuple[int, int]] = (),
+    agreed: Collection[tuple[int, int]] = (),
 ) -> list[Risk]:
     """What the approver must answer for one file before this audience may have it, in order.
 
     ``reported`` are passages that report speech, each with the labels of who may have spoken.
     Nothing is asked about what is ``withheld`` from this audience. ``registered`` are kept
     registered values, which have a question of their own. ``own`` is what a subject access
-    requester reads as written: it is asked about only where it gives something else away.
+    requester reads as written: it is asked about only where it gives something else away. So
+    is a Keep that both readers ``agreed`` for the case, unless the public is to read it.
     """
     wanted = _ASKED[audience.kind]
     if not wanted:
@@ -194,8 +196,9 @@ def residual_risks(
     siblings, press = _places(_SIBLINGS, shown), _places(_PRESS, shown)
     apart = Covered([*registered, *own])
     unasked = [one for one in visible if not apart.touches(one.start, one.end)]
+    public = audience.kind is AudienceKind.PUBLIC
     found = [
-        *_kept(item, unasked),
+        *_kept(item, [one for one in unasked if public or (one.start, one.end) not in agreed]),
         *_listed(item, text, unasked),
         *_worded(item, [*siblings, *_numbered(proposals, audience, register)], press),
         *_birth_dates(item, text, shown, visible, style),

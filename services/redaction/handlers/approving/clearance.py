@@ -13,7 +13,7 @@ says which state of the review it was made from and is refused when that has cha
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from typing import cast
@@ -75,6 +75,7 @@ from services.redaction.handlers.deciding.secret_search import (
     apply_secrets,
     list_files_with_reviews,
 )
+from services.redaction.handlers.deciding.term_decisions import list_kept_marks
 from services.redaction.handlers.deciding.withholding import passages_of, withheld_from
 from services.redaction.handlers.reading.found_names import is_readable, list_late_names
 from services.redaction.handlers.reading.name_search import spread_names
@@ -226,6 +227,7 @@ def look(
         requesters = frozenset(list_requesters(case, uow))
         late = list_late_names(review, uow, partial(name_documents, case, uow))
         has_secrets = bool(list_secrets(case, uow))
+        agreed, _ = list_kept_marks(review, uow, vault)
         pages = {file.item: list_pages_to_confirm(file.item, uow) for file in mine if audiences}
     shelf = _Shelf(vault, actor, {})
     risks: list[AskedRisk] = []
@@ -233,7 +235,7 @@ def look(
     if any(has_secrets or kept or late or asked(one) for one in audiences):
         opened = open_register(record, vault, actor)
         known, salt = register or opened.register, opened.salt
-        risks = _risks(mine, audiences, known, salt, shelf, passages, items, units, late)
+        risks = _risks(mine, audiences, known, salt, shelf, passages, items, units, late, agreed)
     risks[:0] = _ask_about_pages(pages, audiences, answers, shelf, units)
     readings = {file.item: shelf.reading(file.item) for file in mine if with_pages}
     with units() as uow:
@@ -273,6 +275,7 @@ def _risks(
     items: Mapping[str, Item],
     units: UnitOfWorkFactory,
     late: Sequence[Risk],
+    agreed: Collection[str],
 ) -> list[AskedRisk]:
     def text_of(item: str) -> str:
         return shelf.reading(items[item]).text
@@ -297,6 +300,7 @@ def _risks(
                 reported={place: who for place, who in said.items() if (place,) not in covered},
                 withheld=withheld, registered=kept,
                 own={one[:2] for one in hers.shown} if hers else (),
+                agreed=() if hers else {(p.start, p.end) for p in file.proposals if p.id in agreed},
             )  # fmt: skip
             if hers:
                 covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}

@@ -217,6 +217,9 @@ def _confirm(work: _Work, change: Change) -> None:
     if agreed and row.state is RowState.KEPT and reason not in KEEP_REASONS:
         raise Invalid("risk-answer", "Choose why these words may be kept")
     uow, case = work.deciding.uow, work.case
+    if not agreed:  # no second reader was asked about the places that were kept meanwhile
+        ended = [one for one in row.terms if case.decisions.is_agreed_keep(one)]
+        work.deciding.reverse(case, ended, take_out=True)
     for term in row.own_terms:
         (uow.save if term.id in case.decisions.said else uow.add)(
             TermConfirmation(

@@ -342,3 +342,21 @@ def test_the_page_leads_each_reader_through_the_rows_without_javascript(table):
     assert (press(OFFICER, "t"), press(APPROVER, "c")) == (3, 4)
     assert all(one["second_reader"] == "agreed" for one in table.ask("GET"))
     assert ProposalState.OPEN not in table.site.states("one") + table.site.states("two")
+
+
+def test_a_keep_that_both_agreed_is_not_asked_about_again_but_for_the_public(table):
+    """One that only an officer wants is. An agreement that is taken back takes the words out."""
+
+    def ask(audience):
+        kinds = (str(one.risk.kind) for one in table.site.look("two", audience).risks)
+        return [one for one in kinds if one.endswith("-kept")]
+
+    bench = _Bench(table.site, "two")
+    bench.decide(bench.marks("Dewsbury"), "rejected", scope="case")
+    table.site.decide_all("two")
+    table.site.submit("two")
+    assert ask("FAMILY:Mother") == ["place-kept"]
+    table.second.do("agree", "Dewsbury", reason="identifies-nobody")
+    assert (ask("FAMILY:Mother"), ask("PUBLIC")) == ([], ["place-kept"])
+    table.second.do("disagree", "Dewsbury")
+    assert table.states("two", "Dewsbury") == ["accepted"]
