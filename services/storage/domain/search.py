@@ -1,21 +1,25 @@
 """What a search of a bundle means.
 
-A page is found if it holds every word; a word also finds longer words that begin with it. Words in
-quotation marks or square brackets, and a word with the number or letter after it (``Person 1``,
-``Child A``), must stand together. Case and accents do not count. A reader's notes, such as
-``[red]``, are found only by a search that has a square bracket.
+A page is found if it holds every word; a word also finds longer words that begin with it, and words
+with the same English stem. Words in quotation marks or square brackets, and a word with the number
+or letter after it (``Person 1``, ``Child A``), must stand together as typed. Case and accents do
+not count. A reader's notes, such as ``[red]``, are found only by a search that has a square
+bracket.
 """
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
+import snowballstemmer
+
 LONGEST = 200
 _AROUND = 90
+_SHORT_STEM = 3
 _TERM = re.compile(r'"([^"]*)"|(\[[^\[\]]*\])|([^\s"]+(?: (?:\d+|[a-z])(?![^\s"]))?)')
 _ENCLOSED = r"((?:[^\[\]]|\[[^\[\]]*\])*+)\]"
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]")
@@ -44,20 +48,49 @@ def citation_in(typed: str) -> tuple[str, int, int] | None:
     return (found[1], int(found[2] or 1), int(found[3] or 1)) if found else None
 
 
+@lru_cache(maxsize=1 << 16)
+def _find_stem(word: str) -> str:
+    return str(snowballstemmer.stemmer("english").stemWord(word))  # threads cannot share a stemmer
+
+
+class _WordForms:
+    """Matches, as a pattern does, the words that begin with one word or have its stem.
+
+    Stems are compared while searching, so an index holds none and needs no rebuilding.
+    """
+
+    def __init__(self, word: str) -> None:
+        self._word, self._stem = word, _find_stem(word)
+        # A stem may end otherwise than its words: "injury" has "injuri", and "dying" has "die".
+        root = self._stem[: -1 if len(self._stem) > _SHORT_STEM else 1]
+        self.pattern = rf"{root}(?<![a-z0-9]{root})[a-z]*"
+        self._candidates = re.compile(self.pattern)
+
+    def finditer(self, text: str) -> Iterator[re.Match[str]]:
+        for found in self._candidates.finditer(text):
+            if found[0].startswith(self._word) or _find_stem(found[0]) == self._stem:
+                yield found
+
+    def search(self, text: str) -> re.Match[str] | None:
+        return next(self.finditer(text), None)
+
+
 @dataclass(frozen=True, slots=True)
 class Query:
     """Typed words, ready to be looked for; false if there are none."""
 
-    terms: tuple[re.Pattern[str], ...] = ()
+    terms: tuple[re.Pattern[str] | _WordForms, ...] = ()
     notes: re.Pattern[str] | None = None
 
     @classmethod
     def of(cls, typed: str) -> Query:
         """Anything can be typed: nothing in it is an operator but quotation marks."""
-        terms = []
+        terms: list[re.Pattern[str] | _WordForms] = []
         for quoted, label, word in _TERM.findall(" ".join(folded(typed[:LONGEST]).split())):
             words = (quoted or label or word.strip(",.;:?!()")).split()
-            if words:
+            if word and re.fullmatch("[a-z]+", " ".join(words)):
+                terms.append(_WordForms(words[0]))
+            elif words:
                 whole = words[-1][-1].isalnum() and (quoted or words[1:] or word[-1:].isdigit())
                 # The look back stands after the first word, so that the search can skip to it.
                 first = re.escape(words[0])
