@@ -1,31 +1,74 @@
-"""The timeline: a period cut into equal steps, and how many events each agency has in each."""
+"""The timeline: a period cut into equal steps, each agency's events in each, and the incident."""
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_right
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import pairwise
 
+from services.redaction.chronology.columns import Column
 from services.redaction.chronology.dating import Dating, Days
 from services.redaction.chronology.merged import Event
+from services.redaction.chronology.when import MONTH, When, in_words
 from services.redaction.domain.register import DateStyle
 
 _MOST_STEPS = 40
 _DAYS, _MONTHS = (1, 7), (1, 3, 12, 60, 120)
 _COUNTED_DAYS = (1, 7, 28, 91, 364, 3640)
 _DAY = timedelta(days=1)
+_QUOTED_EVENTS, _QUOTED_WORDS = 2, 12
+_CAPTION_ROWS, _CAPTION_WIDTH = 2, 0.2
+_WORD = re.compile(r"(?:\[[^\[\]]{1,60}\]|\S)+")  # a label is never cut
+
+
+@dataclass(frozen=True, slots=True)
+class Caption:
+    """Words under the bar of a step, in a ``row``; ``left`` and ``width`` are shares of the lane."""
+
+    text: str
+    step: int
+    row: int
+    left: float
+    width: float = _CAPTION_WIDTH
+    ends_at_bar: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Incident:
+    """The step in which the incident lies, and its date as the audience reads dates."""
+
+    step: int
+    called: str
 
 
 @dataclass(frozen=True, slots=True)
 class Lane:
-    """One agency. By step: how many events begin, whether a period runs, and its episodes."""
+    """One agency. By step: how many events begin, whether a period runs, and its episodes.
+
+    ``words`` has, by step, how its first events begin; those of episodes come first.
+    """
 
     agency: str
     counts: list[int]
     running: list[bool]
     marked: list[bool]
+    words: dict[int, list[str]] = field(default_factory=dict)
+
+    def place_captions(self) -> list[Caption]:
+        """Words for as many steps as fit without overlapping; those with an episode come first."""
+        placed: list[Caption] = []
+        for step in sorted(self.words, key=lambda at: (not self.marked[at], at)):
+            middle = (step + 0.5) / len(self.counts)
+            ends_at_bar = middle + _CAPTION_WIDTH > 1
+            left = middle - _CAPTION_WIDTH * ends_at_bar
+            taken = {one.row for one in placed if abs(one.left - left) < _CAPTION_WIDTH}
+            if free := [row for row in range(_CAPTION_ROWS) if row not in taken]:
+                text = self.words[step][0]
+                placed.append(Caption(text, step, free[0], left, ends_at_bar=ends_at_bar))
+        return placed
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +79,7 @@ class Timeline:
     lanes: list[Lane]
     unplaced: int
     bounds: Days
+    incident: Incident | None = None
 
     def moved(self, by: float, times: float) -> Days:
         """The period shown, moved ``by`` a share of its length and ``times`` as long."""
@@ -54,13 +98,19 @@ def timeline(
     period: tuple[date | None, date | None],
     marked: Collection[str] = (),
 ) -> Timeline:
-    """Of the events, which lie in ``period``; ``marked`` are the keys of episodes' rows."""
+    """Of the events, which lie in ``period``; ``marked`` are the keys of episodes' rows.
+
+    An end of the period that is not given reaches to the incident, if the events do not.
+    """
     told = [one for one in events if not one.is_note]
     placed = [(days, one) for one in told if (days := one.days(dating))]
     if not placed and not all(period):
         return Timeline([], [], len(told), dating.bounds)
-    first = period[0] or min(days[0] for days, _ in placed)
-    last = period[1] or max(days[1] for days, _ in placed)
+    day, called = _date_incident(dating)
+    spans = [*(days for days, _ in placed), *([(day, day)] if day else [])]
+    first = period[0] or min(days[0] for days in spans)
+    last = period[1] or max(days[1] for days in spans)
+    placed.sort(key=lambda one: one[1].row.key not in marked)
     edges = _edges(first, max(first, last), dating)
     size = len(edges) - 1
     lanes: dict[str, Lane] = {}
@@ -72,12 +122,33 @@ def timeline(
         at, until = (min(max(bisect_right(edges, it) - 1, 0), size - 1) for it in (start, end))
         lane.counts[at] += 1
         lane.marked[at] |= event.row.key in marked
+        if len(lane.words.get(at, ())) < _QUOTED_EVENTS and (words := _quote_start(event)):
+            lane.words.setdefault(at, []).append(words)
         if until > at:
             lane.running[at : until + 1] = [True] * (until + 1 - at)
     steps = [(start, following - _DAY) for start, following in pairwise(edges)]
-    return Timeline(
-        steps, [lanes[name] for name in sorted(lanes)], len(told) - len(placed), dating.bounds
-    )
+    incident = None
+    if day and edges[0] <= day < edges[-1]:
+        incident = Incident(bisect_right(edges, day) - 1, called)
+    by_name = [lanes[name] for name in sorted(lanes)]
+    return Timeline(steps, by_name, len(told) - len(placed), dating.bounds, incident)
+
+
+def _date_incident(dating: Dating) -> tuple[date | None, str]:
+    """The first day that the incident's date can mean to the audience, and that date in words."""
+    incident = dating.register.incident
+    if incident and dating.style is DateStyle.DAY:
+        return incident, dating.called(incident)
+    days = dating.days(When(incident.isoformat())) if incident else None
+    if not days:
+        return None, ""
+    first, last = days
+    return first, dating.called(first) if first == last else in_words(first.isoformat()[:MONTH])
+
+
+def _quote_start(event: Event) -> str:
+    words = _WORD.findall(event.said(Column.EVENT))
+    return " ".join(words[:_QUOTED_WORDS]) + " …" * (len(words) > _QUOTED_WORDS)
 
 
 def _edges(first: date, last: date, dating: Dating) -> list[date]:

@@ -198,6 +198,7 @@ def test_a_restricted_case_shows_its_manager_no_word_with_names(merged):
     assert merged.ask(MANAGER, query_string={"from": "22/5/2016"}).status_code == 422
     assert "[Child A] was weighed" in manager.get(f"{HERE}/download?type=csv")
     assert "2016" not in manager.get(f"{HERE}/timeline")
+    assert "The incident, Day 0<" in manager.get(f"{HERE}/timeline")
     assert "Day 0 - 99999 to" in manager.get(f"{HERE}/timeline?from=-99999")
 
 
@@ -215,6 +216,9 @@ def test_duplicates_gaps_and_services_never_asked(merged):
     page = manager.get(f"{HERE}/timeline")
     assert page.count("chronology-timeline__lane") == 2
     assert "1 February 2016 to 7 February 2016" in page
+    assert page.count("Ambulance called") == 2  # in the picture and in the table
+    assert page.count("The incident, 10 June 2016") == 2
+    assert "The incident" not in manager.get(f"{HERE}/timeline?to=1/6/2016")
 
 
 def test_each_recipient_has_their_own_labels_dates_and_passages(merged):
@@ -243,6 +247,10 @@ def test_each_recipient_has_their_own_labels_dates_and_passages(merged):
     for text in (printed, listed, mother.get(HERE), mother.get(f"{HERE}/timeline")):
         assert not re.search(r"neighbour|Amelia|\b2[23] May|05-2[23]|22\.05", text)
     assert ">A Reader, " in mother.get(HERE)
+    drawn = mother.get(f"{HERE}/timeline")
+    assert "The incident, June 2016" in drawn
+    assert "[Child A] was weighed" in drawn
+    assert "10 June" not in drawn
     mother.get(f"{HERE}/gaps", 404)
 
 
