@@ -1,11 +1,16 @@
 """The table of a case, by keyboard."""
 
+from dataclasses import replace
+
 import pytest
 
+from services.redaction.domain.reading import Spot, SpotKind
 from tests.browser.test_effort import served
-from tests.unit.redaction.service.room import CASE
+from tests.unit.readers.test_spots import draw_framed
+from tests.unit.redaction.service.room import CASE, worded_pages
 from tests.unit.redaction.service.site import APPROVER, OFFICER
 from tests.unit.redaction.service.test_case_table import FIRST, SECOND
+from tests.unit.redaction.service.test_taken_words import MISSED
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]
@@ -60,4 +65,33 @@ def test_both_readers_go_through_the_table_with_one_key_a_row_and_no_page_load(s
         card = press(second, "c")
     second.reads("0 to decide, 0 to confirm")
     assert [str(one) for one in site.states("two")] == ["accepted", "accepted", "rejected"]
+    assert served.faults == []
+
+
+def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
+    """The table leads to the list, where one key passes all words on the screen."""
+    site = served.site
+    for document in ("one", "two"):
+        data = draw_framed("red", f"Letter {document}.")
+        read = worded_pages(
+            f"Letter {document}.", spots=(Spot(1, 100, 422, 220, 542, SpotKind.LOGO),)
+        )
+        site.read.readings[data] = replace(read, spot_hashes=("a" * 64,))
+        site.accept(document, data)
+    site.accept("three", f"{MISSED} The bag was seen by the Zoo on a Sunday.".encode())
+    site.work()
+    officer = served.visit(OFFICER, f"/cases/{CASE}/people")
+    assert officer.page.locator(".table-picture").evaluate("one => one.decode().then(() => true)")
+    officer.look("a repeated picture")
+    assert "Check 4 words" in press(officer, "t")
+    officer.page.evaluate("window.stayed = true")
+    assert "zorvath" in press(officer, "n")
+    officer.look("words that could be names")
+    press(officer, "t")
+    press(officer, "k")
+    press(officer, "u")
+    assert "No word is left" in press(officer, "a")
+    assert officer.page.evaluate("window.stayed")
+    site.work()
+    assert [str(one) for one in site.states("three")] == ["accepted"] * 2
     assert served.faults == []

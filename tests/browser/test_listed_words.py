@@ -1,25 +1,25 @@
-"""Listed words, names from other documents, and the rules working alone, on the pages."""
+"""Names from other documents, and the rules working alone, on the pages."""
 
 import pytest
 
 from tests.browser import approval_steps
 from tests.browser.test_effort import served
-from tests.browser.workbench_steps import saved, settle
+from tests.browser.workbench_steps import settle
 from tests.unit.redaction.service.site import APPROVER, OFFICER
-from tests.unit.redaction.service.written_model import FOUND, LISTED, MISSED
+from tests.unit.redaction.service.written_model import FOUND, MISSED
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 
 
-def test_an_officer_takes_out_a_listed_word_and_sees_where_a_name_comes_from(served):
+def test_an_officer_sees_where_a_name_comes_from(served):
     """The documents that were sent on before the name was found are put to people."""
     site = served.site
     site.accept("released", f"so {MISSED}".encode())
     site.through("released")
     site.accept("waiting", f"and {MISSED}".encode())
     site.submit("waiting")
-    site.accept("open", f"It rained. {LISTED}\n\n{MISSED}".encode())
+    site.accept("open", MISSED.encode())
     site.accept("source", FOUND.encode())
     site.work()
     officer = served.visit(OFFICER, "/documents/open")
@@ -28,12 +28,6 @@ def test_an_officer_takes_out_a_listed_word_and_sees_where_a_name_comes_from(ser
     page.locator("#workbench-card", has_text="Found as a name in Document 4.").wait_for()
     assert "by rules alone" in page.inner_text("#workbench")
     officer.look("found elsewhere")
-    page.get_by_role("button", name="Words that may be names: 1").click()
-    page.get_by_label(LISTED).check()
-    officer.look("listed words")
-    page.get_by_role("button", name="Take out those ticked").click()
-    saved(page)
-    assert [str(one) for one in site.states("open")] == ["accepted", "open"]
 
     served.visit(OFFICER, "/").look("queue with a late name")
     late = served.visit(OFFICER, "/documents/released")

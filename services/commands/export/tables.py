@@ -48,6 +48,7 @@ SEALED_TEXT = {
     "team_seat.sealed_body": "seat-body",
     "term_decision.sealed_role": "redaction-role",
     "upload.sealed_name": "file-name",
+    "word_decision.sealed_word": "redaction-listed-word",
 }
 """The purpose that each column is sealed for. Purposes are a stored format and never change."""
 SEALED_JSON = {

@@ -15,6 +15,7 @@ from functools import cached_property
 
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.records import ProposalState
 from services.redaction.domain.residual import Answer
 from services.redaction.domain.spans import Category
@@ -40,6 +41,7 @@ class Section(StrEnum):
     BODIES = "bodies"
     NUMBERS = "numbers"
     DETAILS = "details"
+    PICTURES = "pictures"
 
 
 class RowState(StrEnum):
@@ -100,7 +102,7 @@ class Row:
     @property
     def section(self) -> Section:
         """Where the table lists it."""
-        kinds = (PEOPLE, _PLACES, NAMED, set(Category) - _DETAILS, _DETAILS)
+        kinds = (PEOPLE, _PLACES, NAMED, set(Category) - _DETAILS, _DETAILS, {PICTURE})
         return next(name for name, its in zip(Section, kinds, strict=True) if self.category in its)
 
     @property

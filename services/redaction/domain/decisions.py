@@ -16,6 +16,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.records import (
     Item,
     PageCheck,
@@ -27,7 +28,15 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category, Reason, Span
+from services.redaction.domain.spans import (
+    BY_HAND,
+    BY_SENDER,
+    BY_VERIFIER,
+    SPREAD,
+    Category,
+    Reason,
+    Span,
+)
 from services.redaction.domain.term_records import FOR_CASE
 from shared.contracts.envelope import canonical
 from shared.domain.errors import Conflict, Refused
@@ -143,6 +152,23 @@ def in_doubt(proposal: Proposal) -> bool:
 def is_unsure(detector: str, confidence: float) -> bool:
     """Whether a detector doubts what it proposes."""
     return detector != BY_HAND and confidence < _DOUBT_BELOW
+
+
+def is_given(detector: str, entry: str) -> bool:
+    """Whether a person chose a mark's words and label, in this place or in another."""
+    return detector == BY_HAND or (detector in SPREAD and bool(entry))
+
+
+def list_covering(marks: Iterable[tuple[int, int, str, str]]) -> list[tuple[int, int]]:
+    """The ranges that need no further proposal, of marks as start, end, category and detector.
+
+    What a sender hid may be shown, and most recipients read a trait, a relationship or an event.
+    """
+    return [
+        (start, end)
+        for start, end, category, detector in marks
+        if detector == BY_HAND or (detector != BY_SENDER and category not in DETAILS)
+    ]
 
 
 def is_colleagues(found: Proposal | Spot, person: str) -> bool:
@@ -282,14 +308,14 @@ def whole_words(text: str, words: str) -> list[tuple[int, int]]:
 
 
 def span_of(proposal: Proposal) -> Span:
-    """The span a proposal was made from."""
+    """The span a proposal was made from; words that a person chose elsewhere count as added."""
     return Span(
         start=proposal.start,
         end=proposal.end,
         category=Category(proposal.category),
         label=proposal.label,
         reason=Reason(proposal.reason),
-        detector=proposal.detector,
+        detector=BY_HAND if is_given(proposal.detector, proposal.entry) else proposal.detector,
         confidence=proposal.confidence,
         entry=proposal.entry,
     )

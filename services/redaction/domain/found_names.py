@@ -24,8 +24,10 @@ class FileFindings:
     ``names`` are pairs: the key of a name that the file gives its case, and the start of a proposal
     that holds it. ``words`` are the keys that may be names in it, and ``sought`` those of them that
     were at its last search. That found ``mentions``, in threes of key, start and end, which are
-    ``waiting`` if the document was not open for proposals then. ``listed`` are pairs of start and
-    end. Unless ``by_model``, the rules worked alone.
+    ``waiting`` if the document was not open for proposals then. ``listed`` may be names, in fours
+    of key, start, end and rank. Unless ``by_model``, the rules worked alone. ``word_index`` is that
+    of ``engine.taken_words``, and ``taken`` a keyed hash of what was taken out elsewhere and sought
+    at the last search.
     """
 
     id: str
@@ -39,11 +41,8 @@ class FileFindings:
     sought: bytes = b""
     mentions: bytes = b""
     waiting: bool = False
-
-    def list_listed(self) -> list[tuple[int, int]]:
-        """The ranges of the words that may be names and are not proposed."""
-        flat = unpack_numbers(self.listed)
-        return list(zip(flat[::2], flat[1::2], strict=True))
+    word_index: bytes = b""
+    taken: str = ""
 
     def list_mentions(self) -> list[tuple[int, int, int]]:
         """The key and the range of each mention."""
@@ -54,6 +53,16 @@ class FileFindings:
 def derive_key(salt: bytes, name: str) -> int:
     """The key of a folded word, or of two."""
     return int.from_bytes(hmac.digest(salt, b"name\0" + name.encode(), "sha256")[:8])
+
+
+def shorten_fingerprint(fingerprint: str) -> int:
+    """The key of words that were taken out."""
+    return int(fingerprint[:16], 16)
+
+
+def split_listed(listed: bytes) -> Iterable[tuple[int, ...]]:
+    """The fours of ``FileFindings.listed``."""
+    return struct.iter_unpack("<4Q", listed)
 
 
 def pack_numbers(numbers: Iterable[int]) -> bytes:

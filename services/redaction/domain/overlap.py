@@ -14,14 +14,15 @@ from bisect import bisect_left, insort
 from collections.abc import Iterable, Iterator
 from operator import itemgetter
 
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category, Span
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category, Span
 
 DROP_BELOW = 0.3
 LISTED = 0.1
 """The confidence of words that may be a name, and are listed for a person but not proposed."""
 _PREFIX = 2  # "O'" before a surname, no more
 PEOPLE = frozenset((Category.PERSON, Category.STAFF))
-_READABLE = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.AGE))
+DETAILS = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT))
+_READABLE = DETAILS | {Category.AGE}
 READ_BY_SOME = _READABLE | {Category.DATE}
 """Marks of these kinds hide nothing from some audiences, unless a person made them."""
 _NUMBERS = frozenset((
@@ -116,7 +117,7 @@ def _settle(group: list[Span], text: str) -> list[Span]:
         return _settle_around_sender(group, text)
     held = _held_first if "register" in found_by else _rank
     numbers = [span for span in group if span.detector == "register" and span.category in _NUMBERS]
-    rank = _added_first if numbers or found_by & {BY_HAND, BY_VERIFIER} else held
+    rank = _added_first if numbers or found_by & {BY_HAND, BY_VERIFIER, *SPREAD} else held
     best = min(group, key=rank)
     if best.start == group[0].start and all(span.end <= best.end for span in group):
         return [best]  # it covers all the others

@@ -206,7 +206,8 @@ class Reading:
     ``notes`` are the words that the reader wrote, in order; up to version 0.3 none were recorded,
     so ask ``reader_notes.list_notes``. ``picture_sizes`` are the number of each part that is a
     picture in the text, and its width and height there in points, where the file says so.
-    ``formatting`` is how a file without pages looks.
+    ``formatting`` is how a file without pages looks. ``spot_hashes`` has one for each of the
+    ``spots``, of its pixels if it is a picture and else empty; or it has none.
     """
 
     file_type: str
@@ -228,3 +229,4 @@ class Reading:
     notes: tuple[tuple[int, int], ...] | None = None
     picture_sizes: tuple[tuple[int, int, int], ...] = ()
     formatting: Formatting = UNFORMATTED
+    spot_hashes: tuple[str, ...] = ()

@@ -21,7 +21,8 @@ from services.redaction.domain.reading import (
 )
 
 _OPTIONAL = (
-    "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes"
+    "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
+    "spot_hashes"
 ).split()
 
 
@@ -68,6 +69,7 @@ def from_bytes(data: bytes) -> Reading:
         engine=raw.get("engine", ""),
         formatting=load_formatting(raw["formatting"]) if "formatting" in raw else UNFORMATTED,
         picture_sizes=tuple(map(tuple, raw.get("picture_sizes", ()))),
+        spot_hashes=tuple(raw.get("spot_hashes", ())),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
     )
 

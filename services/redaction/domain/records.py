@@ -239,7 +239,10 @@ class ItemPrint:
 
 @dataclass(frozen=True, slots=True)
 class Spot:
-    """A region of a page without words, offered to be covered or left."""
+    """A region of a page without words, offered to be covered or left.
+
+    ``picture`` is a keyed hash of a picture's pixels; up to release 0.3.0 none was made.
+    """
 
     id: str
     item: str
@@ -255,6 +258,7 @@ class Spot:
     decided_by: str
     decided_at: datetime | None
     revision: int = 0
+    picture: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -346,7 +350,7 @@ RECORDS = (
     Record(Region, "region", indexed=(("item",),)),
     Record(PageCheck, "page_check", indexed=(("document",),)),
     Record(ItemPrint, "item_print", indexed=(("case",),)),
-    Record(Spot, "spot", indexed=(("item",), ("document",))),
+    Record(Spot, "spot", indexed=(("item",), ("document",), ("case",))),
     Record(RiskAnswer, "risk_answer", indexed=(("document", "version"),)),
     Record(CheckedText, "checked_text", indexed=(("case",),)),
     Record(PassedWords, "passed_words", indexed=(("case",),)),

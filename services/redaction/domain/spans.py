@@ -70,6 +70,11 @@ BY_SENDER = "sender"
 """The detector of what the sender of a file blacked out or hid."""
 BY_VERIFIER = "verifier"
 """The detector of what only the verifier read on a scanned page."""
+BY_TAKEN = "taken-out-elsewhere"
+"""The detector of words that a person took out in another place of the case."""
+BY_EVERYDAY = "everyday-words-taken-out-elsewhere"
+"""The same where they may be everyday words here."""
+SPREAD = (BY_TAKEN, BY_EVERYDAY)
 
 
 class Span(NamedTuple):

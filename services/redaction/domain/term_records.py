@@ -14,6 +14,7 @@ from shared.ports.records import Record
 
 FOR_CASE = "case"
 """The ``decided_by`` of a mark that follows the case's decision. It is nobody's own work."""
+WORD_PURPOSE = "redaction-listed-word"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +47,23 @@ class TermConfirmation:
 
 
 @dataclass(frozen=True, slots=True)
+class WordDecision:
+    """What an officer said of a word on the last list: it is no name, or it is taken out.
+
+    ``id`` is the case and the word's key. The last three fields are those of one that is taken out.
+    """
+
+    id: str
+    case: str
+    decided_by: str
+    decided_at: datetime
+    take_out: bool = False
+    fingerprint: str = ""
+    label: str = ""
+    sealed_word: bytes = b""
+
+
+@dataclass(frozen=True, slots=True)
 class FileTerms:
     """One piece of the words that are proposed in a file, so that the table need not open it.
 
@@ -62,5 +80,6 @@ class FileTerms:
 RECORDS = (
     Record(TermDecision, "term_decision", indexed=(("case",),)),
     Record(TermConfirmation, "term_confirmation", indexed=(("case",),)),
+    Record(WordDecision, "word_decision", indexed=(("case",),)),
     Record(FileTerms, "file_terms", indexed=(("case",), ("item",))),
 )

@@ -14,19 +14,29 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from services.redaction.domain.decisions import BY_RULES, is_unsure
+from services.redaction.domain.decisions import BY_RULES, is_given, is_unsure
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller, normal, without_number
 from services.redaction.domain.name_forms import NameForm, owners
-from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.person_labels import Mention, forms_in, in_use, label_people
+from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.records import Proposal, ProposalState
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category
+from services.redaction.domain.spans import (
+    BY_EVERYDAY,
+    BY_HAND,
+    BY_SENDER,
+    BY_VERIFIER,
+    SPREAD,
+    Category,
+)
 
 LISTED = tuple(one for one in Category if one not in BY_RULES)
 """The kinds that have rows."""
+SOUGHT = tuple(one for one in LISTED if one not in DETAILS)
+"""The kinds that are proposed wherever else they stand, once they are taken out."""
 IN_PLACE = frozenset({BY_SENDER, BY_VERIFIER})
-_BY_VALUE = frozenset({Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.OTHER})
+_BY_VALUE = DETAILS | {Category.OTHER}
 _LONGEST = 200
 _KEY = 24  # characters of a fingerprint
 _read_form = lru_cache(8192)(NameForm.from_key)
@@ -88,9 +98,15 @@ class FileWords(NamedTuple):
 
     def has(self, key: MarkKey) -> bool:
         """Whether a mark was there when these were noted."""
-        return key.fingerprint[:_KEY] in self.words and (
-            key.start < 0 or str(key.start) in self.forms
-        )
+        return _name_words(key) in self.words and (key.start < 0 or str(key.start) in self.forms)
+
+    def get_words(self, key: MarkKey) -> str:
+        """How a mark is written, with single spaces."""
+        return self.words[_name_words(key)]
+
+
+def _name_words(mark: MarkKey | Proposal) -> str:
+    return mark.fingerprint[:_KEY] + "?" * (mark.detector == BY_EVERYDAY)
 
 
 @dataclass(slots=True, eq=False)
@@ -108,7 +124,7 @@ class Term:
 
 def is_stranger(category: str, entry: str, detector: str) -> bool:
     """Whether a mark names a person whose label follows from the other names of its file."""
-    return category in PEOPLE and not entry and detector not in {"register", BY_HAND}
+    return category in PEOPLE and not entry and detector not in {"register", BY_HAND, BY_EVERYDAY}
 
 
 def note_words(text: str, marks: Iterable[Proposal]) -> FileWords:
@@ -116,8 +132,9 @@ def note_words(text: str, marks: Iterable[Proposal]) -> FileWords:
     listed = sorted((one for one in marks if one.category in LISTED), key=lambda one: one.start)
     people = [p for p in listed if is_stranger(p.category, p.entry, p.detector)]
     forms = forms_in(text, [(one.start, one.end) for one in people])
+    listed.sort(key=lambda one: (one.detector == BY_HAND, one.detector not in SPREAD))  # last wins
     return FileWords(
-        {p.fingerprint[:_KEY]: " ".join(text[p.start : p.end].split())[:_LONGEST] for p in listed},
+        {_name_words(one): " ".join(text[one.start : one.end].split()) for one in listed},
         {str(one.start): form.key for one, form in zip(people, forms, strict=True)},
     )
 
@@ -125,6 +142,12 @@ def note_words(text: str, marks: Iterable[Proposal]) -> FileWords:
 def derive_id(*parts: object) -> str:
     """An id for parts that are keyed hashes already, or no secret."""
     return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
+
+
+def make_named_term(fingerprint: str, label: str) -> Term:
+    """The term that a name will have which an officer took out under a label."""
+    key = MarkKey("", fingerprint, Category.PERSON, label, label, BY_HAND, 1.0, -1)
+    return Terms(b"", Labeller()).meet_value(key, "")
 
 
 class Terms:
@@ -150,12 +173,14 @@ class Terms:
         self.labeller.avoid(one.key.label for one in marks if one.key.detector == BY_HAND)
         self._meet_people([one.key for one in marks if one.key.start >= 0], noted)
         for one in marks:
-            key = one.key
-            words = noted.words[key.fingerprint[:_KEY]]
-            if (term := self._by_mark.get(known := _shorten(key))) is None:
-                term = self._by_mark[known] = self._meet_value(key, words)
-            term.marks.append(one)
-            term.written[words] = term.written.get(words, 0) + one.many
+            self.add_marks(one, noted.get_words(one.key)[:_LONGEST])
+
+    def add_marks(self, marks: Marks, words: str) -> None:
+        """Add marks that are written so."""
+        if (term := self._by_mark.get(known := _shorten(marks.key))) is None:
+            term = self._by_mark[known] = self.meet_value(marks.key, words)
+        term.marks.append(marks)
+        term.written[words] = term.written.get(words, 0) + marks.many
 
     def _meet_people(self, keys: Sequence[MarkKey], noted: FileWords) -> None:
         forms = {key: _read_form(noted.forms[str(key.start)]) for key in keys}
@@ -173,19 +198,23 @@ class Terms:
                     self._terms[known[key]] = Term(name, row, key.category, form=form.key)
         self._by_mark.update((key, self._terms[one]) for key, one in known.items())
 
-    def _meet_value(self, key: MarkKey, words: str) -> Term:
-        matched, by_hand = key.detector == "register", key.detector == BY_HAND
+    def meet_value(self, key: MarkKey, words: str) -> Term:
+        """The term of a mark whose label does not follow from the other names of its file."""
+        matched, by_hand = key.detector == "register", is_given(key.detector, key.entry)
         doubt = is_unsure(key.detector, key.confidence) or (matched and not key.entry)
         registered = matched or (key.entry in self._entries if by_hand else bool(key.entry))
         kind = key.category if key.category not in NAMED else ""
-        whose = key.label if by_hand and key.category in NAMED else key.entry * registered
-        known = (key.fingerprint, kind, whose, registered, doubt)
+        whose = key.label * (not kind) if by_hand else key.entry * registered
+        everyday = key.detector == BY_EVERYDAY
+        known = (key.fingerprint, kind, whose, registered and not by_hand, doubt, everyday)
         if known in self._terms:
             return self._terms[known]
         name, form = derive_id(*known), ""
-        if registered and key.entry:
+        if everyday:
+            row, registered = RowKey(Owner.VALUE, name, doubt), False
+        elif registered and key.entry:
             row = RowKey(Owner.ENTRY, key.entry, doubt)
-        elif registered or key.category in _BY_VALUE:
+        elif registered or key.category in {*_BY_VALUE, PICTURE}:
             row = RowKey(Owner.VALUE, name, doubt)
         elif key.category not in NAMED:
             row = RowKey(Owner.KIND, str(key.category), doubt)
@@ -211,7 +240,10 @@ def gather_terms(
     entries: Collection[str] = (),
 ) -> Terms:
     """The terms of the files whose words are ``noted``; ``entries`` are the register's labels."""
-    terms = Terms(salt, labeller, entries)
+    matched = {
+        one.key.entry for its in marks.values() for one in its if one.key.detector == "register"
+    }
+    terms = Terms(salt, labeller, matched.union(entries) - {""})
     for item, its in marks.items():
         if item in noted:
             terms.add_file(its, noted[item])

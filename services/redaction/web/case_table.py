@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import io
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from functools import cache, partial
 from itertools import zip_longest
 from typing import Any
 
+from PIL import Image
+
 from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.domain.case_table import Row, Section
 from services.redaction.domain.person_labels import suggest_people
-from services.redaction.domain.records import CaseRegister, ProposalState
+from services.redaction.domain.pictures import PICTURE
+from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
 from services.redaction.domain.terms import Owner
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.secret_matching import widen_to_sentence
@@ -21,14 +25,19 @@ from services.redaction.handlers.deciding.case_terms import CaseTerms, load_term
 from services.redaction.handlers.deciding.changes import Change
 from services.redaction.handlers.deciding.labels import open_labels, with_labels
 from services.redaction.handlers.deciding.term_decisions import find_marks
+from services.redaction.handlers.deciding.word_list import ListedWord, list_words
+from services.redaction.handlers.reading.name_search import describe_older_files
 from services.redaction.handlers.reading.reviews import name_documents
+from services.redaction.readers.base import picture_hashes
 from services.redaction.web.desk import Desk
+from shared.domain.errors import Invalid
 from shared.ports.retry import commit_with_retry
 from shared.ports.vault import Actor
 from shared.web.guard import identity
 
 Json = dict[str, Any]
 SENTENCES = 3
+WORDS_SHOWN = 20
 _TRIED = 12  # places, since many are copies of one sentence
 _AROUND = 60  # characters, where there is no sentence
 _SECTIONS = list(Section)
@@ -95,7 +104,8 @@ def open_table(desk: Desk, case: str) -> Table:
             not _is_doubtful(row, may_be), _SECTIONS.index(row.section), -row.counts.total(), row.id
         )  # fmt: skip
 
-    return Table(loaded, sorted(loaded.rows, key=rank), may_be)
+    rows = (one for one in loaded.rows if one.category != PICTURE or one.counts.total() > 1)
+    return Table(loaded, sorted(rows, key=rank), may_be)
 
 
 def _is_doubtful(row: Row, may_be: Mapping[str, object]) -> bool:
@@ -109,8 +119,11 @@ def open_roles(desk: Desk, case: str, rows: Sequence[Row]) -> dict[str, str]:
     return dict(zip(sealed, map(bytes.decode, opened), strict=True))
 
 
-def quote_row(desk: Desk, table: Table, row: Row) -> list[Json]:
-    """Three sentences, of different forms and files if there are any. Each opening is logged."""
+def show_places(desk: Desk, table: Table, row: Row) -> Json:
+    """Three ``sentences`` or ``pictures``, of different forms and files if there are any.
+
+    Each opening of a file is logged.
+    """
     in_turn = [one for some in zip_longest(*(t.marks for t in row.terms)) for one in some if one]
     by_file = {one.key.item: one for one in reversed(in_turn[:_TRIED])}
     chosen = list(dict.fromkeys([*reversed(by_file.values()), *in_turn[:_TRIED]]))[:_TRIED]
@@ -119,19 +132,69 @@ def quote_row(desk: Desk, table: Table, row: Row) -> list[Json]:
     first = dict(found)
     marks = [*(first[one] for one in chosen if one in first), *(mark for _, mark in found)]
     different = {one.anchor: one for one in reversed(marks)}
+    marks = [one for one in dict.fromkeys(marks) if different[one.anchor] is one][:SENTENCES]
+    if row.category == PICTURE:
+        with desk.units() as uow:
+            spots = uow.find(Spot, id=[one.id for one in marks])
+        pictures = [asdict(one) | {"name": names[one.document]} for one in spots]
+        return {"sentences": [], "pictures": pictures}
+    places = [(table.case.files[one.item][1], one.start, one.end) for one in marks]
+    return {"sentences": _quote(desk, places, names), "pictures": []}
+
+
+def _quote(
+    desk: Desk, places: Sequence[tuple[Item, int, int]], names: Mapping[str, str]
+) -> list[Json]:
     read = cache(partial(open_text, vault=desk.vault, actor=Actor(identity().actor, "review")))
     quoted = []
-    for mark in [one for one in dict.fromkeys(marks) if different[one.anchor] is one][:SENTENCES]:
-        text = read(table.case.files[mark.item][1])
-        start, end = widen_to_sentence(text, mark.start, mark.end)
-        if start >= mark.start and end <= mark.end:
-            start, end = max(0, mark.start - _AROUND), mark.end + _AROUND
+    for item, start, end in places:
+        text = read(item)
+        first, last = widen_to_sentence(text, start, end)
+        if first >= start and last <= end:
+            first, last = max(0, start - _AROUND), end + _AROUND
         quoted.append({
-            "document": mark.document, "name": names[mark.document], "item": mark.item,
-            "start": mark.start, "end": mark.end, "before": text[start : mark.start],
-            "words": text[mark.start : mark.end], "after": text[mark.end : end],
+            "document": item.document, "name": names[item.document], "item": item.id,
+            "start": start, "end": end, "before": text[first:start], "words": text[start:end],
+            "after": text[end:last],
         })  # fmt: skip
     return quoted
+
+
+def open_word_list(desk: Desk, case: str) -> tuple[list[ListedWord], list[ListedWord]]:
+    """The words of the last list that are left, and those that were passed."""
+    describe_older_files(case, desk.units, desk.vault)
+    with desk.units() as uow:
+        words = list_words(case, uow)
+    return [one for one in words if not one.passed], [one for one in words if one.passed]
+
+
+def quote_words(desk: Desk, case: str, words: Sequence[ListedWord]) -> list[Json]:
+    """Each with its count, and in its sentence."""
+    with desk.units() as uow:
+        names = name_documents(case, uow)
+    said = _quote(desk, [(one.item, one.start, one.end) for one in words], names)
+    return [
+        its | {"id": one.id, "places": one.places} for one, its in zip(words, said, strict=True)
+    ]
+
+
+def draw_picture(desk: Desk, item: str, key: str) -> bytes:
+    """A spot of a file as PNG, cut from the pixels that the sandbox drew. Raises Invalid."""
+    with desk.units() as uow:
+        file, spots = uow.get(Item, item), uow.find(Spot, id=key, item=item)
+    if not spots:
+        raise Invalid("spot-missing", "There is no such picture in this file.")
+    [spot], out = spots, io.BytesIO()
+    page = desk.reading(file).pages[spot.page - 1]
+    drawn = desk.page_pixels(file, spot.page, picture_hashes.DPI).upright(page)
+    image = Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels)
+    left, top, right, bottom = (
+        int(edge * image.width / page.width) for edge in (spot.x0, spot.y0, spot.x1, spot.y1)
+    )
+    image.crop((left, top, min(right + 1, image.width), min(bottom + 1, image.height))).save(
+        out, "PNG", compress_level=2
+    )
+    return out.getvalue()
 
 
 def change_table(desk: Desk, case: str, change: Change) -> AppliedChange:

@@ -8,7 +8,15 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.redaction.handlers.deciding.table_changes import OFFICERS, SECOND_READERS
-from services.redaction.web.case_table import change_table, open_roles, open_table, quote_row
+from services.redaction.web.case_table import (
+    WORDS_SHOWN,
+    change_table,
+    open_roles,
+    open_table,
+    open_word_list,
+    quote_words,
+    show_places,
+)
 from services.redaction.web.desk import Desk
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Invalid
@@ -16,6 +24,7 @@ from shared.domain.policy import Action
 from shared.web.guard import get_case_target, guarded
 
 MAX_ROLE = 80
+MOST_WORDS = 200
 _KEY = validate.Regexp(r"\A[A-Za-z0-9_\-]{8,64}\Z")
 _LABEL = validate.Regexp(
     rf"\A({TYPED_LABEL})?\Z",
@@ -39,6 +48,7 @@ class TableChangeSchema(_RowChangeSchema):
 
     ``keep`` may name ``forms``, and ``split`` must. ``label`` takes a ``label`` and a ``role``,
     ``merge`` the row ``into``. With ``ask_first``, one that would withdraw copies is refused.
+    ``take-out-word`` and ``pass-words`` take the ids of ``words`` on the last list, and no row.
     """
 
     op = fields.String(required=True, validate=validate.OneOf(OFFICERS))
@@ -46,6 +56,7 @@ class TableChangeSchema(_RowChangeSchema):
     label = fields.String(load_default="", validate=_LABEL)
     role = fields.String(load_default="", validate=_ROLE)
     into = fields.String(load_default="")
+    words = fields.List(fields.String(), load_default=[], validate=validate.Length(max=MOST_WORDS))
     ask_first = fields.Boolean(load_default=False)
 
 
@@ -83,8 +94,44 @@ class TableSentenceSchema(Schema):
     after = fields.String()
 
 
+class TableWordSchema(TableSentenceSchema):
+    """A word that nothing proposed, where it is likeliest a name."""
+
+    id = fields.String()
+    places = fields.Integer()
+
+
+class TableWordsSchema(Schema):
+    """How many words are ``left`` and were ``passed``, and some of them."""
+
+    left = fields.Integer()
+    passed = fields.Integer()
+    words = fields.List(fields.Nested(TableWordSchema))
+
+
+class TableWordsQuerySchema(Schema):
+    """Whether those that were ``passed`` are wanted, and how many to ``skip``."""
+
+    passed = fields.Boolean(load_default=False)
+    skip = fields.Integer(load_default=0, validate=validate.Range(min=0))
+
+
+class TablePictureSchema(Schema):
+    """One place of a picture, in points from the top left of its page."""
+
+    document = fields.String()
+    name = fields.String()
+    item = fields.String()
+    id = fields.String()
+    page = fields.Integer()
+    x0 = fields.Float()
+    y0 = fields.Float()
+    x1 = fields.Float()
+    y1 = fields.Float()
+
+
 class TableRowSchema(Schema):
-    """A person, place, body or detail, or the numbers of one kind."""
+    """A person, place, body, detail or repeated picture, or the numbers of one kind."""
 
     id = fields.String()
     version = fields.String()
@@ -103,6 +150,7 @@ class TableRowSchema(Schema):
     state = fields.String()
     second_reader = fields.String()
     sentences = fields.List(fields.Nested(TableSentenceSchema))
+    pictures = fields.List(fields.Nested(TablePictureSchema))
 
 
 def blueprint(desk: Desk) -> Blueprint:
@@ -122,12 +170,22 @@ def blueprint(desk: Desk) -> Blueprint:
     @guarded(Action.REDACTION_SEE, get_case_target)
     @api.response(200, TableRowSchema)
     def see_row(case: str, row: str) -> dict[str, Any]:
-        """One row, with three of its sentences."""
+        """One row, with three of its sentences, or of a picture's places."""
         table = open_table(desk, case)
         if (found := table.find(row)) is None:
             raise Invalid("row-missing", "There is no such row in this table.")
         role = open_roles(desk, case, [found]).get(row, "")
-        return table.describe(found) | {"role": role, "sentences": quote_row(desk, table, found)}
+        return table.describe(found) | {"role": role} | show_places(desk, table, found)
+
+    @api.get("/words")
+    @guarded(Action.REDACTION_SEE, get_case_target)
+    @api.arguments(TableWordsQuerySchema, location="query")
+    @api.response(200, TableWordsSchema)
+    def list_words(asked: dict[str, Any], case: str) -> dict[str, Any]:
+        """Twenty of the words that nothing proposed and that could be names, likeliest first."""
+        left, passed = open_word_list(desk, case)
+        some = (passed if asked["passed"] else left)[asked["skip"] :][:WORDS_SHOWN]
+        return {"left": len(left), "passed": len(passed), "words": quote_words(desk, case, some)}
 
     @api.post("/changes")
     @guarded(Action.REDACTION_DECIDE, get_case_target)

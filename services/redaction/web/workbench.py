@@ -7,7 +7,6 @@ import io
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from functools import partial
-from itertools import islice
 from typing import Any
 
 from PIL import Image
@@ -51,8 +50,8 @@ from services.redaction.handlers.deciding.page_views import views_of
 from services.redaction.handlers.deciding.proposals import open_review
 from services.redaction.handlers.deciding.reopenings import find_reopening, note_visits
 from services.redaction.handlers.deciding.withholding import passages_of
-from services.redaction.handlers.reading import listed_words
 from services.redaction.handlers.reading.copies import CopiedPage, describe_copies
+from services.redaction.handlers.reading.found_names import list_found_by_rules
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.reading.registers import open_register
 from services.redaction.handlers.reading.reviews import current_spots, name_documents
@@ -76,7 +75,6 @@ from shared.web.retry import while_nothing_stands
 
 Json = dict[str, Any]
 MOST_HITS = 1000
-MOST_LISTED = 5000
 _MANY_MARKS = 2000
 _LONGEST_QUOTE = 80
 _LAST_PAGE = 999_999
@@ -172,8 +170,7 @@ class Workbench:
         with self._desk.units() as uow:
             rows = _Rows.of(document, uow)
             items = [item for item, _ in rows.views]
-            listed = {item.id: len(listed_words.find_listed(item, uow)) for item in items}
-            by_rules = listed_words.list_found_by_rules(items, uow)
+            by_rules = list_found_by_rules(items, uow)
             ids = tuple(item.id for item in items)
             in_place = uow.tally(Proposal, ("id",), item=ids, detector=tuple(IN_PLACE))
         loading = not marks and sum(rows.revisions.values()) > _MANY_MARKS
@@ -183,8 +180,7 @@ class Workbench:
             "may_decide": rows.may_decide and not loading,
             "loading": loading,
             "items": [
-                _item(files[item.id], views, rows)
-                | {"by_model": item not in by_rules, "listed": listed[item.id]}
+                _item(files[item.id], views, rows) | {"by_model": item not in by_rules}
                 for item, views in rows.views
             ],
             "groups": [],
@@ -256,21 +252,6 @@ class Workbench:
                 for start, end in places_of(file.reading.text, words)[: MOST_HITS + 1 - len(hits)]
             ]
         return {"hits": hits[:MOST_HITS], "more": len(hits) > MOST_HITS}
-
-    def list_words(self, document: str) -> Json:
-        """The words that may be names and are not proposed, each in its sentence."""
-        with self._desk.units() as uow:
-            review = uow.get(Review, document)
-            listed = {one: listed_words.find_listed(one, uow) for one, _ in views_of(review, uow)}
-        shared = {"document": document, "open": review.state is ReviewState.PROPOSED}
-        places = (
-            shared | {"item": item.id, "name": _name_file(item)} | one
-            for item, its in listed.items()
-            if its
-            for one in listed_words.quote_listed(self._open(item).reading.text, its)
-        )
-        more = sum(map(len, listed.values())) > MOST_LISTED
-        return {"places": list(islice(places, MOST_LISTED)), "more": more}
 
     def search_case(self, document: str, words: str) -> Json:
         """Where words occur in any document of this one's case."""

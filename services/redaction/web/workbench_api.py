@@ -92,13 +92,6 @@ def _add_searches(api: Any, desk: Desk, bench: Workbench) -> None:
         """The same with the words in the body, so that no proxy logs a name."""
         return _json(bench.search(document, body["words"]))
 
-    @api.get("/listed")
-    @guarded(Action.REDACTION_SEE, desk.find_target)
-    @api.response(200, schemas.CasePlacesSchema)
-    def list_words(document: str) -> Response:
-        """The first 5,000 words that may be names and are not proposed, each in its sentence."""
-        return _json(bench.list_words(document))
-
     @api.post("/case-search")
     @guarded(Action.REDACTION_SEE, desk.find_target)
     @api.arguments(schemas.SearchSchema)

@@ -189,7 +189,7 @@ class WorkbenchSchema(Schema):
     may_decide = fields.Boolean()
     loading = fields.Boolean()
     items = _shape(
-        "File", "id name", "listed", "paged by_model",
+        "File", "id name", "", "paged by_model",
         pages=_shape(
             "FilePage", "", "number start end", "unread handwritten checked seen",
             width=fields.Float(), height=fields.Float(),

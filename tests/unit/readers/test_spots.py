@@ -255,6 +255,25 @@ def test_a_photograph_in_a_pdf_is_offered_with_its_face(read):
     assert kinds == [SpotKind.PICTURE, SpotKind.FACE]
 
 
+def draw_framed(face: str, text: str = "A note of the visit.", left: int = 100) -> bytes:
+    """A typed page with a photograph in which one pixel has the colour ``face``."""
+    out, sheet = io.BytesIO(), Sheet()
+    sheet.photograph((0, 0, 120, 120))
+    sheet.pen.point((60, 60), fill=face)
+    page = canvas.Canvas(out, pagesize=A4)
+    page.drawString(60, 700, text)
+    page.drawImage(ImageReader(sheet.image.crop((0, 0, 120, 120))), left, 300, 120, 120)
+    page.save()
+    return out.getvalue()
+
+
+def test_pictures_have_the_same_hash_only_if_every_pixel_is_the_same(read):
+    """Whatever else the page says, and wherever the picture stands on the same grid of pixels."""
+    pages = [draw_framed("red"), draw_framed("red", "Another letter.", 220), draw_framed("blue")]
+    [one], [moved], [other] = (read(data, ocr=True).reading.spot_hashes for data in pages)
+    assert one == moved != other
+
+
 def test_writing_on_a_scan_is_offered_and_print_is_not(read):
     """The printed lines of a scan are words; the scrawl under them is a region."""
     image = files.picture(["Amelia Okafor was seen at home.", "Signed:"], height=1754)

@@ -10,7 +10,8 @@ from itertools import chain
 
 from services.redaction.domain.case_table import Decisions, Row, list_rows
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.records import CaseRegister, Item, Proposal, Review
+from services.redaction.domain.pictures import MARK_STATES, PICTURE
+from services.redaction.domain.records import CaseRegister, Item, Proposal, Review, Spot
 from services.redaction.domain.term_records import FileTerms, TermConfirmation, TermDecision
 from services.redaction.domain.terms import (
     IN_PLACE,
@@ -36,6 +37,7 @@ _PURPOSE = "redaction-file-terms"
 _PIECE = 24_000  # bytes: a hundred sealed values are opened in one request
 _LISTER = Actor("redaction", "list-terms")
 _COLUMNS = (*MarkKey._fields[:-1], "state", "decided_by")
+_SPOT_COLUMNS = ("item", "picture", "kind", "state", "decided_by")
 ReadText = Callable[[Item], str]
 
 
@@ -81,16 +83,32 @@ def load_terms(
     files = {item.id: (one, item) for one, item in listed if document in {"", one.id}}
     where = {"document": document} if document else {"case": case}
     marks = _count_marks(files, where, uow)
-    noted = _open_noted(case, [files[item][1] for item in marks], uow, vault)
-    for key, its in marks.items():
-        if key not in noted or not all(noted[key].has(one.key) for one in its):
-            item = files[key][1]
-            noted.pop(key, None)
-            if text := read_text(item) if read_text else open_text(item, vault, _LISTER):
-                noted[key] = store_words(item, text, uow, vault)
+    wanted = {files[item][1]: [one.key for one in its] for item, its in marks.items()}
+    noted = open_words(case, wanted, uow, vault, read_text)
     salt = vault.open_value(case, SALT, record.sealed_salt)
     terms = gather_terms(marks, noted, salt, open_labels(record, vault), entries)
+    for (item, picture, kind, state, by), many in uow.tally(Spot, _SPOT_COLUMNS, **where).items():
+        if picture and item in files:
+            key = MarkKey(item, picture, PICTURE, kind, "", PICTURE, 1.0, -1)
+            terms.add_marks(Marks(key, MARK_STATES[state], by, many), kind.capitalize())
     return CaseTerms(record, files, terms, load_decisions(case, uow))
+
+
+def open_words(
+    case: str,
+    marks: Mapping[Item, Sequence[MarkKey]],
+    uow: UnitOfWork,
+    vault: Vault,
+    read_text: ReadText | None = None,
+) -> dict[str, FileWords]:
+    """By id, the words of these files, noted anew in ``uow`` where one of the marks is missing."""
+    noted = _open_noted(case, list(marks), uow, vault)
+    for item, its in marks.items():
+        if item.id not in noted or not all(map(noted[item.id].has, its)):
+            noted.pop(item.id, None)
+            if text := read_text(item) if read_text else open_text(item, vault, _LISTER):
+                noted[item.id] = store_words(item, text, uow, vault)
+    return noted
 
 
 def store_words(item: Item, text: str, uow: UnitOfWork, vault: Vault) -> FileWords:

@@ -15,13 +15,14 @@ from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
     by_hand,
     is_colleagues,
+    is_given,
     is_overtaken,
     reaches,
     relabelled,
 )
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END, Passage
+from services.redaction.domain.pictures import make_mark
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
@@ -35,6 +36,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.domain.term_records import TermDecision
+from services.redaction.domain.terms import SOUGHT
 from services.redaction.domain.workbench_records import AppliedChange, CaseDecision
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.deciding import (
@@ -53,6 +55,7 @@ from services.redaction.handlers.deciding.term_decisions import Deciding, follow
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
 from services.redaction.handlers.reading import ambiguous_names
 from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.name_search import spread_and_follow
 from services.redaction.handlers.reading.open_files import OpenFile
 from services.redaction.handlers.reading.registers import SALT
 from services.redaction.handlers.reading.reviews import current_items
@@ -142,7 +145,7 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         uow.add(applied)
         if touched := log.list_documents():
             withdraw_showing_more(review.case, touched, uow)
-        if _changes_kept_names(applied, uow):
+        if _changes_sought_words(applied, uow):
             announce_names(review.case, document, uow)
         secrets_changed = any(row["kind"] in _SECRET_ORIGINS for row in applied.rows)
         if secrets_changed and op == "undo":
@@ -150,6 +153,8 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         uow.commit()
     if secrets_changed:  # a worker does it too, but the officer waits to see the places
         apply_secrets(review.case, units, by.vault)
+    if _adds_or_removes_marks(applied):  # the same for the other places in this document
+        spread_and_follow(review.case, by.clock.now(), units, by.vault, document)
     return applied
 
 
@@ -168,7 +173,9 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> int:
         for was, now in log.list_changed(Proposal)
         if now.document == review.id and now.state is not was.state
     }
-    if scope == "case":
+    if change["op"] == "spots":
+        marks = {make_mark(now): make_mark(was).state for was, now in log.list_changed(Spot)}
+    elif scope == "case":
         named = uow.find(Proposal, id=tuple(change["marks"].keys() - set(work.conflicts)))
         marks = {one: one.state for one in named if one.document == review.id}
     if marks and scope != "here" and change["op"] != "undo":
@@ -180,16 +187,17 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> int:
     return follow_decisions(review.case, by.clock.now(), uow, by.vault)
 
 
-def _changes_kept_names(made: AppliedChange, uow: UnitOfWork) -> bool:
-    """Whether a change may have kept an unregistered person's name, or ceased to keep one."""
-    ids = tuple(
-        row["id"]
-        for row in made.rows
-        if row["kind"] == Proposal.__name__
-        and ProposalState.REJECTED
-        in {(row[side] or {}).get("state") for side in ("before", "after")}
-    )
-    return len(ids) > _MOST_ASKED or bool(uow.count(Proposal, id=ids, category=tuple(PEOPLE)))
+def _changes_sought_words(made: AppliedChange, uow: UnitOfWork) -> bool:
+    """Whether a change may have altered which names and words are sought in the case."""
+    ids = tuple(row["id"] for row in made.rows if row["kind"] == Proposal.__name__)
+    if len(ids) > _MOST_ASKED or _adds_or_removes_marks(made):
+        return True
+    return bool(ids and uow.count(Proposal, id=ids, category=SOUGHT))
+
+
+def _adds_or_removes_marks(made: AppliedChange) -> bool:
+    marks = (row for row in made.rows if row["kind"] == Proposal.__name__)
+    return any(row["before"] is None or row["after"] is None for row in marks)
 
 
 def _check_label(label: str, document: str, by: Officer, units: UnitOfWorkFactory) -> None:
@@ -297,7 +305,7 @@ def _describe(work: _Work, change: Change) -> int:
             marks += uow.find(Proposal, detector=BY_HAND, state=ProposalState.ACCEPTED, **same)
     changed = 0
     for mark in proposals.in_open_reviews({p.id: p for p in marks}.values(), record.id, uow):
-        if (mark.detector, mark.category) != (BY_HAND, Category.OTHER):
+        if not is_given(mark.detector, mark.entry) or mark.category != Category.OTHER:
             raise Invalid("kind-known", "These words have a kind already. Change their label.")
         if work.theirs(mark) and mark.state is ProposalState.REJECTED:
             work.conflicts.append(mark.id)

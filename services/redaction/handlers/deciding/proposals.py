@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from services.redaction.domain.decisions import is_overtaken, places_of, proposed, reaches
 from services.redaction.domain.reading import Reading, SpotKind
@@ -227,20 +228,21 @@ def decide_spots(
         raise Invalid("spot-missing", "There is no such region in this document.")
     wanted = [here[key] for key in dict.fromkeys(spots) if here[key].state is not state]
     for spot in wanted:
-        reopened = state is SpotState.OPEN
-        decided = replace(
-            spot,
-            state=state,
-            decided_by="" if reopened else person,
-            decided_at=None if reopened else clock.now(),
-        )
-        uow.save(decided)
-        uow.remove(Region, cover_id(spot.id))
-        if spot.state is SpotState.COVERED:
-            uow.remove(PageCheck, check_id(spot.item, spot.page))
-        if state is SpotState.COVERED:
-            uow.add(cover_of(decided))
+        set_spot(spot, state, person, clock.now(), uow)
     return len(wanted)
+
+
+def set_spot(
+    spot: Spot, state: SpotState, person: str, at: datetime | None, uow: UnitOfWork
+) -> None:
+    """Decide a spot, with its box. A page that was confirmed with the box must be again."""
+    by, when = ("", None) if state is SpotState.OPEN else (person, at)
+    uow.save(decided := replace(spot, state=state, decided_by=by, decided_at=when))
+    uow.remove(Region, cover_id(spot.id))
+    if state is SpotState.COVERED:
+        uow.add(cover_of(decided))
+    elif spot.state is SpotState.COVERED:
+        uow.remove(PageCheck, check_id(spot.item, spot.page))
 
 
 def check_page(

@@ -17,21 +17,22 @@ from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register import Register
-from services.redaction.domain.term_records import TermConfirmation
+from services.redaction.domain.term_records import TermConfirmation, WordDecision
 from services.redaction.domain.terms import Owner, derive_id
 from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.handlers.deciding import labels, renaming
+from services.redaction.handlers.deciding import labels, renaming, word_list
 from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.deciding.changes import Change, Officer
 from services.redaction.handlers.deciding.term_decisions import Deciding, follow_decisions
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
+from services.redaction.handlers.reading.found_names import announce_names
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry
 
 ROLE = "redaction-role"
-OFFICERS = ("take-out", "keep", "label", "merge", "split", "undo")
+OFFICERS = ("take-out", "keep", "label", "merge", "split", "take-out-word", "pass-words", "undo")
 SECOND_READERS = ("agree", "disagree", "undo")
 """The operations of each. Nobody can undo another's change."""
 _CHANGED = "A colleague has just decided this otherwise. Their decision stands. Look at it again."
@@ -99,6 +100,8 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         stale = work.renamed or log.list_documents()
         changed = follow_decisions(case, now, uow, by.vault, None if stale else loaded)
         rows = (*log.entries(), *work.renamed)
+        if loaded.files and any(map(_changes_taken_word, rows)):
+            announce_names(case, min(review.id for review, _ in loaded.files.values()), uow)
         uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows))
         row = change["row"] if op != "undo" else ""
         facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row}
@@ -106,6 +109,11 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         by.vault.log(LogEntry(f"row.{derive_id(key, facts)}", kind, case, facts))
         uow.commit()
     return applied
+
+
+def _changes_taken_word(row: Image) -> bool:
+    sides = (row["before"], row["after"]) if row["kind"] == WordDecision.__name__ else ()
+    return any(one and one.get("take_out") for one in sides)
 
 
 def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> None:
@@ -208,6 +216,28 @@ def _split(work: _Work, change: Change) -> None:
         work.deciding.record(work.case, set(row.terms) - set(gone), take_out=True)
 
 
+def _find_words(work: _Work, change: Change) -> list[word_list.ListedWord]:
+    """Those of the words named that are still on the list."""
+    if not change["words"]:
+        raise Invalid("words-length", "Choose a word of the list.")
+    listed = word_list.list_words(work.case.record.id, work.deciding.uow)
+    return [one for one in listed if one.id in change["words"]]
+
+
+def _take_out_word(work: _Work, change: Change) -> None:
+    if change["words"][1:]:
+        raise Invalid("words-length", "Take out one word at a time.")
+    if not (found := _find_words(work, change)):
+        raise Conflict("row-changed", "This word was taken out or proposed meanwhile.")
+    [word] = found
+    written = work.by.open(word.item).reading.text[word.start : word.end]
+    word_list.take_out_word(word, written, work.case, work.deciding, work.by.vault)
+
+
+def _pass_words(work: _Work, change: Change) -> None:
+    word_list.pass_words(_find_words(work, change), work.deciding)
+
+
 def _confirm(work: _Work, change: Change) -> None:
     row, agreed = work.find_row(change["row"]), change["op"] == "agree"
     if row.state is RowState.OPEN or row.version != change["version"]:
@@ -246,6 +276,8 @@ _OPERATIONS: Mapping[str, Callable[[_Work, Change], None]] = {
     "label": _label,
     "merge": _merge,
     "split": _split,
+    "take-out-word": _take_out_word,
+    "pass-words": _pass_words,
     "agree": _confirm,
     "disagree": _confirm,
     "undo": _undo,

@@ -13,7 +13,15 @@ from typing import Any
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import CERTAIN
-from services.redaction.domain.records import Edition, Proposal, ProposalState, Review, ReviewState
+from services.redaction.domain.pictures import PICTURE, SPOT_STATES, make_mark
+from services.redaction.domain.records import (
+    Edition,
+    Proposal,
+    ProposalState,
+    Review,
+    ReviewState,
+    Spot,
+)
 from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.term_records import FOR_CASE, TermDecision
 from services.redaction.domain.terms import MarkKey, Marks, Term
@@ -22,6 +30,7 @@ from services.redaction.handlers.approving.decision_hashes import is_as_approved
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_decisions, load_terms
+from services.redaction.handlers.deciding.proposals import set_spot
 from services.redaction.handlers.reading.found_names import announce_names
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
@@ -70,14 +79,14 @@ class Deciding:
         changed = set()
         for _, mark in find_marks(marks, self.uow):
             if take_out or case.files[mark.item][0].state is ReviewState.PROPOSED:
-                self.uow.save(replace(mark, state=_OUT, decided_by=FOR_CASE, decided_at=self.at))
+                _set_for_case(mark, _OUT, self.at, self.uow)
                 changed.add(mark.document)
         if take_out:
             values = {one.key.fingerprint for term in terms for one in term.marks}
             for one in self.uow.find(CaseDecision, case=case.record.id, take_out=False):
                 if one.fingerprint in values:
                     self.uow.remove(CaseDecision, one.id)
-            _act_on_changes(case.record.id, changed, self.uow, kept=True)
+            _act_on_changes(case.record.id, changed, self.uow)
 
     def record_from_page(
         self,
@@ -128,6 +137,7 @@ def has_decisions(case: str, uow: UnitOfWork) -> bool:
     return bool(
         uow.find(TermDecision, case=case, limit=1)
         or uow.find(Proposal, case=case, decided_by=FOR_CASE, limit=1)
+        or uow.find(Spot, case=case, decided_by=FOR_CASE, limit=1)
     )
 
 
@@ -160,11 +170,17 @@ def follow_decisions(
                         wanted[one] = state
     changed = find_marks(wanted, uow)
     for one, mark in changed:
-        by, when = ("", None) if wanted[one] is _OPEN else (FOR_CASE, at)
-        uow.save(replace(mark, state=wanted[one], decided_by=by, decided_at=when))
-    kept = any(_KEPT in {one.state, state} for one, state in wanted.items())
-    _act_on_changes(case, {mark.document for _, mark in changed}, uow, kept=kept)
+        _set_for_case(mark, wanted[one], at, uow)
+    _act_on_changes(case, {mark.document for _, mark in changed}, uow)
     return len(changed)
+
+
+def _set_for_case(mark: Proposal, state: ProposalState, at: datetime, uow: UnitOfWork) -> None:
+    if mark.category == PICTURE:
+        set_spot(uow.get(Spot, mark.id), SPOT_STATES[state], FOR_CASE, at, uow)
+    else:
+        by, when = ("", None) if state is _OPEN else (FOR_CASE, at)
+        uow.save(replace(mark, state=state, decided_by=by, decided_at=when))
 
 
 def follow_if_undecided(
@@ -181,7 +197,7 @@ def follow_if_undecided(
 
 
 def find_marks(marks: Collection[Marks], uow: UnitOfWork) -> list[tuple[Marks, Proposal]]:
-    """The proposals that these stand for."""
+    """The proposals that these stand for, and the spots as marks."""
     wanted = {one[:3]: one for one in marks}
     values = sorted({one.key.fingerprint for one in marks})
     items, states = {one.key.item for one in marks}, {one.state for one in marks}
@@ -190,13 +206,15 @@ def find_marks(marks: Collection[Marks], uow: UnitOfWork) -> list[tuple[Marks, P
         for at in range(0, len(values), _MOST_ASKED):
             some = values[at : at + _MOST_ASKED]
             yield from uow.find(Proposal, fingerprint=some, item=items, state=states)
+        if shown := {one.key.item for one in marks if one.key.category == PICTURE}:
+            yield from map(make_mark, uow.find(Spot, item=shown))
 
     found = ((wanted.get((MarkKey.of(one), one.state, one.decided_by)), one) for one in find())
     return [(its, one) for its, one in found if its]
 
 
-def _act_on_changes(case: str, documents: Collection[str], uow: UnitOfWork, *, kept: bool) -> None:
-    """Withdraw the copies that the changed marks outdate; ``kept`` if a Keep began or ended."""
+def _act_on_changes(case: str, documents: Collection[str], uow: UnitOfWork) -> None:
+    """Withdraw the copies that the changed marks outdate, and have their words sought again."""
     if not documents:
         return
     for review in uow.find(Review, id=tuple(documents), state=ReviewState.SUBMITTED):
@@ -204,8 +222,7 @@ def _act_on_changes(case: str, documents: Collection[str], uow: UnitOfWork, *, k
         live = uow.find(Edition, document=review.id, state=LIVE)
         withdraw_for_approval([one for one in live if not is_as_approved(one, uow)], uow)
     withdraw_showing_more(case, documents, uow)
-    if kept:
-        announce_names(case, min(documents), uow)
+    announce_names(case, min(documents), uow)
 
 
 def list_kept_marks(review: Review, uow: UnitOfWork, vault: Vault) -> tuple[set[str], set[str]]:

@@ -15,7 +15,7 @@ from typing import Any, get_type_hints
 
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import PageCheck, Proposal, Region, Review, ReviewState, Spot
-from services.redaction.domain.term_records import TermConfirmation, TermDecision
+from services.redaction.domain.term_records import TermConfirmation, TermDecision, WordDecision
 from services.redaction.domain.workbench_records import CaseDecision
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
@@ -25,6 +25,7 @@ _KINDS: Mapping[str, type] = {
     kind.__name__: kind
     for kind in (
         Proposal, Region, Spot, PageCheck, Passage, CaseDecision, TermDecision, TermConfirmation,
+        WordDecision,
     )
 }  # fmt: skip
 """Only decisions are undone: an edition that was withdrawn on the way stays withdrawn."""

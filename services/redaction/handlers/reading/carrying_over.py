@@ -24,6 +24,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.regions import carried_regions
 from services.redaction.domain.spans import BY_HAND
+from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
 from services.redaction.handlers.deciding.secret_origins import announce_secrets
@@ -101,8 +102,12 @@ def _carry_marks(
 def _carry_boxes(item: Item, source: Item, uow: UnitOfWork) -> None:
     """Give an identical file the boxes and the decisions on pictures, unless it has its own."""
     spots = uow.find(Spot, item=item.id)
-    if uow.count(Region, item=item.id) or any(one.state is not SpotState.OPEN for one in spots):
+    boxes = uow.find(Region, item=item.id)
+    own = (one for one in spots if one.state is not SpotState.OPEN and one.decided_by != FOR_CASE)
+    if any(one.drawn_by != FOR_CASE for one in boxes) or any(own):
         return
+    for box in boxes:  # they only follow the case, and come again with their spots
+        uow.remove(Region, box.id)
     known, drawn = uow.find(Spot, item=source.id), uow.find(Region, item=source.id, order_by="id")
     carried = carried_regions(item, spots, known, drawn, range(1, item.pages + 1))
     for spot in set(carried.spots) - set(spots):

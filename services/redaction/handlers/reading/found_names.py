@@ -11,20 +11,28 @@ from dataclasses import replace
 from functools import cache
 from typing import Any
 
-from services.redaction.domain.decisions import Covered
-from services.redaction.domain.found_names import BY_CASE, FileFindings, unpack_numbers
+from services.redaction.domain.decisions import Covered, list_covering
+from services.redaction.domain.found_names import (
+    BY_CASE,
+    FileFindings,
+    shorten_fingerprint,
+    unpack_numbers,
+)
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END, Passage, concerns
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,
+    Item,
     Proposal,
     ProposalState,
     Review,
     RiskAnswer,
 )
 from services.redaction.domain.residual import Risk, RiskKind, make_risk
-from services.redaction.domain.spans import BY_SENDER
+from services.redaction.domain.spans import BY_SENDER, SPREAD
+from services.redaction.domain.term_records import WordDecision
+from services.redaction.domain.terms import SOUGHT
 from services.redaction.handlers.approving.withdrawals import LIVE
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
@@ -70,6 +78,13 @@ class CaseNames:
         return next(givers, "")
 
 
+def list_found_by_rules(items: Sequence[Item], uow: UnitOfWork) -> list[Item]:
+    """The readable files among these that no model has read."""
+    ids = tuple(one.id for one in items)
+    by_model = uow.tally(FileFindings, ("id",), id=ids, by_model=True)
+    return [one for one in items if one.state == "read" and (one.id,) not in by_model]
+
+
 def announce_names(case: str, document: str, uow: UnitOfWork) -> None:
     """Have the case searched for its names, after a change to one of its documents."""
     uow.emit("names.changed", case=case, aggregate=f"{document}.names", body={"document": document})
@@ -85,18 +100,30 @@ def describe_origins(
     proposals: Iterable[Proposal], name_documents: NameDocuments, uow: UnitOfWork
 ) -> dict[str, str]:
     """By id, the document in which the name was found, for the proposals that come from one."""
-    spread = [one for one in proposals if one.detector == BY_CASE]
+    spread = [one for one in proposals if one.detector in {BY_CASE, *SPREAD}]
     if not spread:
         return {}
     names, called = CaseNames(spread[0].case, uow), name_documents()
     rows = uow.find(FileFindings, id=tuple({one.item for one in spread}))
     keys = {(row.id, start): key for row in rows for key, start, _ in row.list_mentions()}
-    find_origin, found = cache(names.find_origin), {}
+    find_origin, takers, found = cache(names.find_origin), _list_takers(spread[0].case, uow), {}
     for one in spread:
         inside = (keys.get((one.item, at)) for at in range(one.start, one.end))
-        document = find_origin(one.item, next(filter(None, inside), 0))
-        found[one.id] = called.get(document, _ELSEWHERE)
+        key = next(filter(None, inside), 0)
+        found[one.id] = called.get(takers.get(key) or find_origin(one.item, key), _ELSEWHERE)
     return found
+
+
+def _list_takers(case: str, uow: UnitOfWork) -> dict[int, str]:
+    """By their key, a document in which words are taken out; empty for those of the last list."""
+    chosen = uow.tally(WordDecision, ("fingerprint",), case=case, take_out=True)
+    marks = uow.tally(
+        Proposal, ("detector", "document", "fingerprint"), case=case, state=ProposalState.ACCEPTED,
+        category=SOUGHT,
+    )  # fmt: skip
+    last_wins = sorted(marks, key=lambda one: (one[0] in SPREAD, one[1]), reverse=True)
+    takers = {shorten_fingerprint(value): document for _, document, value in last_wins}
+    return takers | {shorten_fingerprint(value): "" for (value,) in chosen}
 
 
 def list_late_names(
@@ -110,11 +137,14 @@ def list_late_names(
     if not late or name_documents is None:
         return [risk for _, risk in late]
     names, called = CaseNames(review.case, uow), name_documents()
-    origins = (called.get(names.find_origin(risk.item, key), _ELSEWHERE) for key, risk in late)
-    return [
-        replace(risk, source=f"Found as a name in {origin}")
-        for (_, risk), origin in zip(late, origins, strict=True)
-    ]
+    takers = _list_takers(review.case, uow)
+
+    def describe(key: int, item: str) -> str:
+        if key in takers:
+            return f"Taken out in {called.get(takers[key], 'the whole case')}"
+        return f"Found as a name in {called.get(names.find_origin(item, key), _ELSEWHERE)}"
+
+    return [replace(risk, source=describe(key, risk.item)) for key, risk in late]
 
 
 def is_readable(risk: Risk, withheld: Sequence[tuple[int, int]]) -> bool:
@@ -165,7 +195,9 @@ def _find_late_names(
     marks = defaultdict(list)
     late: dict[str, list[tuple[int, Risk]]] = defaultdict(list)
     for mark in uow.tally(
-        Proposal, ("item", "start", "end", "detector", "state"), item=[one.id for one in rows]
+        Proposal,
+        ("item", "start", "end", "category", "detector", "state"),
+        item=[one.id for one in rows],
     ):
         marks[mark[0]].append(mark[1:])
     for row in rows:
@@ -176,7 +208,10 @@ def _find_late_names(
 def _ask_about_mentions(
     row: FileFindings, marks: Sequence[tuple[Any, ...]]
 ) -> Iterator[tuple[int, Risk]]:
-    settled = Covered(one[:2] for one in marks if one[2:] != (BY_SENDER, ProposalState.REJECTED))
+    hidden = (
+        one[:2] for one in marks if one[3] == BY_SENDER and one[4] is not ProposalState.REJECTED
+    )
+    settled = Covered([*hidden, *list_covering(one[:4] for one in marks)])
     runs: list[tuple[tuple[int, ...], int, int]] = []  # neighbouring words are one question
     for key, start, end in row.list_mentions():
         if not settled.touches(start, end):

@@ -1,6 +1,6 @@
-"""Proposes the names of a case in all its files.
+"""Proposes the names of a case, and the words that people took out, in all its files.
 
-A file is opened again only when one of its words has become a name, or has ceased to be one. Each
+A file is opened again only when some of its words have become such, or have ceased to be. Each
 is changed in a transaction of its own, so the work can be repeated or resumed at any point. What a
 person decided stays. A document that was sent on is not opened again: its mentions wait, and
 ``found_names`` asks people about them.
@@ -8,10 +8,15 @@ person decided stays. A document that was sent on is not opened again: its menti
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import hmac
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import cache, partial
 from itertools import chain
+from operator import attrgetter, itemgetter
 from typing import Any
 
 from services.redaction.detectors.ner.spreading import list_names
@@ -34,7 +39,8 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.spans import BY_HAND, Findings, Span
+from services.redaction.domain.spans import BY_HAND, SPREAD, Findings, Span
+from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.case_names import (
     drop_proposed,
     find_case_mentions,
@@ -42,11 +48,15 @@ from services.redaction.engine.case_names import (
     list_open_words,
     locate_names,
 )
+from services.redaction.engine.possible_names import list_possible_names
+from services.redaction.engine.taken_words import TOKEN, Taken, TakenWords, find_taken, index_words
 from services.redaction.handlers.deciding import case_decisions
 from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
+from services.redaction.handlers.deciding.term_decisions import follow_decisions
 from services.redaction.handlers.reading.found_names import CaseNames
 from services.redaction.handlers.reading.registers import SALT
 from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.reading.taken_words import load_taken
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt
 from shared.ports.retry import commit_with_retry
@@ -55,6 +65,8 @@ from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
 
 SEARCHER = Actor("redaction", "find-names")
+_ADDED = (BY_HAND, *SPREAD)
+_describe = attrgetter("detector", "confidence", "label", "entry")
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,25 +74,32 @@ class _Search:
     """One file with every mention of the ``names`` in it."""
 
     item: Item
-    text: str
+    reading: Reading
     salt: bytes
     names: CaseNames
     mentions: Sequence[Span]
+    taken: Sequence[Taken]
 
     @classmethod
     def run(
-        cls, item: Item, reading: Reading, row: FileFindings, names: CaseNames, salt: bytes
+        cls,
+        item: Item,
+        reading: Reading,
+        row: FileFindings,
+        names: CaseNames,
+        taken: TakenWords,
+        salt: bytes,
     ) -> _Search:
         wanted = names.select_for(item.id, unpack_numbers(row.words))
         words = list_open_words(reading.text, ()) if wanted else ()
         found = find_case_mentions(reading, {w for w in words if derive_key(salt, w) in wanted})
-        return cls(item, reading.text, salt, names, found)
+        return cls(item, reading, salt, names, found, taken.select_for(row.word_index))
 
     def propose(
         self, row: FileFindings, standing: Sequence[Proposal]
     ) -> tuple[FileFindings, list[Proposal]]:
         """The findings after this search, and what is to be proposed beside ``standing``."""
-        words = set(unpack_numbers(row.words))
+        words, text = set(unpack_numbers(row.words)), self.reading.text
 
         def is_name(pair: str) -> bool:
             words.add(key := derive_key(self.salt, pair))  # it may become one later
@@ -88,29 +107,43 @@ class _Search:
 
         free = drop_proposed(self.mentions, map(span_of, standing))
         beside = (span_of(one) for one in standing if one.state is not ProposalState.REJECTED)
-        spans = join_mentions(self.text, free, beside, is_name)
-        keyed = (
-            (derive_key(self.salt, fold_word(self.text[start:end])), start, end)
+        spans = join_mentions(text, free, beside, is_name)
+        keyed = [
+            (derive_key(self.salt, fold_word(text[start:end])), start, end)
             for start, end, *_ in self.mentions
-        )
+        ]
+        for taken, span in find_taken(self.reading, self.taken, [*map(span_of, standing), *spans]):
+            spans.append(span)
+            keyed += [(taken.key, *one.span()) for one in TOKEN.finditer(text, *span[:2])]
+        own = [one.id for one in standing if one.detector in _ADDED]
         row = replace(
             row,
             words=pack_numbers(sorted(words)),
             sought=pack_numbers(sorted(self.names.select_for(row.id, words))),
-            mentions=pack_numbers(chain.from_iterable(keyed)),
+            mentions=pack_numbers(chain.from_iterable(sorted(keyed, key=itemgetter(1)))),
+            taken=_hash_taken(self.taken, own, lambda: self.salt),
         )
-        return row, proposed(self.item, self.text, spans, self.salt)
+        known = {one.id for one in standing}
+        return row, [p for p in proposed(self.item, text, spans, self.salt) if p.id not in known]
+
+
+def _hash_taken(taken: Sequence[Taken], own: Iterable[str], open_salt: Callable[[], bytes]) -> str:
+    """What a search depends on: the words, and the file's ``own`` marks that may cover some."""
+    said = repr(([one.describe() for one in taken], sorted(own)))
+    return hmac.digest(open_salt(), said.encode(), "sha256").hex()[:32] if taken else ""
 
 
 def describe_findings(item: Item, reading: Reading, found: Findings, salt: bytes) -> FileFindings:
     """What is kept of the findings of a file that has not been searched for the case's names."""
     named = {derive_key(salt, name): at for name, at in locate_names(reading, found).items()}
-    words = {derive_key(salt, word) for word in list_open_words(reading.text, found)}
+    make_key = cache(partial(derive_key, salt))
+    listed = ((make_key(word), *place) for word, *place in list_possible_names(reading, found))
     return FileFindings(
         item.id, item.case, item.document, item.version, found.by_model,
-        listed=pack_numbers(edge for one in found.listed for edge in one[:2]),
+        listed=pack_numbers(chain.from_iterable(listed)),
         names=pack_numbers(n for key in sorted(named) for at in named[key] for n in (key, at)),
-        words=pack_numbers(sorted(words)),
+        words=pack_numbers(sorted(set(map(make_key, list_open_words(reading.text, found))))),
+        word_index=index_words(reading, found, salt),
     )  # fmt: skip
 
 
@@ -119,7 +152,8 @@ def renew_findings(rows: Sequence[FileFindings], uow: UnitOfWork) -> None:
     known = {one.id: one for one in uow.find(FileFindings, id=tuple(one.id for one in rows))}
     for row in rows:
         if old := known.get(row.id):
-            uow.save(replace(row, sought=old.sought, mentions=old.mentions, waiting=old.waiting))
+            kept = replace(row, sought=old.sought, mentions=old.mentions, waiting=old.waiting)
+            uow.save(replace(kept, taken=old.taken))
         else:
             uow.add(row)
 
@@ -129,6 +163,7 @@ def search_new_files(
     standing: Sequence[Proposal],
     salt: bytes,
     units: UnitOfWorkFactory,
+    vault: Vault,
 ) -> tuple[list[FileFindings], list[Proposal]]:
     """The findings of a new document's files, and the case's names in them beside ``standing``."""
     rows = [describe_findings(*one, salt) for one in files]
@@ -136,8 +171,9 @@ def search_new_files(
         return [], []
     with units() as uow:
         names = CaseNames(rows[0].case, uow, rows)
+    taken = load_taken(rows[0].case, units, vault)
     done = [
-        _Search.run(item, reading, row, names, salt).propose(
+        _Search.run(item, reading, row, names, taken, salt).propose(
             row, [one for one in standing if one.item == item.id]
         )
         for (item, reading, _), row in zip(files, rows, strict=True)
@@ -149,61 +185,107 @@ def on_names_changed(
     event: Event, _uow: UnitOfWork, *, units: UnitOfWorkFactory, vault: Vault
 ) -> None:
     """``names.changed``: bring every file of the case up to date."""
-    spread_names(event.case, units, vault)
+    spread_and_follow(event.case, event.occurred_at, units, vault)
 
 
-def spread_names(case: str, units: UnitOfWorkFactory, vault: Vault, document: str = "") -> None:
-    """Bring the files of a case, or of one document, up to date with the case's names.
+def spread_and_follow(
+    case: str, at: datetime, units: UnitOfWorkFactory, vault: Vault, document: str = ""
+) -> None:
+    """``spread_names``, after which the new marks follow what was decided for the case."""
+    if spread_names(case, units, vault, document):
+        with ignore_destroyed_key():
+            commit_with_retry(partial(follow_decisions, case, at, uow := units(), vault), uow)
+
+
+def spread_names(case: str, units: UnitOfWorkFactory, vault: Vault, document: str = "") -> bool:
+    """Bring the files of a case, or of one document, up to date; answers whether marks changed.
 
     A damaged file is left unsearched. It raises Corrupt when its own ``document`` is asked for,
     so that this cannot be sent on.
     """
     passed: set[str] = set()
-
-    @cache
-    def open_salt() -> bytes:
-        with units() as uow:
-            record = uow.get(CaseRegister, case)
-        return vault.open_value(case, SALT, record.sealed_salt)
-
+    open_salt, changed = cache(partial(_open_salt, case, units, vault)), False
+    describe_older_files(case, units, vault, document)
     # Until nothing is due: another worker may have stored what it made of older names meanwhile.
-    while due := _list_due(case, document, passed, units):
-        for item, row, names in due:
+    while due := _list_due(
+        case, document, passed, units, load_taken(case, units, vault), open_salt
+    ):
+        for item, row, names, taken in due:
             passed.add(item.id)
-            try:
-                with ignore_destroyed_key():
-                    reading, salt = open_reading(item, vault, SEARCHER), open_salt()
-                    if row is None:
-                        store = partial(_add_older, _describe_older(item, reading, salt, units))
-                    else:
-                        store = partial(_store, _Search.run(item, reading, row, names, salt))
-                    commit_with_retry(partial(store, uow := units()), uow)
-                    passed.remove(item.id)
-            except Corrupt:
-                if item.document == document:
-                    raise
+            with _pass_over(item, document):
+                reading = open_reading(item, vault, SEARCHER)
+                found = _Search.run(item, reading, row, names, taken, open_salt())
+                changed |= commit_with_retry(partial(_store, found, uow := units()), uow)
+                passed.remove(item.id)
+    return changed
+
+
+def describe_older_files(
+    case: str, units: UnitOfWorkFactory, vault: Vault, document: str = ""
+) -> None:
+    """Make the findings of the files that an earlier release read, whose names count too."""
+    with units() as uow:
+        known = uow.tally(FileFindings, ("id",), case=case)
+        older = [one for _, one in list_files_with_reviews(case, uow) if (one.id,) not in known]
+    open_salt = cache(partial(_open_salt, case, units, vault))
+    for item in older:
+        with _pass_over(item, document):
+            row = _describe_older(item, open_reading(item, vault, SEARCHER), open_salt(), units)
+            commit_with_retry(partial(_add_older, row, uow := units()), uow)
+
+
+def _open_salt(case: str, units: UnitOfWorkFactory, vault: Vault) -> bytes:
+    with units() as uow:
+        record = uow.get(CaseRegister, case)
+    return vault.open_value(case, SALT, record.sealed_salt)
+
+
+@contextmanager
+def _pass_over(item: Item, document: str) -> Iterator[None]:
+    """Go on past a file that is destroyed, or damaged and not of the ``document`` asked for."""
+    try:
+        with ignore_destroyed_key():
+            yield
+    except Corrupt:
+        if item.document == document:
+            raise
 
 
 def _list_due(
-    case: str, document: str, passed: set[str], units: UnitOfWorkFactory
-) -> list[tuple[Item, FileFindings | None, CaseNames]]:
-    """The files that an earlier release read, whose names count too; else those to be searched."""
+    case: str,
+    document: str,
+    passed: set[str],
+    units: UnitOfWorkFactory,
+    taken: TakenWords,
+    open_salt: Callable[[], bytes],
+) -> list[tuple[Item, FileFindings, CaseNames, TakenWords]]:
+    """The files that are to be searched."""
+    where: dict[str, Any] = {"document": document} if document else {"case": case}
+    own = defaultdict(list)
     with units() as uow:
         files = [one for one in list_files_with_reviews(case, uow) if one[1].id not in passed]
-        names, known = CaseNames(case, uow), uow.tally(FileFindings, ("id",), case=case)
-        if older := [item for _, item in files if (item.id,) not in known]:
-            return [(item, None, names) for item in older]
-        where: dict[str, Any] = {"document": document} if document else {"case": case}
-        rows = {one.id: one for one in uow.find(FileFindings, **where)}
+        names, rows = CaseNames(case, uow), {one.id: one for one in uow.find(FileFindings, **where)}
+        for item, key, *how in uow.tally(
+            Proposal, ("item", "id", "detector", "state", "decided_by"), detector=_ADDED, **where
+        ):
+            own[item] += [] if _is_derived(*how) else [key]
     return [
-        (item, row, names)
+        (item, row, names, taken)
         for review, item in files
         if (row := rows.get(item.id))
         and (
             (row.waiting and review.state is ReviewState.PROPOSED)
             or names.select_for(item.id, unpack_numbers(row.words)) != {*unpack_numbers(row.sought)}
+            or _hash_taken(taken.select_for(row.word_index), own[item.id], open_salt) != row.taken
         )
     ]
+
+
+def _is_derived(detector: str, state: ProposalState, decided_by: str) -> bool:
+    """Whether a mark is only there while a search finds it."""
+    if state is ProposalState.OPEN:
+        return detector in {BY_CASE, *SPREAD}
+    return detector in SPREAD and decided_by == FOR_CASE
 
 
 def _describe_older(
@@ -211,7 +293,7 @@ def _describe_older(
 ) -> FileFindings:
     with units() as uow:
         marks = uow.find(Proposal, item=item.id, order_by="start")
-    spans = [span_of(one) for one in marks if one.detector != BY_HAND]
+    spans = [span_of(one) for one in marks if one.detector not in _ADDED]
     return describe_findings(
         item, reading, Findings(spans, (), list_names(reading.text, spans)), salt
     )
@@ -222,20 +304,23 @@ def _add_older(row: FileFindings, uow: UnitOfWork) -> None:
         uow.add(row)
 
 
-def _store(search: _Search, uow: UnitOfWork) -> None:
-    """Swap the file's undecided proposals of this kind for those of the search."""
+def _store(search: _Search, uow: UnitOfWork) -> bool:
+    """Swap the file's derived proposals for those of the search; answers whether any changed."""
     item = search.item
     review, before = uow.get(Review, item.document), uow.get(FileFindings, item.id)
     if review.state not in UNDER_REVIEW or review.version != item.version:
-        return
+        return False
     marks = uow.find(Proposal, item=item.id)
-    old = {p.id for p in marks if p.detector == BY_CASE and p.state is ProposalState.OPEN}
+    old = {p.id: p for p in marks if _is_derived(p.detector, p.state, p.decided_by)}
     row, fresh = search.propose(before, [one for one in marks if one.id not in old])
+    same = {p.id for p in fresh if p.id in old and _describe(p) == _describe(old[p.id])}
+    differs = len(same) < max(len(old), len(fresh))
     is_open = review.state is ReviewState.PROPOSED
-    uow.save(replace(row, waiting=bool(fresh) and not is_open))
+    uow.save(replace(row, waiting=differs and not is_open))
     if is_open:
-        for key in old - {one.id for one in fresh}:
+        for key in old.keys() - same:
             uow.remove(Proposal, key)
-        uow.add_all(case_decisions.applied(item.case, [p for p in fresh if p.id not in old], uow))
-    if old != {one.id for one in fresh} and (is_open or row.mentions != before.mentions):
+        uow.add_all(case_decisions.applied(item.case, [p for p in fresh if p.id not in same], uow))
+    if differs and (is_open or row.mentions != before.mentions):
         uow.save(review)  # a submission or an approval from an earlier look is then refused
+    return differs and is_open

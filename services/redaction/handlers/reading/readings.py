@@ -21,6 +21,7 @@ from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.carried_decisions import list_pages_with_lost_words
 from services.redaction.domain.decisions import (
     carry_forward,
+    fingerprint,
     places_of,
     proposed,
     taken_out_if_certain,
@@ -128,6 +129,8 @@ class ReadItem:
     """Where only the verifier read a value, and the reader has no words."""
     findings: Findings | None = None
     """What the detectors answered, once they have been asked."""
+    pictures: Sequence[str | None] = ()
+    """``Spot.picture`` for each of the reading's spots, or for none."""
 
 
 @dataclass(slots=True)
@@ -186,7 +189,7 @@ def on_document_accepted(
     detected = [
         (e.item, e.reading, e.findings) for e in found if e.reading and e.findings is not None
     ]
-    findings, named = search_new_files(detected, fresh, secrets.salt, units)
+    findings, named = search_new_files(detected, fresh, secrets.salt, units, vault)
     fresh += named
     prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
     texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
@@ -474,7 +477,9 @@ def _proposals(
                 more, spots = propose_missed(item, reading, readings, own, secrets, detect)
                 own += more
             fresh += own
-            looked_at.append(replace(entry, missed=spots))
+            hashes = reading.spot_hashes if reading else ()
+            pictures = [fingerprint(secrets.salt, f"\0{one}") if one else None for one in hashes]
+            looked_at.append(replace(entry, missed=spots, pictures=pictures))
         except Invalid as refusal:
             held = replace(
                 read.item, state="quarantined", reason=refusal.code, reading="", unread_pages=()
@@ -749,6 +754,7 @@ def _spots(entry: ReadItem) -> list[Spot]:
             state=SpotState.OPEN,
             decided_by="",
             decided_at=None,
+            picture=entry.pictures[number - 1] if entry.pictures else None,
         )
         for number, found in enumerate(reading.spots if reading else (), start=1)
     ]

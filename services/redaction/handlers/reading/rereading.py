@@ -31,7 +31,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Why
-from services.redaction.domain.spans import BY_HAND, Detect, Span
+from services.redaction.domain.spans import BY_HAND, SPREAD, Detect, Span
 from services.redaction.handlers.approving.decision_hashes import (
     hash_decisions,
     is_as_approved,
@@ -296,16 +296,16 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
         merged |= {
             p.id: p
             for p in known
-            if (p.item, p.detector) == (item, BY_CASE)
+            if p.item == item
+            and p.detector in {BY_CASE, *SPREAD}
             and p.state is not ProposalState.ACCEPTED
             and p.id not in merged
             and not registered.touches(p.start, p.end)
         }
         spans = owned(map(span_of, left), [span_of(p) for p in matches])
         for one, span in zip(left, spans, strict=True):
-            merged[one.id] = replace(
-                one, label=span.label, entry=span.entry, detector=span.detector
-            )
+            owner = replace(one, label=span.label, entry=span.entry, detector=span.detector)
+            merged[one.id] = one if span == span_of(one) else owner
     return merged
 
 

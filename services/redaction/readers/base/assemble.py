@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from array import array
 from base64 import b64encode
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, repeat
 from operator import mul
 from typing import Any
@@ -242,15 +242,25 @@ class Assembly:
             }
         )
 
-    def spots(self, page: int, size: tuple[float, float], found: Iterable[Found]) -> None:
-        """Offer regions of a page already sent; parts outside the page are cut away."""
+    def spots(
+        self,
+        page: int,
+        size: tuple[float, float],
+        found: Iterable[Found],
+        hashes: Mapping[Found, str] | None = None,
+    ) -> None:
+        """Offer regions of a page already sent; parts outside the page are cut away.
+
+        ``hashes`` are those of the pictures among them.
+        """
         width, height = round(size[0], 2), round(size[1], 2)
         rows: list[list[Any]] = []
         for (x0, y0, x1, y1), kind in found:
             left, right = (round(min(max(x, 0.0), width), 2) for x in (x0, x1))
             top, bottom = (round(min(max(y, 0.0), height), 2) for y in (y0, y1))
             if left < right and top < bottom:
-                rows.append([page, left, top, right, bottom, kind.value])
+                known = (hashes or {}).get(((x0, y0, x1, y1), kind))
+                rows.append([page, left, top, right, bottom, kind.value, *filter(None, [known])])
         if rows and self._spots + len(rows) > SPOTS_APART:
             rows = [[page, *around([row[1:5] for row in rows]), SpotKind.PICTURE.value]]
         self._spots += len(rows)

@@ -31,6 +31,7 @@ from shared.domain.filetypes import READABLE
 from shared.domain.refusals import refusal_message
 
 _UNCLEAN = re.compile("[\x00-\x08\x0b-\x1f\x7f\ud800-\udfff]")
+_HASH = re.compile("(?:[0-9a-f]{64})?")
 _MAX_TEXT = 20_000_000
 _MAX_POINTS = 20_000.0
 _FAR = 100_000_000
@@ -76,6 +77,7 @@ class ReadingCheck:
         self._blocks: list[Block] = []
         self._pages: list[Page] = []
         self._spots: list[Spot] = []
+        self._hashes: list[str] = []
         self._formatting = UNFORMATTED
 
     def take(self, name: str, untrusted_value: Any) -> None:
@@ -117,6 +119,7 @@ class ReadingCheck:
             warnings=_warnings(untrusted_end.get("warnings")),
             attachments=attachments,
             spots=tuple(self._spots),
+            spot_hashes=tuple(self._hashes) if any(self._hashes) else (),
             formatting=self._formatting,
             bold=_ranges(untrusted_end.get("bold", []), len(text)),
             page_starts=_places(untrusted_end.get("page_starts", []), len(text)),
@@ -182,7 +185,12 @@ class ReadingCheck:
 
     def _take_spots(self, untrusted_value: Any) -> None:
         for untrusted_item in _checked_list(untrusted_value):
-            number, *untrusted_box, untrusted_kind = _checked_list(untrusted_item, 6)
+            untrusted_row = _checked_list(untrusted_item)
+            number, *untrusted_box, untrusted_kind = _checked_list(untrusted_row[:6], 6)
+            [untrusted_hash] = _checked_list(untrusted_row[6:] or [""], 1)
+            if not isinstance(untrusted_hash, str) or not _HASH.fullmatch(untrusted_hash):
+                raise crash("spot")
+            self._hashes.append(untrusted_hash)
             page = self._pages[checked_int(number, 1, len(self._pages)) - 1]
             x0 = checked_number(untrusted_box[0], 0, page.width)
             y0 = checked_number(untrusted_box[1], 0, page.height)

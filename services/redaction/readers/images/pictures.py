@@ -16,6 +16,7 @@ from PIL.ExifTags import Base
 from services.redaction.domain.reading import EditionKind, PageSource
 from services.redaction.readers.base.assemble import Assembly, Found
 from services.redaction.readers.base.lines import RawWord, lines_of
+from services.redaction.readers.base.picture_hashes import hash_pictures
 from services.redaction.readers.base.turning import Turn
 from services.redaction.readers.images import heif
 from services.redaction.readers.marks.mark import Mark
@@ -67,7 +68,9 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         span = (start if placed else assembly.length, assembly.length)
         origin = PageSource.NONE if words is None else PageSource.OCR
         assembly.page(index + 1, (width, height), span, origin, placed, has_images=True, turn=turn)
-        assembly.spots(index + 1, (width, height), found)
+        pixels = frame.width * frame.height
+        hashes = hash_pictures(found, (width, height), pixels, partial(turn.image, frame))
+        assembly.spots(index + 1, (width, height), found, hashes)
         assembly.progress(index + 1, total)
 
 

@@ -16,6 +16,7 @@ from typing import Any
 from PIL import Image
 
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.readers.base import picture_hashes
 from services.redaction.readers.base.assemble import Assembly, Found
 from services.redaction.readers.base.lines import Line, RawWord, lines_of
 from services.redaction.readers.base.turning import Turn
@@ -221,8 +222,17 @@ class _PageReader:
             has_images=bool(self._drawn.images),
             turn=self._turn._replace(quarters=(self._quarters + self._turn.quarters) % 4),
         )
-        self._assembly.spots(self._index + 1, size, found + self._find_unread_redactions(words))
+        redacted = self._find_unread_redactions(words)
+        pixels = size[0] * size[1] * (picture_hashes.DPI / 72) ** 2
+        hashes = picture_hashes.hash_pictures(
+            {*found} - {*redacted}, size, pixels, self._draw_upright
+        )
+        self._assembly.spots(self._index + 1, size, found + redacted, hashes)
         return self._warnings
+
+    def _draw_upright(self, dpi: float = picture_hashes.DPI) -> Image.Image:
+        width, height, pixels = draw(self._page, dpi, grey=False)
+        return self._turn.image(Image.frombytes("RGB", (width, height), pixels))
 
     def _is_prose(self, lines: list[Line], text: PageText) -> bool:
         if any(y1 - y0 > _BULLET for _, y0, _, y1 in (*self._drawn.walls, *self._drawn.frames)):
@@ -256,8 +266,7 @@ class _PageReader:
         ):  # too large to be searched for regions
             self._unread()
             return found
-        width, height, pixels = draw(self._page, unread_regions.DPI, grey=False)
-        picture = turn.image(Image.frombytes("RGB", (width, height), pixels))
+        picture = self._draw_upright(unread_regions.DPI)
         if self._source is PageSource.TEXT:
             named = self._find_explained()
             explained = [RawWord("", *box, 0.0) for box in named]

@@ -15,6 +15,7 @@ from services.redaction.web.pages import (
     release,
     review,
     schedule,
+    words,
 )
 from shared.ports.queue_names import QueueNames, find_no_names
 
@@ -26,6 +27,7 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     board.add(pages, desk, find_names)
     register.add(pages, desk)
     people.add(pages, desk)
+    words.add(pages, desk)
     review.add(pages, desk)
     release.add(pages, desk)
     read.add(pages, desk)

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register import EntryKind, Register
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, Category
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category
 from services.redaction.handlers.approving.deadlines import FOI, is_running
 from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.reading.reviews import name_documents
@@ -35,6 +35,7 @@ SPOT_NAMES: dict[str, str] = {
 _FOUND = {
     BY_HAND: "added by a person",
     BY_SENDER: "the sender hid it",
+    **dict.fromkeys(SPREAD, "taken out elsewhere in the case"),
     "register": "matches the register",
     BY_VERIFIER: "a second reading of the page found a personal detail here",
     "identifiers": "has the form of a number or contact",

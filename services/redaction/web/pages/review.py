@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import re
 from collections.abc import Sequence
 from functools import partial
 from typing import Any
@@ -15,7 +14,6 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.boxes import find_moved_marks, is_handwritten
 from services.redaction.domain.decisions import unread_unchecked
-from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading, SpotKind, Word
 from services.redaction.domain.records import (
     CaseRegister,
@@ -48,9 +46,12 @@ from services.redaction.handlers.deciding.proposals import (
     open_review,
 )
 from services.redaction.handlers.deciding.reopenings import find_reopening, list_reasons
-from services.redaction.handlers.reading import listed_words
 from services.redaction.handlers.reading.copies import describe_copies
-from services.redaction.handlers.reading.found_names import describe_origins, list_shared_late_names
+from services.redaction.handlers.reading.found_names import (
+    describe_origins,
+    list_found_by_rules,
+    list_shared_late_names,
+)
 from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.reading.reading_requests import can_read_again
 from services.redaction.handlers.reading.registers import open_register
@@ -196,9 +197,6 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
                 "saved",
             )
             return _back(document, request.form.get("proposal"))
-        if "listed" in request.form:
-            _report(desk.apply_change(document, "select", **_read_listed()), "decision", "saved")
-            return _back(document)
         if "person" in request.form:
             named = {"marks": chosen, "label": _read_person(desk, document), "everywhere": False}
             _report(desk.apply_change(document, "label", **named), "decision", "saved")
@@ -263,15 +261,6 @@ def _read_person(desk: Desk, document: str) -> str:
     if request.form["person"] not in list_people(register):
         raise Invalid("person-unknown", "Choose somebody who is on the register.")
     return request.form["person"]
-
-
-def _read_listed() -> dict[str, Any]:
-    """The selection of the listed words that the form names. Raises Invalid."""
-    edges = re.fullmatch(r"([0-9]{1,9})-([0-9]{1,9})", request.form["listed"])
-    if not edges:
-        raise Invalid("selection-empty", "Choose one of the listed words.")
-    place = {"item": _asked("item"), "start": int(edges[1]), "end": int(edges[2])}
-    return {**place, "category": Category.OTHER, "label": "", "everywhere": False}
 
 
 def _read_seen() -> str:
@@ -423,7 +412,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         if deciding:
             take(review, identity().actor, uow)
         note = sent_back_note(review, uow, desk.vault)
-        by_rules = listed_words.list_found_by_rules(items, uow)
+        by_rules = list_found_by_rules(items, uow)
         late = list_shared_late_names(review, uow) if review.state is ReviewState.SUBMITTED else []
         uow.commit()
     item, workbench = _chosen_item(items), deciding and count > 0
@@ -484,7 +473,6 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         unseen = page_views.unseen(sight.review, uow) if deciding else []
         repeats = describe_copies(sight.review, uow).get((item.id, page)) if item else None
         origins = describe_origins(here, partial(name_documents, sight.review.case, uow), uow)
-        listed = listed_words.find_listed(item, uow) if item and deciding else []
         uow.commit()
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
@@ -503,7 +491,6 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
         "origins": origins,
-        "listed": _quote_listed(reading, listed, page) if reading and listed else [],
         "open_count": sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
         "next_open": _next_open(sight, item, reading, page),
         "labels": sorted({p.label for p in sight.proposals}),
@@ -527,15 +514,6 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "reasons": REASONS,
         "reason_words": dict(REASONS),
     }
-
-
-def _quote_listed(
-    reading: Reading, listed: Sequence[listed_words.Listed], page: int
-) -> list[dict[str, Any]]:
-    """Those on one page that are still readable, each in its sentence."""
-    number_at = Pagination(reading).number_at
-    here = [one for one in listed if not one[2] and number_at(one[0]) == page]
-    return list(listed_words.quote_listed(reading.text, here))
 
 
 def _chosen_item(items: Sequence[Item]) -> Item | None:

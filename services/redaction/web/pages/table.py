@@ -8,19 +8,22 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from flask import Blueprint, redirect, render_template, request, url_for
+from flask import Blueprint, Response, redirect, render_template, request, url_for
 from marshmallow import Schema
 from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.case_table import KEEP_REASONS, Row, RowState, Section
 from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.terms import Owner
 from services.redaction.web.case_table import (
     Table,
     change_table,
+    draw_picture,
     open_roles,
     open_table,
-    quote_row,
+    open_word_list,
+    show_places,
 )
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import KINDS_OF_FINDING
@@ -32,12 +35,13 @@ from shared.web.forms import Form, read_form
 from shared.web.guard import get_case_target, guarded, identity, may
 
 ROWS_SHOWN = 25
-_SECTIONS = {
+SECTIONS = {
     Section.PEOPLE: "People",
     Section.PLACES: "Places",
     Section.BODIES: "Schools and other bodies",
     Section.NUMBERS: "Numbers and contacts",
     Section.DETAILS: "Other details",
+    Section.PICTURES: "Repeated pictures",
 }
 _DONE = {
     "take-out": "The last row is taken out in the whole case.",
@@ -58,7 +62,7 @@ Answer = Redirect | tuple[str, int]
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
-    """The table's two forms; ``people`` has its address."""
+    """The table's two forms and its pictures; ``people`` has its address."""
 
     @pages.post("/cases/<case>/table/changes")
     @guarded(Action.REDACTION_DECIDE, get_case_target)
@@ -69,6 +73,13 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REDACTION_APPROVE, get_case_target)
     def confirm_row(case: str) -> Answer:
         return _change(desk, case, TableConfirmationSchema())
+
+    @pages.get("/items/<item>/picture.png")
+    @guarded(Action.REDACTION_SEE, lambda args: desk.item_target(args["item"]))
+    def spot_image(item: str) -> Response:
+        return Response(
+            draw_picture(desk, item, request.args.get("spot", "")), mimetype="image/png"
+        )
 
 
 def _change(desk: Desk, case: str, schema: Schema) -> Answer:
@@ -113,8 +124,9 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
         "redaction/table.html",
         record=table.case.record,
         asked=_keep_asked(),
-        sections=_SECTIONS,
-        kinds=KINDS_OF_FINDING,
+        sections=SECTIONS,
+        words_left=len(open_word_list(desk, case)[0]),
+        kinds=KINDS_OF_FINDING | {PICTURE: "Repeated picture"},
         rows=[table.describe(one) | {"role": roles.get(one.id, "")} for one in shown],
         first=first,
         total=len(rows),
@@ -148,7 +160,7 @@ def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str
         forms.setdefault(one["id"], []).append(one["text"])
     return shown | {
         "role": role,
-        "sentences": quote_row(desk, table, row),
+        **show_places(desk, table, row),
         "own_label": own_label,
         "is_kind": row.key.owner is Owner.KIND,
         "is_person": row.category in PEOPLE,

@@ -1,4 +1,4 @@
-// Lists of places: the hits of a search in the case or the listed words, to tick and take out, or those of a secret, to go through.
+// Lists of places: the hits of a search in the case, to tick and take out, or those of a secret, to go through.
 
 import { call, Refused, SignedOut, Unreachable } from "./api.js";
 import { newKey } from "./changes.js";
@@ -12,7 +12,6 @@ export class Places {
     this.bench = bench;
     part("case").addEventListener("click", () => this.#search(part("words").value.trim()));
     part("doubts").querySelector("button").addEventListener("click", () => this.#open("Places that may give a secret away", "/places", {}));
-    part("listed").addEventListener("click", () => this.#open("Words that may be names", "/listed"));
     part("places-all").addEventListener("click", () => part("places-list").querySelectorAll("input").forEach((box) => (box.checked = true)));
     part("places-take").addEventListener("click", () => this.#takeOut(false));
     part("places-list").addEventListener("keydown", (event) => {
@@ -23,10 +22,7 @@ export class Places {
     part("places-everywhere").addEventListener("click", () => this.#takeOut(true));
   }
 
-  draw({ doubts, items }) {
-    const listed = items.reduce((sum, one) => sum + one.listed, 0);
-    part("listed").hidden = !listed;
-    write(part("listed"), `Words that may be names: ${listed}`);
+  draw({ doubts }) {
     part("doubts").hidden = !doubts;
     write(part("doubts").firstElementChild, `${counted(doubts, "place")} here may give away something that is withheld.`);
   }
@@ -61,26 +57,23 @@ export class Places {
     part("places").showModal();
     const found = await this.#ask(path, body);
     if (!found) return;
-    const listed = !body;
-    const ticks = (listed || Boolean(body.words)) && this.bench.view.may_decide;
+    const ticks = Boolean(body.words) && this.bench.view.may_decide;
     const places = (this.#places = found.places);
     const documents = counted(new Set(places.map((one) => one.document)).size, "document");
-    const where = listed ? ". They stay readable unless you take them out" : ` in ${documents}`;
-    write(part("places-status"), places.length ? `${found.more ? "The first " : ""}${counted(places.length, "place")}${where}.` : "Nothing was found.");
-    part("places-everywhere").hidden = listed;
+    write(part("places-status"), places.length ? `${found.more ? "The first " : ""}${counted(places.length, "place")} in ${documents}.` : "Nothing was found.");
     part("places-list").replaceChildren(
       ...places.flatMap((place, at) => {
         const name = place.item !== places[at - 1]?.item && el("h3", { class: "govuk-heading-s" }, place.name, ticks && !place.open && " (sent on: only “everywhere” reaches it)");
-        return [name, this.#row(place, at, ticks, listed ? "" : "…")].filter(Boolean);
+        return [name, this.#row(place, at, ticks)].filter(Boolean);
       }),
     );
     part("places-actions").hidden = !ticks || !places.some((one) => one.open);
   }
 
-  #row(place, at, ticks, cut) {
+  #row(place, at, ticks) {
     const id = `workbench-place-${at}`;
     const box = ticks && place.open && !place.taken_out && el("input", { type: "checkbox", id, value: at });
-    const words = el(box ? "label" : "span", { for: box && id, id: `${id}-words` }, cut + place.before, el("mark", {}, place.words), place.after + cut);
+    const words = el(box ? "label" : "span", { for: box && id, id: `${id}-words` }, "…" + place.before, el("mark", {}, place.words), place.after + "…");
     const onclick = (event) => {
       if (place.document !== this.bench.root.dataset.document) return;
       event.preventDefault();

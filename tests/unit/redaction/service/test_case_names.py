@@ -8,7 +8,7 @@ from functools import partial
 import pytest
 
 from services.redaction.domain.found_names import BY_CASE, FileFindings
-from services.redaction.domain.records import EditionState, ProposalState, ReviewState
+from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.reading import name_search, readings, rereading, reviews
@@ -251,21 +251,15 @@ def test_files_of_an_earlier_release_give_and_get_names(site):
     assert list_spread(site, "a") == {NAME: "open"}
 
 
-def test_listed_words_need_no_decision_and_can_be_taken_out(site):
-    """The API gives each in its sentence, and the forms have a button."""
-    upload(site, a=f"It rained. {LISTED} He is six.", b=LISTED)
-    [place] = read_view(site, "a", "listed")["places"]
-    said = place["before"], place["words"], place["after"], place["taken_out"]
-    assert said == ("He likes to dress as ", "Harry Potter", ".", False)
-    assert read_view(site, "a")["items"][0]["listed"] == 1
-    site.submit("b")
-    officer, where = site.browser(OFFICER), f"{place['start']}-{place['end']}"
-    assert f'name="listed" value="{where}"' in officer.get("/documents/a?view=forms")
-    path = f"/documents/a/decide?item={place['item']}"
-    officer.post("/documents/a", path, 422, listed="x")
-    officer.post("/documents/a", path, listed=where)
-    assert read_view(site, "a", "listed")["places"][0]["taken_out"]
-    assert ProposalState.ACCEPTED in site.states("a")
+def test_what_detection_only_lists_is_on_the_last_list_and_needs_no_decision(site):
+    """Each word in its sentence."""
+    upload(site, a=f"It rained. {LISTED} He is six.")
+    words = site.browser(OFFICER).client.get(f"/api/v1/cases/{CASE}/table/words").json["words"]
+    assert [(one["before"], one["words"], one["after"]) for one in words] == [
+        ("He likes to dress as ", "Harry", " Potter."),
+        ("He likes to dress as Harry ", "Potter", "."),
+    ]
+    site.submit("a")
 
 
 def test_the_workbench_says_of_each_file_that_the_rules_worked_alone(site):

@@ -1,0 +1,80 @@
+"""The words of a file that nothing proposed and that could be names. No model runs here."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+
+from services.redaction.detectors.ner.words import (
+    WORD,
+    fold_word,
+    has_article,
+    is_acronym,
+    is_cued,
+    is_everyday,
+    is_function_word,
+    is_given_name,
+    is_listed_name,
+    is_role,
+    is_shouted,
+    is_small_among_capitals,
+    is_term,
+    is_town,
+)
+from services.redaction.detectors.scoring.context import before, opens_sentence
+from services.redaction.detectors.tables.dictionary import load_words
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.reader_notes import list_notes
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.spans import Findings
+from services.redaction.engine.taken_words import mask_proposed
+
+_APOSTROPHES = ("'", "\u2019")
+_ENDINGS = frozenset({"ll", "re", "ve"})
+_NOT = tuple(f"{sign}{letter}" for sign in _APOSTROPHES for letter in "tT")
+_NEUTRAL = 6  # so that no rank is negative
+
+
+def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str, int, int, int]]:
+    """Each as its folded word, its range and its rank: the higher, the likelier a name.
+
+    A word is listed if no dictionary has it, it has a capital within a sentence, it is a known
+    first name, or detection listed it. So is a known surname, unless its small letter speaks.
+    """
+    text, judge = reading.text, cache(_judge_word)
+    mask, notes = mask_proposed(len(text), found), Covered(list_notes(reading))
+    listed = Covered(one[:2] for one in found.listed)
+    for word in WORD.finditer(text):
+        (start, end), (low, always, named, rank) = word.span(), judge(word[0])
+        if not low or mask[start] or _is_piece(text, start, end, low):
+            continue
+        doubted = listed.touches(start, end)
+        capital = (
+            text[start].isupper()
+            and not opens_sentence(*before(text, start))
+            and not is_shouted(text, start, end)
+        )
+        uncased = named and not is_small_among_capitals(text, start, end)
+        if (always or capital or doubted or uncased) and not notes.touches(start, end):
+            rank += 2 * capital + 2 * doubted + is_cued(text, start, end)
+            rank -= 2 * is_acronym(text, start, end) + has_article(text, start)
+            yield low, start, end, rank
+
+
+def _judge_word(written: str) -> tuple[str, bool, bool, int]:
+    """The folded word, whether it is listed anywhere, whether it is a known name, and its rank.
+
+    The word is empty if it is never a name.
+    """
+    low = fold_word(written)
+    if not low[1:] or is_function_word(low) or (is_role(low) and not is_listed_name(low)):
+        return "", False, False, 0
+    unusual, given = not is_everyday(low), is_given_name(low)
+    named, unknown = is_listed_name(low) or is_town(low), unusual and low not in load_words()
+    rank = _NEUTRAL + unusual + unknown + 2 * given + named - 3 * is_term(low)
+    return low, unusual or given, named, rank
+
+
+def _is_piece(text: str, start: int, end: int, low: str) -> bool:
+    """Whether it is a half of "didn't" or of "we'll"."""
+    return text.startswith(_NOT, end) or (low in _ENDINGS and text.endswith(_APOSTROPHES, 0, start))

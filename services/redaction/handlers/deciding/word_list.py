@@ -1,0 +1,91 @@
+"""The last list of a case: the words that nothing proposed and that could be names.
+
+It blocks nothing. A word that was passed or taken out leaves it, for later documents too.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from services.redaction.domain.decisions import Covered, fingerprint
+from services.redaction.domain.found_names import BY_CASE, FileFindings, split_listed
+from services.redaction.domain.name_forms import name_form
+from services.redaction.domain.person_labels import Mention, label_people
+from services.redaction.domain.records import Item, Proposal
+from services.redaction.domain.spans import BY_HAND, SPREAD
+from services.redaction.domain.term_records import WORD_PURPOSE, WordDecision
+from services.redaction.domain.terms import IN_PLACE, make_named_term
+from services.redaction.handlers.deciding.case_terms import CaseTerms
+from services.redaction.handlers.deciding.labels import with_labels
+from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
+from services.redaction.handlers.deciding.term_decisions import Deciding
+from services.redaction.handlers.reading.registers import SALT
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+
+_PROPOSED_LATER = (BY_HAND, BY_CASE, *SPREAD, *IN_PLACE)
+
+
+@dataclass(slots=True)
+class ListedWord:
+    """One distinct word, at the place where it is likeliest a name. ``id`` is a keyed hash."""
+
+    id: str
+    rank: int
+    item: Item
+    start: int
+    end: int
+    passed: bool
+    places: int = 0
+
+
+def list_words(case: str, uow: UnitOfWork) -> list[ListedWord]:
+    """Those that are not taken out, likeliest first. No file is opened."""
+    listed = dict(uow.tally(FileFindings, ("id", "listed"), case=case).keys())
+    decided = dict(uow.tally(WordDecision, ("id", "take_out"), case=case).keys())
+    later = defaultdict(list)
+    for item, start, end in uow.tally(
+        Proposal, ("item", "start", "end"), case=case, detector=_PROPOSED_LATER
+    ):
+        later[item].append((start, end))
+    words: dict[int, ListedWord] = {}
+    for _, item in list_files_with_reviews(case, uow):
+        proposed = Covered(later[item.id])
+        for key, start, end, rank in split_listed(listed.get(item.id, b"")):
+            if proposed.touches(start, end):
+                continue
+            word = words.get(key)
+            if word is None or word.rank < rank:
+                name, places = f"{key:016x}", word.places if word else 0
+                word = ListedWord(name, rank, item, start, end, f"{case}.{name}" in decided, places)
+                words[key] = word
+            word.places += 1
+    left = (one for one in words.values() if not decided.get(f"{case}.{one.id}"))
+    return sorted(left, key=lambda one: -one.rank)
+
+
+def pass_words(words: Sequence[ListedWord], deciding: Deciding) -> None:
+    """Record that these are no names."""
+    for word in (one for one in words if not one.passed):
+        case = word.item.case
+        deciding.uow.add(WordDecision(f"{case}.{word.id}", case, deciding.person, deciding.at))
+
+
+def take_out_word(
+    word: ListedWord, written: str, case: CaseTerms, deciding: Deciding, vault: Vault
+) -> None:
+    """Record that a word is a person's name, under a label of the case, wherever it is found."""
+    record, labeller, uow = case.record, case.terms.labeller, deciding.uow
+    [label] = label_people([Mention(name_form(written), "Person")], labeller)
+    uow.save(with_labels(record, labeller, vault))
+    value = fingerprint(vault.open_value(record.id, SALT, record.sealed_salt), written)
+    sealed = vault.seal_value(record.id, WORD_PURPOSE, written.encode())
+    (uow.save if word.passed else uow.add)(
+        WordDecision(
+            f"{record.id}.{word.id}", record.id, deciding.person, deciding.at, take_out=True,
+            fingerprint=value, label=label, sealed_word=sealed,
+        )
+    )  # fmt: skip
+    deciding.record(case, [make_named_term(value, label)], take_out=True)

@@ -1,0 +1,87 @@
+"""The last part of a case's table: the words that nothing proposed and that could be names."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from flask import Blueprint, redirect, render_template, request, url_for
+
+from services.redaction.domain.records import CaseRegister
+from services.redaction.web.case_table import WORDS_SHOWN, change_table, open_word_list, quote_words
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages.table import SECTIONS, Answer
+from services.redaction.web.table_api import TableChangeSchema
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.ids import new_id
+from shared.domain.policy import Action, Target
+from shared.web.forms import Form, read_form
+from shared.web.guard import get_case_target, guarded, may
+
+_DONE = {
+    "take-out-word": "The last word is taken out in the whole case, and gets a row in the table. "
+    "Where it may be an everyday word, another row asks.",
+    "pass-words": "Passed, for later documents too.",
+    "undo": "Undone.",
+}
+
+
+def add(pages: Blueprint, desk: Desk) -> None:
+    """The page and its form."""
+
+    @pages.get("/cases/<case>/table/words")
+    @guarded(Action.REDACTION_SEE, get_case_target)
+    def words_page(case: str) -> str:
+        return _show(desk, case, {})
+
+    @pages.post("/cases/<case>/table/words")
+    @guarded(Action.REDACTION_DECIDE, get_case_target)
+    def decide_words(case: str) -> Answer:
+        form = read_form(TableChangeSchema())
+        if form.ok:
+            try:
+                change_table(desk, case, form.values)
+            except (Conflict, Invalid) as error:
+                form = Form({}, form.typed, {"": error.message})
+        if not form.ok:
+            return _show(desk, case, form.errors), 422
+        where: dict[str, Any] = {"did": form.values["op"], "word": request.args.get("next")}
+        if form.values["words"]:
+            where |= {"change": form.values["key"], "was": form.values["words"][0]}
+        return redirect(url_for("redaction.words_page", case=case, **where, **_keep_asked()), 303)
+
+
+def _keep_asked() -> dict[str, Any]:
+    return {name: request.args.get(name) or None for name in ("passed", "from")}
+
+
+def _show(desk: Desk, case: str, errors: object) -> str:
+    with desk.units() as uow:
+        record = uow.get(CaseRegister, case)
+    left, passed = open_word_list(desk, case)
+    words = passed if request.args.get("passed") else left
+    ids = {at: one.id for at, one in enumerate(words)}
+    at = next((at for at, key in ids.items() if key == request.args.get("word")), 0)
+    first = at - at % WORDS_SHOWN
+    shown = quote_words(desk, case, words[first : first + WORDS_SHOWN])
+    return render_template(
+        "redaction/words.html",
+        record=record,
+        asked=_keep_asked(),
+        sections=SECTIONS,
+        words_left=len(left),
+        words_passed=len(passed),
+        words=shown,
+        chosen=shown[at - first] if shown else None,
+        first=first,
+        total=len(words),
+        steps={
+            "before": ids.get(at - 1),
+            "after": ids.get(at + 1),
+            "earlier": ids.get(first - WORDS_SHOWN),
+            "further": ids.get(first + WORDS_SHOWN),
+        },
+        decides=may(Action.REDACTION_DECIDE, Target(case=case)),
+        done=_DONE.get(request.args.get("did", ""), ""),
+        key=new_id("change"),
+        errors=errors,
+    )

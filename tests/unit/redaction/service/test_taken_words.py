@@ -1,0 +1,184 @@
+"""Words taken out anywhere are proposed wherever else they stand; the last list of words."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from lxml import html
+
+from services.redaction.domain.records import EditionState
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.reading import name_search, reviews
+from shared.domain.errors import Conflict
+from shared.ports.vault import Actor
+from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
+from tests.unit.redaction.service.site import HERE
+from tests.unit.redaction.service.test_case_table import COLLEAGUE, _read, table
+from tests.unit.redaction.service.test_workbench_api import _Bench
+
+__all__ = ["table"]
+PUB = "Golden Anchor"
+SOURCE = f"He gave his work as the {PUB}."
+OTHER = f"Her job is given as the {PUB} and nothing more."
+WORDS = f"/cases/{CASE}/table/words"
+MISSED = "it is the zorvath one, or the other zorvath one. It came on the Saturday."
+
+
+def _select(table, document, text, words, **more):
+    bench, start = _Bench(table.site, document), text.index(words)
+    made = bench.do("select", item=bench.item, start=start, end=start + len(words), **more)
+    table.site.work()
+    return made
+
+
+def _list_spread(table, document):
+    [item] = table.site.items(document)
+    text = reviews.open_reading(item, table.site.vault, Actor("test", "test")).text
+    marks = sorted(table.site.proposals(document), key=lambda one: one.start)
+    return [(text[p.start : p.end], p.state) for p in marks if "out-elsewhere" in p.detector]
+
+
+def _change(table, op, *words, status=200):
+    made = table.do(op, {"id": "", "version": ""}, status, words=[one["id"] for one in words])
+    table.site.work()
+    return made
+
+
+def _list_words(table, query=""):
+    return {one["words"]: one for one in table.ask("GET", f"/words{query}")["words"]}
+
+
+def test_selected_words_are_proposed_in_their_own_and_earlier_and_later_documents(table):
+    """As whole words in any spacing, in one row, until the selection is undone."""
+    text = f"{SOURCE} Work is the {PUB} still."
+    table.upload(early="It says the Golden  Anchor, not the golden anchorage.", source=text)
+    made = _select(table, "source", text, PUB)
+    table.upload(late=OTHER)
+    assert _list_spread(table, "early") == [("Golden  Anchor", "open")]
+    assert _list_spread(table, "source") == _list_spread(table, "late") == [(PUB, "open")]
+    assert (table.row(PUB)["places"], table.row(PUB)["undecided"]) == (4, 3)
+    assert _Bench(table.site, "late").marks(PUB)[0]["found_in"] == "Document 4"
+    _Bench(table.site, "source").undo(made)
+    table.site.work()
+    assert [_list_spread(table, one) for one in ("early", "source", "late")] == [[]] * 3
+
+
+@pytest.mark.parametrize(
+    "how", [{}, {"category": "organisation", "label": "Pub 1"}, {"category": "person"}]
+)
+def test_one_decision_takes_them_out_under_one_label_but_no_everyday_words(table, how):
+    """Those have a row of their own. A new register changes nothing, and Undo still reaches all."""
+    site = table.site
+    table.upload(source=SOURCE, other=f"{OTHER} She wore a golden anchor.")
+    made = _select(table, "source", SOURCE, PUB, **how)
+    table.do("take-out", PUB)
+    table.upload(late=f"Again: {OTHER}")
+    site.add_name("Father", "Derek")
+    site.work()
+    assert _list_spread(table, "other") == [(PUB, "accepted"), ("golden anchor", "open")]
+    assert table.row("golden anchor")["doubt"]
+    label = _Bench(site, "source").marks(PUB)[0]["label"]
+    site.through("late")
+    assert f"given as the [{label}]" in _read(site, site.editions("late", EditionState.PROVED)[0])
+    _Bench(site, "source").undo(made)
+    site.work()
+    assert _list_spread(table, "other") == []
+
+
+def test_an_accepted_proposal_is_sought_and_follows_the_case(table):
+    """The rules find the town only where its sentence says that it is one."""
+    table.upload(found="They moved to Brindlewick.", missed="the brindlewick one was shut")
+    assert table.site.proposals("missed") == []
+    made = table.do("take-out", "Brindlewick")
+    table.site.work()
+    assert _list_spread(table, "missed") == [("brindlewick", "accepted")]
+    table.undo(made)
+    table.site.work()
+    assert table.site.proposals("missed") == []
+
+
+def test_a_document_that_was_sent_on_asks_and_a_released_one_is_flagged(table):
+    """Sent back, it has the proposal; and none is sent on before the words have reached it."""
+    site = table.site
+    table.upload(source=SOURCE, sent=OTHER, released=f"Again: {OTHER}", open=f"Also: {OTHER}")
+    site.through("released")
+    site.decide_all("sent")
+    site.submit("sent")
+    site.add_words("source", PUB)
+    assert _Bench(site, "open").ask("POST", "/submission", 409)
+    with pytest.raises(Conflict, match="risks-unanswered"):
+        site.approve("sent")
+    assert [one.risk.source for one in site.look("sent").risks] == ["Taken out in Document 3"]
+    site.hear("names.changed", document="source")
+    assert "Names found later" in site.browser(OFFICER).get("/documents/released")
+    site.do(approvals.send_back, "sent")
+    site.work()
+    assert _list_spread(table, "sent") == [(PUB, "open")]
+
+
+def test_only_files_that_may_hold_the_words_unproposed_are_opened(table, monkeypatch):
+    """Not those with the single words, nor those in which a name is proposed already."""
+    text = f"He is at the {PUB} now."
+    table.upload(source=text, other=text.lower(), apart="An anchor at the golden hour, he is.")
+    opened, real = [], name_search.open_reading
+    monkeypatch.setattr(
+        name_search, "open_reading", lambda item, *more: opened.append(item) or real(item, *more)
+    )
+    table.do("take-out", "Edith Crabtree")
+    table.do("take-out", "Dewsbury")
+    _select(table, "source", text, f"at the {PUB}")
+    table.site.hear("names.changed", document="source")
+    assert sorted(one.document for one in opened) == ["other", "source"]
+
+
+def test_the_list_has_each_word_once_and_one_change_takes_it_out_everywhere(table):
+    """Without the model. Under one label, in later documents too, until it is undone."""
+    table.upload(a=MISSED)
+    words = _list_words(table)
+    assert [(key, one["places"]) for key, one in words.items()] == [("zorvath", 2), ("Saturday", 1)]
+    assert words["zorvath"]["before"] == "it is the "
+    made = _change(table, "take-out-word", words["zorvath"])
+    _change(replace(table, person=COLLEAGUE), "take-out-word", words["zorvath"], status=409)
+    table.upload(b="no zorvath one yet")
+    row = table.row("zorvath")
+    assert (row["state"], row["taken_out"], row["label"]) == ("taken-out", 3, "Person 2")
+    assert list(_list_words(table)) == ["Saturday"]
+    table.undo(made)
+    table.site.work()
+    assert _list_spread(table, "a") == []
+    assert _list_words(table)["zorvath"]["places"] == 3
+
+
+def test_a_passed_word_is_not_shown_again_and_can_still_be_taken_out(table):
+    """The second reader sees both lists and changes neither."""
+    table.upload(a=MISSED)
+    words = _list_words(table)
+    table.undo(_change(table, "pass-words", *words.values()))
+    assert _list_words(table) == words
+    _change(table, "pass-words", *words.values())
+    table.upload(b="no zorvath one yet")
+    assert _list_words(table.second) == {}
+    assert list(_list_words(table.second, "?passed=true")) == list(words)
+    page = table.site.browser(APPROVER).get(f"{WORDS}?passed=yes")
+    assert ("zorvath" in page, "Take out as a name" in page) == (True, False)
+    _change(table, "take-out-word", status=422)
+    _change(table, "take-out-word", words["zorvath"])
+    assert _list_spread(table, "b") == [("zorvath", "accepted")]
+
+
+def test_the_table_leads_to_the_list_which_works_without_javascript(table):
+    """Take out, undo, and pass all on the screen."""
+    table.upload(a=MISSED)
+    browser = table.site.browser(OFFICER)
+    assert "Words that could be names (2 left)" in browser.get(f"/cases/{CASE}/people")
+    page, said = html.fromstring(browser.get(WORDS)), []
+    for key in "tua":
+        form = page.xpath(f"//button[@data-key='{key}']")[0].getparent()
+        data = {name: form.xpath(f".//*[@name='{name}']/@value") for name in form.fields}
+        answer = browser.client.post(
+            form.action.removeprefix("/redaction"), data=data, headers={"Origin": HERE}
+        )
+        page = html.fromstring(browser.get(answer.location.removeprefix("/redaction")))
+        said.append(page.get_element_by_id("table-chosen").text)
+    assert said == ["Saturday", "zorvath", "No word is left"]
