@@ -301,7 +301,7 @@ _INPUTS = {
         redaction/SecretsSchema secrets
         redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
-        redaction/TableChangeSchema change forms into key row version
+        redaction/TableChangeSchema change forms into key row version words
         redaction/TableConfirmationSchema change key reason row version
         redaction/_parts from to words
         redaction/board words

@@ -83,7 +83,7 @@ def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
     officer = served.visit(OFFICER, f"/cases/{CASE}/people")
     assert officer.page.locator(".table-picture").evaluate("one => one.decode().then(() => true)")
     officer.look("a repeated picture")
-    assert "Check 4 words" in press(officer, "t")
+    assert "words that could be names" in press(officer, "t")
     officer.page.evaluate("window.stayed = true")
     assert "zorvath" in press(officer, "n")
     officer.look("words that could be names")

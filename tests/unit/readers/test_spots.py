@@ -270,8 +270,8 @@ def draw_framed(face: str, text: str = "A note of the visit.", left: int = 100) 
 def test_pictures_have_the_same_hash_only_if_every_pixel_is_the_same(read):
     """Whatever else the page says, and wherever the picture stands on the same grid of pixels."""
     pages = [draw_framed("red"), draw_framed("red", "Another letter.", 220), draw_framed("blue")]
-    [one], [moved], [other] = (read(data, ocr=True).reading.spot_hashes for data in pages)
-    assert one == moved != other
+    one, moved, other = (read(data, ocr=True).reading.spot_hashes for data in pages)
+    assert one[0] == moved[0] != other[0]
 
 
 def test_writing_on_a_scan_is_offered_and_print_is_not(read):

@@ -115,12 +115,13 @@ class _Search:
         for taken, span in find_taken(self.reading, self.taken, [*map(span_of, standing), *spans]):
             spans.append(span)
             keyed += [(taken.key, *one.span()) for one in TOKEN.finditer(text, *span[:2])]
+        keyed.sort(key=itemgetter(1))
         own = [one.id for one in standing if one.detector in _ADDED]
         row = replace(
             row,
             words=pack_numbers(sorted(words)),
             sought=pack_numbers(sorted(self.names.select_for(row.id, words))),
-            mentions=pack_numbers(chain.from_iterable(sorted(keyed, key=itemgetter(1)))),
+            mentions=pack_numbers(chain.from_iterable(keyed)),
             taken=_hash_taken(self.taken, own, lambda: self.salt),
         )
         known = {one.id for one in standing}
@@ -261,7 +262,7 @@ def _list_due(
 ) -> list[tuple[Item, FileFindings, CaseNames, TakenWords]]:
     """The files that are to be searched."""
     where: dict[str, Any] = {"document": document} if document else {"case": case}
-    own = defaultdict(list)
+    own: dict[str, list[str]] = defaultdict(list)
     with units() as uow:
         files = [one for one in list_files_with_reviews(case, uow) if one[1].id not in passed]
         names, rows = CaseNames(case, uow), {one.id: one for one in uow.find(FileFindings, **where)}

@@ -137,10 +137,10 @@ def test_the_list_has_each_word_once_and_one_change_takes_it_out_everywhere(tabl
     table.upload(a=MISSED)
     words = _list_words(table)
     assert [(key, one["places"]) for key, one in words.items()] == [("zorvath", 2), ("Saturday", 1)]
-    assert words["zorvath"]["before"] == "it is the "
+    assert "".join(words["Saturday"][part] for part in ("before", "words", "after")) == MISSED[-24:]
     made = _change(table, "take-out-word", words["zorvath"])
     _change(replace(table, person=COLLEAGUE), "take-out-word", words["zorvath"], status=409)
-    table.upload(b="no zorvath one yet")
+    table.upload(b="It is the zorvath one. It came on the Saturday.")
     row = table.row("zorvath")
     assert (row["state"], row["taken_out"], row["label"]) == ("taken-out", 3, "Person 2")
     assert list(_list_words(table)) == ["Saturday"]
@@ -157,7 +157,7 @@ def test_a_passed_word_is_not_shown_again_and_can_still_be_taken_out(table):
     table.undo(_change(table, "pass-words", *words.values()))
     assert _list_words(table) == words
     _change(table, "pass-words", *words.values())
-    table.upload(b="no zorvath one yet")
+    table.upload(b="It is the zorvath one. It came on the Saturday.")
     assert _list_words(table.second) == {}
     assert list(_list_words(table.second, "?passed=true")) == list(words)
     page = table.site.browser(APPROVER).get(f"{WORDS}?passed=yes")
