@@ -1,13 +1,10 @@
 """The table of a case, by keyboard."""
 
-from dataclasses import replace
-
 import pytest
 
-from services.redaction.domain.reading import Spot, SpotKind
 from tests.browser.test_effort import served
 from tests.unit.readers.test_spots import draw_framed
-from tests.unit.redaction.service.room import CASE, worded_pages
+from tests.unit.redaction.service.room import CASE
 from tests.unit.redaction.service.site import APPROVER, OFFICER
 from tests.unit.redaction.service.test_case_table import FIRST, SECOND
 from tests.unit.redaction.service.test_taken_words import MISSED
@@ -72,12 +69,7 @@ def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
     """The table leads to the list, where one key passes all words on the screen."""
     site = served.site
     for document in ("one", "two"):
-        data = draw_framed("red", f"Letter {document}.")
-        read = worded_pages(
-            f"Letter {document}.", spots=(Spot(1, 100, 422, 220, 542, SpotKind.LOGO),)
-        )
-        site.read.readings[data] = replace(read, spot_hashes=("a" * 64,))
-        site.accept(document, data)
+        site.accept(document, draw_framed("red", f"Letter {document}."))
     site.accept("three", f"{MISSED} The bag was seen by the Zoo on a Sunday.".encode())
     site.work()
     officer = served.visit(OFFICER, f"/cases/{CASE}/people")
@@ -85,7 +77,8 @@ def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
     officer.look("a repeated picture")
     assert "words that could be names" in press(officer, "t")
     officer.page.evaluate("window.stayed = true")
-    assert "zorvath" in press(officer, "n")
+    press(officer, "n")
+    assert "zorvath" in press(officer, ".")
     officer.look("words that could be names")
     press(officer, "t")
     press(officer, "k")

@@ -177,7 +177,9 @@ def test_selected_words_are_sought_as_whole_words_in_the_whole_case_and_kept_sea
             table = bench.site.units.tables.metadata.tables[name]
             assert "Larch" not in repr(connection.execute(table.select()).all())
     bench.undo(made)
-    assert not bench.marks("Larch Grove") + second.marks("Larch Grove")
+    assert not second.marks("Larch Grove")
+    # The document that came since still has them out, so they are asked about.
+    assert bench.states("Larch Grove") + third.states("Larch Grove") == ["open", "accepted"]
 
 
 def test_a_new_label_says_whose_it_is_and_outlasts_a_change_of_the_register(bench):
