@@ -28,6 +28,7 @@ _WORDS = MappingProxyType(
         "export": "have it exported",
         "accept": "accept it",
         "assemble-pack": "put the pack together",
+        "preview-publication": "see what the public will get",
         "see-recipient": "see whom an email is for",
         "whole-record": "put it in the whole record for an inspector",
     }

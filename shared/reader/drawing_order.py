@@ -1,13 +1,15 @@
 """A page's text in the order it is drawn, which in an edition is the order it is read in.
 
-For pages with Arabic script: pdfium reorders such lines, and makes "[A Child[" of a label.
+For pages with Arabic script: pdfium reorders such lines, and makes "[A Child[" of a label. And for
+a paper that becomes a web page, where pdfium's guesses at spaces and breaks would show.
 """
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from typing import Any
+from collections.abc import Iterator
+from typing import Any, NamedTuple
 
 from pdfminer.converter import PDFPageAggregator
 from pdfminer.layout import LTChar
@@ -20,19 +22,46 @@ _OUTLINE = re.compile(rb"(?<=\s)(?:[-.\d ]++[mlc]\s|h\s){8,}+")  # slow to parse
 _GAP, _NEXT_LINE = 1.0, 6.0  # points
 
 
+class DrawnText(NamedTuple):
+    """One string of a typeset page, from 0, and its place and size in points."""
+
+    text: str
+    page: int
+    page_width: float
+    left: float
+    right: float
+    baseline: float
+    size: float
+
+
+def read_drawn_text(file: Any) -> Iterator[tuple[int, DrawnText]]:
+    """Each string of a typeset file with its marked-content id, which is -1 for an artifact."""
+    resources = PDFResourceManager()
+    for index, page in enumerate(PDFPage.get_pages(file)):
+        for mark, letters in _list_strings(page, resources):
+            text, first = "".join(letter.get_text() for letter in letters), letters[0]
+            text = text[::-1] if _LEFTWARD.search(text) else text
+            place = first.x0, letters[-1].x1, first.matrix[5], first.height
+            yield mark, DrawnText(text, index, page.mediabox[2], *place)
+
+
+def _list_strings(page: PDFPage, resources: PDFResourceManager) -> list[tuple[int, list[LTChar]]]:
+    device = _Strings(resources)
+    content = b"\n".join(stream_value(stream).get_data() for stream in page.contents)
+    lighter = PDFStream({}, _OUTLINE.sub(b"", content))
+    lighter.set_objid(0, 0)
+    page.contents = [lighter]
+    PDFPageInterpreter(resources, device).process_page(page)
+    return device.strings
+
+
 def read_marked_text(file: Any, index: int, *, typeset: bool) -> dict[int, str]:
     """The text of a page by marked-content id; ``typeset`` unless it is a picture's text layer."""
-    resources = PDFResourceManager()
-    device = _Strings(resources)
-    for page in PDFPage.get_pages(file, {index}):
-        content = b"\n".join(stream_value(stream).get_data() for stream in page.contents)
-        lighter = PDFStream({}, _OUTLINE.sub(b"", content))
-        lighter.set_objid(0, 0)
-        page.contents = [lighter]
-        PDFPageInterpreter(resources, device).process_page(page)
+    pages = PDFPage.get_pages(file, {index})
+    strings = [one for page in pages for one in _list_strings(page, PDFResourceManager())]
     marked: dict[int, str] = defaultdict(str)
     last: list[LTChar] = []
-    for mark, letters in device.strings:
+    for mark, letters in strings:
         text = "".join(letter.get_text() for letter in letters)
         if last and last[-1].get_text() not in " -/":
             if abs(last[0].y0 - letters[0].y0) > _NEXT_LINE:

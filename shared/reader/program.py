@@ -4,7 +4,8 @@
 or the rows of a workbook or CSV. ``{"task": "picture", "page": n}`` emits that page as a PNG, or
 nothing if there is no such page; a ``watermark`` is drawn into it. ``{"task": "pages", "type": t,
 "first": n, "last": m, "words": bool}`` emits an object for each of these pages (``last`` 0: to the
-end). It reads what Lockgate builds, and no other kind of file.
+end). ``{"task": "publication"}`` emits a PDF in the publication layout as one object and then its
+pictures, or nothing for any other PDF. It reads what Lockgate builds, and no other kind of file.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ import hashlib
 import io
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 
 import pypdfium2
@@ -42,12 +43,23 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
             _picture(pypdfium2.PdfDocument(source.file()), request, emit)
         elif request["task"] == "pages":
             _pages(request, source, emit)
+        elif request["task"] == "publication":
+            _emit_publication(source, emit)
         elif request["type"] == "pdf":
             emit(asdict(_of_pdf(source, request["screen"])))
         else:
             emit(asdict(_of_rows(_rows(request, source), request["screen"])))
     except pypdfium2.PdfiumError as error:
         raise ProgramRefusal("file-damaged") from error
+
+
+def _emit_publication(source: ProgramSource, emit: Emit) -> None:
+    from shared.reader.publication_tags import read_publication  # noqa: PLC0415 - slow to load
+
+    if paper := read_publication(source):
+        emit(asdict(replace(paper, pictures=())))
+        for picture in paper.pictures:
+            emit(picture)
 
 
 def _picture(document: Any, request: Mapping[str, Any], emit: Emit) -> None:

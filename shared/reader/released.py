@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Generator
+from dataclasses import replace
 from typing import Any
 
 from shared.domain.errors import Invalid
 from shared.domain.refusals import refusal_message
 from shared.ports.sandbox import Limits, Sandbox
 from shared.ports.source import Source
+from shared.reader.html_publication import HtmlPublication, parse_publication
 from shared.reader.pages import Box, Page
 from shared.reader.screens import KINDS, Passage, Screen, Section
 
 PROGRAM = "shared.reader.program"
 TYPES = frozenset({"pdf", "xlsx", "csv"})
 _LIMITS = Limits(wall_seconds=60.0, cpu_seconds=60, memory_bytes=1536 << 20)
+_PUBLICATION_LIMITS = replace(_LIMITS, total_bytes=48 << 20)  # the result is kept in memory
 _PNG = b"\x89PNG\r\n\x1a\n"
 
 
@@ -87,6 +90,15 @@ def released_picture(sandbox: Sandbox, source: Source, page: int, watermark: str
     if not isinstance(untrusted[0], bytes) or not untrusted[0].startswith(_PNG):
         raise _crash()
     return untrusted[0]
+
+
+def make_html_publication(sandbox: Sandbox, source: Source) -> HtmlPublication | None:
+    """A PDF as a web page; None unless it has the publication layout. Raises as the sandbox."""
+    untrusted = list(sandbox.run(PROGRAM, {"task": "publication"}, source, _PUBLICATION_LIMITS))
+    try:
+        return parse_publication(untrusted[0], untrusted[1:]) if untrusted else None
+    except (KeyError, TypeError, ValueError) as error:
+        raise _crash() from error
 
 
 def _crash() -> Invalid:

@@ -145,11 +145,17 @@ def _publish(review: Review) -> None:
     review.task("manager", "Send copies before publication")
     answer(manager, "Confirm", way=("outside",), sent_on=days(-21))
     review.task("manager", "Publish the review")
+    manager.press("Preview")
+    manager.look("preview of the publication")
+    manager.reads("was often hungry")
+    with manager.page.expect_navigation():
+        manager.page.get_by_role("button", name="Continue to publish").click()
     answer(manager, "Publish now", checks=("agreed", "legal", "family"))
     anybody = review.people.comes("anybody")
     anybody.page.goto("/public/reviews")
     anybody.look("public reviews")
     anybody.follow("review", "public review")
+    anybody.reads("was often hungry")
     read = " ".join(pages(anybody.download("Download")))
     assert "was often hungry" in read
     assert not any(name in read for name in ("Tilly", "Doyle", "Rebecca", "Ashworth"))

@@ -161,6 +161,8 @@ class Kind:
     """Carried over by ``dataclasses.replace``, so a copy is not taken for a second declaration."""
     leave_button: str = ""
     """The text of a second button, which saves and leads to the case's page."""
+    preview: str = ""
+    """The page of the case through which the form is reached. It names the ``about`` it showed."""
 
     def __post_init__(self) -> None:
         if self._declared_as != self.name and _KINDS.setdefault(self.name, self) is not self:
@@ -220,11 +222,14 @@ class Link:
     status: Callable[[Recording], Status | tuple[Status, str]] | None = None
 
 
-def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = "") -> CaseRecord:
+def add_record(
+    kind: Kind, untrusted: Values, at: Recording, *, replaces: str = "", previewed: str = ""
+) -> CaseRecord:
     """Keep a record, put it on the log, tell the clocks and those who are to hear of it.
 
-    Raises WrongFields; Conflict ``record-barred``, ``record-replaced`` (what is corrected no longer
-    holds), ``record-not-own`` or ``case-destroyed``; and what ``record_fact`` raises.
+    Raises WrongFields, also if it would be about something else than was ``previewed``;
+    Conflict ``record-barred``, ``record-replaced`` (what is corrected no longer holds),
+    ``record-not-own`` or ``case-destroyed``; and what ``record_fact`` raises.
     """
     at = replace(at, changes=replaces)
     check_open(kind, at)
@@ -236,6 +241,8 @@ def add_record(kind: Kind, untrusted: Values, at: Recording, *, replaces: str = 
     about = (
         values[TO.name] if kind.answers else kind.about(values, at) if kind.about else at.request
     )
+    if previewed and previewed != about:
+        raise WrongFields({"previewed": "This is not the version that you saw. Preview it again"})
     earlier = _replaced(kind, about, replaces, at)
     record = CaseRecord(
         id=new_id("rec"),

@@ -106,9 +106,10 @@ class Publishing(Review):
         return self.public.get("/public/reviews.json").json["reviews"]
 
     def is_gone(self, number: str = "2027-1") -> bool:
-        """Whether list, page and file answer as if it had never been there."""
+        """Whether list, page, picture and file answer as if it had never been there."""
         never = self.public.get("/public/reviews/1999-9")
-        answers = [self.public.get(f"/public/reviews/{number}{end}") for end in ("", "/download")]
+        ends = ("", "/download", "/pictures/1")
+        answers = [self.public.get(f"/public/reviews/{number}{end}") for end in ends]
         same = all((one.status_code, one.data) == (404, never.data) for one in answers)
         return same and number not in self.public.get("/public/reviews").text and not self.listed()
 

@@ -128,7 +128,7 @@ def test_the_public_gets_the_file_and_nothing_of_the_case(at):
     assert at.public.get(f"/cases/{at.case}/publishing").location.startswith("/sign-in")
     routes = [one for one in at.app.url_map.iter_rules() if one.rule.startswith("/public")]
     assert {method for one in routes for method in one.methods} == {"GET", "HEAD"}
-    assert {name for one in routes for name in one.arguments} == {"number"}
+    assert {name for one in routes for name in one.arguments} == {"number", "picture"}
 
 
 @pytest.mark.parametrize("indexing", [False, True])

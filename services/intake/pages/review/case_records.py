@@ -87,7 +87,8 @@ def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
                 if files:
                     _read_with_files(kind, sent, at)
                 values = sent_values(kind.fields_for(at), front.desk.clock.now(), sent)
-                add_record(kind, values, at, replaces=sent.get("replaces", ""))
+                named = {name: sent.get(name, "") for name in ("replaces", "previewed")}
+                add_record(kind, values, at, **named)
                 uow.commit()
         except (Invalid, Conflict) as error:
             other = {kind.happened if error.code.startswith("fact-") else "": error.message}
@@ -211,6 +212,7 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
         names = front.staff.person_names({one.record.recorded_by for one in every}, uow)
         if form is None and kind.offers and not cards:
             form = fill_form(asked, kind.offers(at))
+        previewed = _find_previewed(kind, at)
         hidden, reference = held_back(shown, at), "" if at.request else at.reference
     own = [one for one in every if one.kind.name == kind.name]
     form = form or _opened(kind, asked, own)
@@ -226,12 +228,22 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
         hidden=hidden,
         names=names,
         barred=barred,
+        previewed=previewed,
+        preview=f"/cases/{at.case}{kind.preview}" if kind.preview and not previewed else "",
         writes=may(kind.writes, target),
         files=_takes_files(kind),
         form=form,
         errors=form.errors,
         back=_way_back(kind, at, target),
     )
+
+
+def _find_previewed(kind: Kind, at: Recording) -> str:
+    """What the kind's preview showed, if a record would still be about that."""
+    if not (kind.preview and kind.about):
+        return ""
+    about = kind.about({}, at)
+    return about if request.values.get("previewed") == about else ""
 
 
 def _opened(kind: Kind, asked: Sequence[Field], cards: Sequence[Card]) -> Form:

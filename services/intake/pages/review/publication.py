@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from functools import lru_cache
+from dataclasses import dataclass, field
 from typing import Any
 
 from flask import Blueprint, Response, abort, render_template
@@ -11,26 +11,31 @@ from flask import Blueprint, Response, abort, render_template
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.holds import find_hold
-from services.intake.review.handlers.public_reviews import (
-    PUBLIC,
-    PublicEdition,
-    PublicReview,
-    content,
-    online,
-)
+from services.intake.review.handlers.public_files import PublicFiles
+from services.intake.review.handlers.public_reviews import PUBLIC, PublicReview, online
+from services.intake.review.handlers.publication import not_publishable
+from services.intake.review.handlers.publication_preview import open_preview
 from services.intake.review.handlers.publication_state import state_of
 from shared.domain.errors import Refused
 from shared.domain.policy import Action, Target
 from shared.ports.vault import COPY_WITHDRAWN
+from shared.reader.html_publication import PICTURE_TYPES
 from shared.restore_holds import HoldKind, find_held
 from shared.web.guard import guarded, may
 from shared.web.headers import allow_indexing
 
-_FILES_IN_MEMORY = 4
+
+@dataclass(frozen=True, slots=True)
+class _Opened:
+    """A review that who asks may have now, its PDF, and the address of its page for them."""
+
+    review: PublicReview
+    pdf: bytes = field(repr=False)
+    address: str
 
 
 def add(pages: Blueprint, front: Front) -> None:
-    """The team's page, and the public's."""
+    """The team's page, the public's pages, and the manager's preview of them."""
 
     @pages.get("/cases/<case>/publishing")
     @guarded(Action.REVIEW_SEE, target=front.of_case)
@@ -51,66 +56,129 @@ def add(pages: Blueprint, front: Front) -> None:
             back=f"/cases/{case}/review",
         )
 
-    _add_public(pages, front)
+    files = PublicFiles(front.desk, front.sandbox)
+    _add_public(pages, front, files)
+    _add_preview(pages, front, files)
 
 
-def _add_public(pages: Blueprint, front: Front) -> None:
-    def listed() -> list[dict[str, Any]]:
-        with front.units() as uow:
-            return [_shown(one, front) for one in online(uow)]
-
-    def one(number: str) -> PublicReview:
-        with front.units() as uow:
-            found = online(uow, number=number) if number.replace("-", "").isdecimal() else []
-        if not found and _is_paused(front):  # the same for any number, so that it confirms none
-            abort(Response(public_reviews(), 404))
-        if not found:
-            raise Refused("not-found", "There is nothing here.", hidden=True)
-        return found[0]
-
-    @lru_cache(_FILES_IN_MEMORY)
-    def checked_bytes(edition: PublicEdition, _minute: str) -> bytes:
-        """Each opening is a durable entry on the log, which strangers must not be able to fill."""
-        return _read_unless_withdrawn(edition, front)
-
+def _add_public(pages: Blueprint, front: Front, files: PublicFiles) -> None:
     @pages.get("/public/reviews")
     @guarded(Action.PUBLIC)
     @allow_indexing
     def public_reviews() -> str:
-        return render_template(
-            "review/public_reviews.html", reviews=listed(), paused=_is_paused(front)
-        )
+        return _render_list(front)
 
     @pages.get("/public/reviews.json")
     @guarded(Action.PUBLIC)
     @allow_indexing
     def public_reviews_json() -> Response:
-        return Response(json.dumps({"reviews": listed()}, default=str), mimetype="application/json")
+        listed = json.dumps({"reviews": _list_reviews(front)}, default=str)
+        return Response(listed, mimetype="application/json")
 
     @pages.get("/public/reviews/<number>")
     @guarded(Action.PUBLIC)
     @allow_indexing
     def public_review(number: str) -> str:
-        review = _shown(one(number), front)
-        return render_template("review/public_review.html", review=review, back="/public/reviews")
+        opened = _open_online(number, files, front)
+        return _render_page(opened, files, front, back="/public/reviews")
+
+    @pages.get("/public/reviews/<number>/pictures/<int:picture>")
+    @guarded(Action.PUBLIC)
+    def public_picture(number: str, picture: int) -> Response:
+        return _send_picture(_open_online(number, files, front), files, picture)
 
     @pages.get("/public/reviews/<number>/download")
     @guarded(Action.PUBLIC)
     @allow_indexing
     def public_download(number: str) -> Response:
-        found = one(number)
-        data = checked_bytes(found.edition, f"{front.desk.clock.now():%F %R}")
-        name = f'attachment; filename="review-{found.publication.number}.pdf"'
-        return Response(data, mimetype="application/pdf", headers={"Content-Disposition": name})
+        return _send_pdf(_open_online(number, files, front))
 
 
-def _read_unless_withdrawn(edition: PublicEdition, front: Front) -> bytes:
+def _list_reviews(front: Front) -> list[dict[str, Any]]:
+    with front.units() as uow:
+        return [_shown(one, front) for one in online(uow)]
+
+
+def _render_list(front: Front) -> str:
+    return render_template(
+        "review/public_reviews.html", reviews=_list_reviews(front), paused=_is_paused(front)
+    )
+
+
+def _open_online(number: str, files: PublicFiles, front: Front) -> _Opened:
+    """The review if it is public at this moment; else the answer is that it is not there."""
+    with front.units() as uow:
+        found = online(uow, number=number) if number.replace("-", "").isdecimal() else []
+    if not found and _is_paused(front):  # the same for any number, so that it confirms none
+        abort(Response(_render_list(front), 404))
+    if not found:
+        raise _not_found()
     try:
-        return content(edition, front.desk.vault)
+        return _Opened(found[0], files.read_pdf(found[0].edition), found[0].publication.path)
     except Refused as error:
         if error.code != COPY_WITHDRAWN:
             raise
-        raise Refused("not-found", "There is nothing here.", hidden=True) from error
+        raise _not_found() from error
+
+
+def _add_preview(pages: Blueprint, front: Front, files: PublicFiles) -> None:
+    """The public's three routes for the manager. They differ only in how the review is found."""
+    managers = guarded(Action.CASE_MANAGE, target=front.of_case)
+
+    def open_review(case: str) -> _Opened:
+        with front.units() as uow:
+            review, pdf = open_preview(Recording(case, actor(), uow, front.desk))
+        return _Opened(review, pdf, f"/cases/{case}/publishing/preview")
+
+    @pages.get("/cases/<case>/publishing/preview")
+    @managers
+    def publication_preview(case: str) -> str:
+        opened = open_review(case)
+        with front.units() as uow:
+            barred = not_publishable(Recording(case, actor(), uow, front.desk))
+        form = f"/cases/{case}/publication?previewed={opened.review.edition.file.id}"
+        preview = {"barred": barred, "form": form}
+        return _render_page(opened, files, front, back=f"/cases/{case}/publishing", preview=preview)
+
+    @pages.get("/cases/<case>/publishing/preview/pictures/<int:picture>")
+    @managers
+    def preview_picture(case: str, picture: int) -> Response:
+        return _send_picture(open_review(case), files, picture)
+
+    @pages.get("/cases/<case>/publishing/preview/download")
+    @guarded(Action.CASE_MANAGE, target=front.of_case, file=True)
+    def preview_download(case: str) -> Response:
+        return _send_pdf(open_review(case))
+
+
+def _render_page(opened: _Opened, files: PublicFiles, front: Front, **around: Any) -> str:
+    paper = files.find_web_page(opened.review.edition, opened.pdf)
+    return render_template(
+        "review/html_publication.html" if paper else "review/public_review.html",
+        review=_shown(opened.review, front),
+        paper=paper,
+        failed=files.has_failed(opened.review.edition),
+        size=len(opened.pdf),
+        address=opened.address,
+        **around,
+    )
+
+
+def _send_picture(opened: _Opened, files: PublicFiles, number: int) -> Response:
+    paper = files.find_web_page(opened.review.edition, opened.pdf)
+    if paper is None or not 1 <= number <= len(paper.pictures):
+        raise _not_found()
+    picture = paper.pictures[number - 1]
+    return Response(picture, mimetype=PICTURE_TYPES[picture[:4]])
+
+
+def _send_pdf(opened: _Opened) -> Response:
+    name = f'attachment; filename="review-{opened.review.publication.number}.pdf"'
+    return Response(opened.pdf, mimetype="application/pdf", headers={"Content-Disposition": name})
+
+
+def _not_found() -> Refused:
+    return Refused("not-found", "There is nothing here.", hidden=True)
 
 
 def _is_paused(front: Front) -> bool:

@@ -22,6 +22,7 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext, Vault
 
 PUBLIC = AudienceKind.PUBLIC.value
+_ANYBODY = Actor("intake", "public-read")
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,14 +70,14 @@ def read_unless_held(edition: PublicEdition, uow: UnitOfWork, vault: Vault) -> b
     return content(edition, vault)
 
 
-def content(edition: PublicEdition, vault: Vault) -> bytes:
+def content(edition: PublicEdition, vault: Vault, reader: Actor = _ANYBODY) -> bytes:
     """The bytes of an edition that is ``online``; any other is read by ``read_unless_held``.
 
     Raises Corrupt ``edition-mismatch`` unless they are those that were proved.
     """
     file = edition.file
     context = ObjectContext(file.case, edition.document, file.version, "edition", PUBLIC)
-    found = vault.read(file.object, context, Actor("intake", "public-read"))
+    found = vault.read(file.object, context, reader)
     if hashlib.sha256(found).hexdigest() != file.sha256:
         raise Corrupt("edition-mismatch", "This is not the file that was published.")
     return found

@@ -169,27 +169,34 @@ def reasons_have_gone(at: Recording) -> bool:
     return any(sent and all(one.gone for one in sent) for sent in mailings)
 
 
+def draft_publication(edition: str, at: Recording) -> Publication:
+    """What ``publish`` would keep today."""
+    uow, today = at.uow, at.desk.today()
+    outcome = Outcome(holding(PLAN, at.case, uow)[0].outcome)
+    if before := published(at.case, uow):
+        return replace(
+            before, outcome=outcome, edition=edition, revised_on=today, down_at=None, down_reason=""
+        )
+    national = is_national(at.case, uow)
+    number = _find_next_number(today.year, uow)
+    until = earliest_takedown(today, national=national)
+    return Publication(at.case, number, today.year, national, outcome, edition, today, until)
+
+
 def publish(edition: str, evidence: str, at: Recording) -> None:
     """Put the planned edition online and send the NSPCC the same bytes."""
     uow, today = at.uow, at.desk.today()
     uow.save(uow.get(Case, at.case))  # a hold or a second publication at this moment must conflict
-    outcome, before = Outcome(holding(PLAN, at.case, uow)[0].outcome), published(at.case, uow)
+    before, now = published(at.case, uow), draft_publication(edition, at)
     if before:
-        now = replace(
-            before, outcome=outcome, edition=edition, revised_on=today, down_at=None, down_reason=""
-        )
         uow.save(now)
     else:
-        national = is_national(at.case, uow)
-        number = _find_next_number(today.year, uow)
-        until = earliest_takedown(today, national=national)
-        now = Publication(at.case, number, today.year, national, outcome, edition, today, until)
         uow.add(now)
-        days = {"published_on": today.isoformat(), "keep_until": until.isoformat()}
+        days = {"published_on": today.isoformat(), "keep_until": now.keep_until.isoformat()}
         uow.emit("review.published", case=at.case, aggregate=f"{at.case}.publication", body=days)
     _fact(FactKind.REPUBLISHED if before else FactKind.LCSPR_PUBLISHED, evidence, at)
     details: dict[str, str | date] = {
-        "outcome": outcome.value,
+        "outcome": now.outcome.value,
         "scope": "national" if now.national else "local",
         "path": now.path,
         "reviewer": reviewers_of(at),

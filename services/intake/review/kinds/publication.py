@@ -344,7 +344,8 @@ KINDS = (
         COPIES,
         "Send copies before publication",
         "The Panel, the Department for Education and Ofsted get the very file that will be "
-        "published. You can publish 7 working days after the last copy goes.",
+        "published. Preview it first, on the Publication page. You can publish 7 working days "
+        "after the last copy goes.",
         (
             Field(
                 "way",
@@ -396,6 +397,7 @@ KINDS = (
         check=_check_publishing,
         then=lambda record, _, at: publication.publish(record.about, record.id, at),
         again="Publish it again",
+        preview="/publishing/preview",
         section=_SECTION,
         order=26,
         status=_explain_publishing,

@@ -1,0 +1,99 @@
+"""The public's editions as PDFs and as web pages, in memory only.
+
+Nothing here decides whether an edition is public: every request asks ``online`` first.
+"""
+
+from __future__ import annotations
+
+import threading
+from collections import OrderedDict
+from datetime import datetime, timedelta
+from typing import Generic, NamedTuple, TypeVar
+
+from services.intake.handlers.desk import Desk
+from services.intake.review.handlers.public_reviews import PublicEdition, content
+from shared.domain.errors import Invalid, Unavailable
+from shared.observe.log import logger
+from shared.ports.sandbox import Sandbox
+from shared.ports.source import BytesSource
+from shared.reader.html_publication import HtmlPublication
+from shared.reader.released import make_html_publication
+
+_MOST_BYTES = 64 << 20  # of PDFs, and as much again of web pages
+_BYTES_TO_A_PAGE = 20_000  # of text and structure
+_OPEN_AGAIN, _TRY_AGAIN = timedelta(minutes=1), timedelta(minutes=10)
+_Value = TypeVar("_Value")
+
+
+class _Entry(NamedTuple, Generic[_Value]):
+    value: _Value
+    size: int
+    until: datetime | None
+
+
+class _Cache(Generic[_Value]):
+    """By edition. The least recently used go first, but never the only one."""
+
+    def __init__(self) -> None:
+        self._entries: OrderedDict[str, _Entry[_Value]] = OrderedDict()
+        self._lock = threading.Lock()
+
+    def find(self, key: str, now: datetime) -> _Entry[_Value] | None:
+        with self._lock:
+            found = self._entries.get(key)
+            if found is None or (found.until and now >= found.until):
+                return None
+            self._entries.move_to_end(key)
+            return found
+
+    def keep(self, key: str, entry: _Entry[_Value]) -> _Entry[_Value]:
+        with self._lock:
+            entries = self._entries
+            entries[key] = entry
+            entries.move_to_end(key)
+            while len(entries) > 1 and sum(one.size for one in entries.values()) > _MOST_BYTES:
+                entries.popitem(last=False)
+        return entry
+
+
+class PublicFiles:
+    """Keeps strangers from filling the log with openings, or the sandbox with runs."""
+
+    def __init__(self, desk: Desk, sandbox: Sandbox | None) -> None:
+        self._desk, self._sandbox = desk, sandbox
+        self._pdfs, self._pages = _Cache[bytes](), _Cache[HtmlPublication | None]()
+        self._making = threading.Lock()
+
+    def read_pdf(self, edition: PublicEdition) -> bytes:
+        """The bytes, for which the vault is asked again after a minute; raises as ``content``."""
+        key, now = edition.file.id, self._desk.clock.now()
+        if found := self._pdfs.find(key, now):
+            return found.value
+        pdf = content(edition, self._desk.vault)
+        return self._pdfs.keep(key, _Entry(pdf, len(pdf), now + _OPEN_AGAIN)).value
+
+    def find_web_page(self, edition: PublicEdition, pdf: bytes) -> HtmlPublication | None:
+        """What is made of the edition's bytes, once; None if there is only the PDF.
+
+        A run that fails is tried again later, and meanwhile the public still gets the PDF.
+        """
+        key, now = edition.file.id, self._desk.clock.now()
+        found = self._pages.find(key, now)
+        if found is None:
+            with self._making:
+                found = self._pages.find(key, now) or self._pages.keep(key, self._make(key, pdf))
+        return found.value
+
+    def has_failed(self, edition: PublicEdition) -> bool:
+        """Whether the edition lacks a web page only because the last run failed."""
+        found = self._pages.find(edition.file.id, self._desk.clock.now())
+        return bool(found and found.until)
+
+    def _make(self, edition: str, pdf: bytes) -> _Entry[HtmlPublication | None]:
+        try:
+            page = make_html_publication(self._sandbox, BytesSource(pdf)) if self._sandbox else None
+        except (Invalid, Unavailable) as error:
+            logger().warning("web-page-failed", edition=edition, reason=error.code)
+            return _Entry(None, 0, self._desk.clock.now() + _TRY_AGAIN)
+        size = sum(map(len, page.pictures)) + page.pages * _BYTES_TO_A_PAGE if page else 0
+        return _Entry(page, size, None)
