@@ -15,6 +15,7 @@ from services.storage.handlers import advocates, facts, guest_contacts, released
 from services.storage.handlers.family_holds import on_family_hold_changed, on_health_hold_changed
 from services.storage.handlers.packs import on_pack_readable
 from services.storage.handlers.publications import on_review_published
+from services.storage.handlers.questions import on_question_told
 from services.storage.handlers.restore_holds import on_hold_decided
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
@@ -204,5 +205,6 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),
         "document.named": titles.on_document_named,
+        **dict.fromkeys(("question.asked", "question.answered"), on_question_told),
         "chronology.read": chronologies.on_chronology_read,
     }

@@ -177,6 +177,9 @@ _event(
     object=_id(),
     audience=_audience(),
 )
+_QUESTION: dict[str, fields.Field[Any]] = {"message": _id(), "person": _id(), "passage": _id()}
+_event("question.asked", "intake", ("storage.facts",), **_QUESTION)
+_event("question.answered", "intake", ("storage.facts",), **_QUESTION, document=_id())
 _event("review.published", "intake", ("storage.facts",), published_on=_day(), keep_until=_day())
 _event("upload.received", "intake", ("intake.work",), upload=_id())
 _event(

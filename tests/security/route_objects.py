@@ -206,7 +206,8 @@ def intake(world: World) -> Tested:
         world,
         service,
         things,
-        {"section": "equality", "kind": "aware", "holiday": "hol-1", "reviewer": "pool-1"},
+        {"section": "equality", "kind": "aware", "holiday": "hol-1", "reviewer": "pool-1"}
+        | {"picture": "1"},
     )
     return replace(tested, enrol=_enrol_directly(units, vault, now))
 
@@ -339,7 +340,7 @@ def storage(world: World) -> Tested:
         world,
         service,
         {**COMMON, "release": release},
-        {"item": "itm-1", "place": "0/000", "page": "1"},
+        {"item": "itm-1", "place": "0/000", "page": "1", "passage": "psg-1"},
     )
 
 

@@ -13,13 +13,14 @@ _KEYS = "case_key unmoved_key"
 _WORKING = """
     applied_change case_fact chronology_copy chronology_file file_findings file_terms holder
     index_segment item_print last_look log_state membership_facts page_copy passage_answer
-    person_access reading_place reopening search_index upload_part deferred_work"""
-PRIVATE_NOTES = frozenset({"reader_note", "row_note"})
+    person_access question_fact reading_place reopening search_index upload_part deferred_work"""
+PRIVATE_NOTES = frozenset({"marked_passage", "reader_note", "row_note"})
 OMITTED_TABLES = frozenset(f"{_CREDENTIALS} {_KEYS} {_WORKING}".split())
 
 _CREDENTIAL = re.compile("password|totp|recovery|digest|token|salt|email_index|idempotency")
 _OMITTED_COLUMNS = frozenset(
     {"object.header", "log_leaf.leaf_hash", "log_leaf.path", "log_leaf.checkpoint"}
+    | {"message.sealed_passage"}  # a quotation, which its copy may have lost since
 )
 
 SEALED_TEXT = {
@@ -79,6 +80,7 @@ CASE_COLUMNS = {
 PARENTS = {
     "advocate_fact": ("id", "membership_facts", "person"),
     "download_rule": ("id", "release", "id"),
+    "marked_passage": ("release", "release", "id"),
     "page_check": ("document", "review", "id"),
     "reader_note": ("release", "release", "id"),
     "request_email": ("request", "request", "id"),

@@ -59,6 +59,37 @@ class ReaderNote:
 
 
 @dataclass(frozen=True, slots=True)
+class MarkedPassage:
+    """``length`` words of a page from word ``first``; ``sealed`` has their digest and the note."""
+
+    id: str
+    release: str
+    item: str
+    document: str
+    page: int
+    first: int
+    length: int
+    sealed: bytes
+    saved_at: datetime
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class QuestionFact:
+    """A person's question about a passage, or a document that is its ``answer``.
+
+    ``id`` is the answer's, else the question's.
+    """
+
+    id: str
+    case: str
+    person: str
+    passage: str
+    question: str
+    answer: str
+
+
+@dataclass(frozen=True, slots=True)
 class ReadingPlace:
     """Where the recipient stopped in the item ``id``; ``passage`` counts from the page's top."""
 
@@ -127,6 +158,8 @@ RECORDS: tuple[Record, ...] = (
     Record(SearchIndex, "search_index", indexed=(("state",),)),
     Record(IndexSegment, "index_segment", indexed=(("edition",),)),
     Record(ReaderNote, "reader_note", indexed=(("release",),)),
+    Record(MarkedPassage, "marked_passage", indexed=(("release",),)),
+    Record(QuestionFact, "question_fact", indexed=(("case",),)),
     Record(ReadingPlace, "reading_place", indexed=(("release",),)),
     Record(DownloadRule, "download_rule"),
     Record(PackFact, "pack_fact", indexed=(("case",),)),

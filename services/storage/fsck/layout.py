@@ -157,6 +157,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "document.accepted": ("redaction.work", "notification.work"),
     "reading.requested": ("redaction.work",),
     "document.named": ("redaction.facts", "storage.facts"),
+    "question.asked": ("storage.facts",),
+    "question.answered": ("storage.facts",),
     "document.written": ("redaction.facts",),
     "document.progress": ("intake.facts",),
     "document.proposed": ("intake.facts", "notification.work"),
