@@ -332,8 +332,12 @@ class Desk:
         return self.apply_change(document, "decide-label", under=label, state=state).changed
 
     def accept_rest(self, document: str) -> int:
-        """Accept what is still open in a document."""
-        return self.apply_change(document, "accept-rest").changed
+        """Accept what is still open in a document, and the other places of those words in it."""
+        made = self.apply_change(document, "accept-rest")
+        name_search.spread_names(made.case, self.units, self.vault, document)
+        with self.units() as uow:
+            more = uow.count(Proposal, document=document, state=ProposalState.OPEN)
+        return made.changed + (self.apply_change(document, "accept-rest").changed if more else 0)
 
     def add_words(
         self, document: str, words: str, category: Category, label: str, reason: Reason

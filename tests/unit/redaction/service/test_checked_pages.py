@@ -125,6 +125,8 @@ def test_a_page_that_differs_from_its_copy_in_a_long_file_is_not_approved(bundle
     send_back(first)
     send_back(second)
     take_out(first, PLACE)
+    first.site.work()
+    second.decide(second.marks(PLACE), "rejected", scope="here")
     first.site.clock.forward(60)
     submit(second)
     submit(first)

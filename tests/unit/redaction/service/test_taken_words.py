@@ -98,6 +98,16 @@ def test_an_accepted_proposal_is_sought_and_follows_the_case(table):
     assert table.site.proposals("missed") == []
 
 
+def test_a_program_that_accepts_the_rest_can_submit_at_once(table):
+    """What that proposes in the same document is accepted with it, doubts too."""
+    table.upload(source=SOURCE, other=f"{OTHER} She wore a golden anchor.")
+    table.site.add_words("source", PUB)
+    bench = _Bench(table.site, "other")
+    bench.ask("POST", "/decisions/rest")
+    bench.ask("POST", "/submission", 204)
+    assert _list_spread(table, "other") == [(PUB, "accepted"), ("golden anchor", "accepted")]
+
+
 def test_a_document_that_was_sent_on_asks_and_a_released_one_is_flagged(table):
     """Sent back, it has the proposal; and none is sent on before the words have reached it."""
     site = table.site
