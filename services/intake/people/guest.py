@@ -31,7 +31,7 @@ class Guest:
 
     ``digest`` is of the link's secret. ``asked`` are the times at which they lately asked for a
     code, ``wrong`` the wrong codes since one was accepted or read out. ``waits_since`` says that
-    they asked for a code which no text brought.
+    they asked for a code which no text brought, and have neither been rung nor come in since.
     """
 
     id: str

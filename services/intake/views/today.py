@@ -28,6 +28,7 @@ from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.progress import AGENCY, owed_answers
 from services.intake.review.handlers.report_drafts import latest_report
 from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent_packs
+from services.intake.views.calls import Call, list_calls
 from services.intake.views.case_list import CaseList
 from services.intake.views.review_tasks import list_steps
 from shared.domain.policy import Action, Role, Target
@@ -47,6 +48,7 @@ class Duty:
     status: Status = Status.TO_DO
     due_on: date | None = None
     task: str = ""
+    caution: str = ""
 
 
 _LATE_PACK = Duty("The signed pack has not gone to the Panel", status=Status.URGENT, task="sign")
@@ -90,7 +92,9 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
     roles = defaultdict[str, set[Role]](set)
     for held in subject().memberships:
         roles[held.case].add(held.role)
-    late = _find_late_packs(cases, tuple(one for one in roles if Role.MANAGER in roles[one]))
+    managed = tuple(one for one in roles if Role.MANAGER in roles[one])
+    late = _find_late_packs(cases, managed)
+    calls = cases.snapshot.load((Call, managed), lambda: list_calls(managed, cases.uow, cases.desk))
     for row in cases.load_rows(roles):
         if row.now is None:
             continue
@@ -98,9 +102,21 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
         read = partial(_list_case_duties, row, row.now, at, roles[at.case])
         clock = row.nearest_clock if may(Action.CASE_SEE, Target(case=at.case)) else None
         duties = cases.snapshot.load((Duty, at.case, at.subject), read)
-        if at.case in late:
-            duties = [_LATE_PACK, *(one for one in duties if one.status is not Status.WAITING)]
+        first = [_LATE_PACK] if at.case in late else []
+        first += [_describe_call(one) for one in calls if one.guest.case == at.case]
+        if first:
+            duties = [*first, *(one for one in duties if one.status is not Status.WAITING)]
         yield CaseDuties(row.case, duties, clock)
+
+
+def _describe_call(call: Call) -> Duty:
+    """A call with a safe time is not marked urgent, which would press for it at any time."""
+    return Duty(
+        f"Ring {call.whom} with a code",
+        f"/cases/{call.guest.case}/guests/{call.guest.id}",
+        Status.TO_DO if call.safe_time else Status.URGENT,
+        caution=call.safe_time and f"Only at their safe times: {call.safe_time}",
+    )
 
 
 def _find_late_packs(cases: CaseList, managed: tuple[str, ...]) -> set[str]:

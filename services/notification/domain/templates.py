@@ -104,8 +104,8 @@ _TEMPLATES: dict[str, Words] = {
     "guest-waits": Words(
         "Somebody needs a code from you",
         "Somebody to whom a link was sent has asked for a code, and no text could bring it. "
-        "People on this case says who. Ring them and read out a code.",
-        "/cases",
+        "Today says who, and when it is safe to ring. Ring them and read out a code.",
+        "/today",
     ),
     "agency-guest-added": Words(
         "Somebody may answer one request for your agency",

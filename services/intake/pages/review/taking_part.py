@@ -8,7 +8,7 @@ from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
 
-from services.intake.domain.case_records import WrongFields
+from services.intake.domain.case_records import Values, WrongFields
 from services.intake.domain.cases import Case
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Kind, Recording
@@ -20,9 +20,9 @@ from services.intake.review.kinds import taking_part as steps
 from services.intake.views.own_documents import shown
 from shared.domain.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action, Role
+from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
-from shared.web.guard import guarded, subject
+from shared.web.guard import guarded, may, subject
 
 _OWN, _ALL = "/cases/<case>/taking-part", f"/cases/<case>{steps.OVERVIEW}"
 _SAID = {
@@ -92,6 +92,13 @@ def _add_step(pages: Blueprint, front: Front, name: str, kind: Kind) -> None:
 
 def _add_managers(pages: Blueprint, front: Front) -> None:
     managers = guarded(Action.CASE_MANAGE, target=front.of_case)
+
+    @pages.app_template_global()
+    def contact_wishes(case: str, person: str) -> Values:
+        if not may(steps.WAY.reads, Target(case=case)):
+            return {}
+        with _on(front, case) as at:
+            return taking_part.load_contact_wishes(person, at)
 
     @pages.get(_ALL)
     @managers

@@ -81,9 +81,17 @@ def read_out(guest_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> str:
     if not access_sources.compute_link_access(guest, uow).holds_at(now):
         raise Conflict("link-over", "This link was stopped or is too old.")
     code, guest = _with_new_code(guest, now, desk)
-    uow.save(replace(guest, wrong=0, waits_since=None))
+    uow.save(replace(guest, wrong=0))
     guests.log("guest-code-made", guest, by, desk.vault, channel="telephone")
     return code
+
+
+def record_call(guest_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
+    """A manager has rung a guest who asked for it; again changes nothing."""
+    guest = uow.get(Guest, guest_id)
+    if guest.waits_since:
+        uow.save(replace(guest, waits_since=None))
+        guests.log("guest-call-made", guest, by, desk.vault)
 
 
 def enter(untrusted_secret: str, untrusted_code: str, *, address: str, desk: Desk) -> SignedIn:

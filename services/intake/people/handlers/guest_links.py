@@ -194,7 +194,6 @@ def _with_link(guest: Guest, by: str, uow: UnitOfWork, desk: Desk) -> MadeLink:
         attempts_left=0,
         asked=(),
         wrong=0,
-        waits_since=None,
     )
     directory.announce_link(person, path, by=by, uow=uow, vault=desk.vault)
     until = linked.expires_at.isoformat()

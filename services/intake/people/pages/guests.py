@@ -167,6 +167,15 @@ def _add_guest(pages: Blueprint, desk: Desk) -> None:
             uow.commit()
         return _one(guest, desk, code=spaced(code))
 
+    @pages.post(f"{_GUEST}/rung")
+    @guarded(Action.CASE_MANAGE, target=known)
+    def call_send(case: str, guest: str) -> Response:  # noqa: ARG001 - checked by the guard
+        with desk.uow_factory() as uow:
+            guest_codes.record_call(guest, by=subject().person, uow=uow, desk=desk)
+            uow.commit()
+        flash("The call is recorded.", "success")
+        return go("/today")
+
     @pages.post(f"{_GUEST}/renew")
     @guarded(Action.CASE_MANAGE, target=known)
     def renew_send(case: str, guest: str) -> Response:  # noqa: ARG001 - checked by the guard

@@ -143,6 +143,12 @@ def participant(person: str, at: Recording) -> Participant:
     raise WrongFields({"who": "Choose a relative on this case"})
 
 
+def load_contact_wishes(person: str, at: Recording) -> Values:
+    """How and when a relative said that they may be contacted; empty if they have not said."""
+    records = holding(WAY, at.case, at.uow, about=person)[-1:]
+    return values_of(records, at.desk)[0] if records else {}
+
+
 def is_advocate(at: Recording) -> bool:
     """Whether who asks came in to help a relative."""
     return at.uow.count(Advocate, id=at.subject.person) > 0
