@@ -5,9 +5,12 @@ from __future__ import annotations
 import os
 
 import pytest
+from playwright.sync_api import expect
 
 from services.intake.domain.uploads import PART_SIZE, Upload, UploadState
 from shared.domain.policy import Role
+from shared.ports.scanner import ScanResult
+from tests.browser.visitor import Visitor
 from tests.platform_kit import served
 from tests.unit.intake.room import START
 from tests.unit.intake.site import Site
@@ -156,3 +159,29 @@ def test_a_file_that_arrived_is_not_sent_again_for_one_that_failed(site, officer
         officer.locator(".lockgate-upload__state--failed").wait_for()
         officer.clock.run_for(1_000)  # a button takes one press a second
     assert len(site.find(Upload)) == 1
+    assert officer.locator("main > :first-child:focus a").all_inner_texts() == ["empty.pdf"]
+    assert officer.title().startswith("Error: Request")
+
+
+def test_a_file_that_is_refused_a_moment_later_comes_first(site, officer, request_id, browser):
+    """It takes the focus and the title, also when the page is opened again without scripts."""
+    visitor = Visitor(officer, "officer", "", "", [])
+    officer.goto(f"/requests/{request_id}")
+    names = [f"record {number}.pdf" for number in range(3)]
+    files = [{"name": one, "mimeType": "application/pdf", "buffer": b"%PDF"} for one in names]
+    officer.set_input_files("#file", files)
+    visitor.press("Send")
+    officer.get_by_text("3 files are being checked").wait_for()
+    site.check(site.find(Upload)[0].id)
+    site.scanner.result = ScanResult.INFECTED
+    site.work()
+    officer.locator("main > :first-child :focus", has_text="2 files were not accepted").wait_for()
+    assert officer.title().startswith("Error: 2 files were not accepted")
+    visitor.look("refused files")
+    assert visitor.faults == []
+    plain = browser.new_context(java_script_enabled=False)
+    plain.add_cookies(officer.context.cookies())
+    page = plain.new_page()
+    page.goto(officer.url)
+    expect(page.locator(".govuk-error-summary")).to_be_focused()
+    assert page.title() == officer.title()

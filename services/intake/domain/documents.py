@@ -179,6 +179,16 @@ class DocumentProgress:
     total: int = 0
     proposals: int = 0
     reason: str = ""
+    wanted: bool | None = None
+    """Whether a chosen recipient lacks it, if that was told since it was sent on or approved."""
+    wanted_told_at: datetime | None = None
+
+
+def adjust_stage(stage: WorkStage, *, wanted: bool | None) -> WorkStage:
+    """The stage at which a document counts: it waits for approval while a recipient lacks it."""
+    if wanted and stage in {WorkStage.APPROVED, WorkStage.PROVED}:
+        return WorkStage.SUBMITTED
+    return WorkStage.PROVED if wanted is False and stage is WorkStage.SUBMITTED else stage
 
 
 class EditionState(StrEnum):

@@ -87,7 +87,7 @@ RECORDS: tuple[Record, ...] = (
         CaseRecord, "case_record", indexed=(("case", "record_kind"), ("record_kind", "reminded"))
     ),
     Record(Receipt, "receipt", indexed=(("case",), ("about",))),
-    Record(DocumentProgress, "document_progress", indexed=(("case", "stage"),)),
+    Record(DocumentProgress, "document_progress", indexed=(("case", "stage", "wanted"),)),
     Record(EditionNote, "edition_note", indexed=(("case",), ("document",))),
     Record(EditionFile, "edition_file"),
     Record(ReleaseNote, "release_note", indexed=(("case",),)),

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from datetime import datetime, timedelta
+from pathlib import PurePath
 from typing import Any
 
 from services.intake.domain.documents import (
@@ -14,6 +16,7 @@ from services.intake.domain.documents import (
     EditionState,
     ReleaseNote,
     WorkStage,
+    adjust_stage,
 )
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers.desk import Desk
@@ -22,6 +25,9 @@ from services.intake.handlers.uploads import FILE_NAME
 from services.intake.words import refusal_help
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
+
+LATELY = timedelta(days=1)
+"""For how long a refused file stays at the top of a page on which nothing is awaited."""
 
 _RECIPIENTS = {
     AudienceKind.OWN: "the agency",
@@ -74,9 +80,17 @@ class ShownDocument:
             return "Replaced by a newer version"
         if self.stage is WorkStage.READING and self.progress and self.progress.total:
             return f"Being read: {self.progress.done} of {self.progress.total}"
-        if self.stage is WorkStage.PROVED and self.shared:
+        return self._describe_work()
+
+    def _describe_work(self) -> str:
+        counted = adjust_stage(self.stage, wanted=self.progress.wanted if self.progress else None)
+        if counted is WorkStage.SUBMITTED and self.stage is not counted:
+            return "Waits for approval for a recipient who lacks it"
+        if counted is WorkStage.PROVED and self.shared:
             return f"Shared with {' and '.join(self.shared)}"
-        return self.stage.called
+        if counted is not self.stage and not self.audiences:
+            return "Not to be given to anybody"
+        return counted.called
 
 
 def shown_uploads(uploads: Sequence[Upload], desk: Desk) -> list[ShownUpload]:
@@ -87,6 +101,25 @@ def shown_uploads(uploads: Sequence[Upload], desk: Desk) -> list[ShownUpload]:
     return [
         ShownUpload(one, name, refusal_help(one.reason) if one.reason else "")
         for one, name in zip(kept, names, strict=True)
+    ]
+
+
+def select_refused(uploads: Sequence[ShownUpload], since: datetime) -> list[ShownUpload]:
+    """The files that were refused from then on, and not sent again, perhaps as another type."""
+
+    def is_sent_again(refused: ShownUpload) -> bool:
+        return any(
+            other.upload.started_at > refused.upload.touched_at
+            and PurePath(other.name).stem == PurePath(refused.name).stem
+            for other in uploads
+        )
+
+    return [
+        one
+        for one in sorted(uploads, key=lambda one: one.name)
+        if one.upload.state is UploadState.REFUSED
+        and one.upload.touched_at >= since
+        and not is_sent_again(one)
     ]
 
 

@@ -39,6 +39,8 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 
+_UNCHECKED = (UploadState.RECEIVED, UploadState.WAITING)
+
 
 def add(pages: Blueprint, front: Front) -> None:
     """The routes of reading and answering."""
@@ -71,7 +73,7 @@ def add(pages: Blueprint, front: Front) -> None:
     @pages.get("/requests/<request_id>/files")
     @guarded(Action.UPLOAD_SEE, target=front.of_request)
     def files(request_id: str) -> str:
-        return render_template("intake/_files.html", **_files(front, request_id))
+        return render_template("intake/files_update.html", **_files(front, request_id))
 
     @pages.post("/requests/<request_id>/complete")
     @guarded(Action.UPLOAD_MAKE, target=front.of_request)
@@ -174,7 +176,11 @@ def _files(front: Front, request_id: str) -> dict[str, Any]:
         ]
         chronologies = chronologies_in(standing, uow)
     moving = [one for one in begun if one.state is not UploadState.ACCEPTED]
-    pending = listing.shown_uploads(moving, front.desk)
+    sent = listing.shown_uploads(begun, front.desk)
+    pending = [one for one in sent if one.upload.state is not UploadState.ACCEPTED]
+    target = front.of_request({"request_id": request_id})
+    mine = [one for one in sent if may(Action.UPLOAD_MAKE, target) or one.upload.person == actor()]
+    lately = max(found.completed_at or found.issued_at, front.desk.clock.now() - listing.LATELY)
     return {
         "request_": found,
         "documents": documents,
@@ -184,7 +190,10 @@ def _files(front: Front, request_id: str) -> dict[str, Any]:
         "busy": any(not one.is_settled for one in pending),
         "checking": any(one.state in requests.IN_THE_CHECKS for one in moving),
         "awaited": awaited,
-        "target": front.of_request({"request_id": request_id}),
+        "refused": listing.select_refused(mine, found.issued_at if awaited else lately),
+        "unchecked": sum(one.upload.state in _UNCHECKED for one in mine),
+        "locked_out": sum(one.upload.state is UploadState.LOCKED for one in mine),
+        "target": target,
     }
 
 

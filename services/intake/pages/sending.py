@@ -6,11 +6,11 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, request
+from flask import Blueprint, redirect, render_template, request
 
 from services.intake.domain.documents import Document
 from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import MAX_SIZE, Channel, Upload
+from services.intake.domain.uploads import MAX_NAME, MAX_SIZE, Channel, Upload
 from services.intake.front import Front, actor
 from services.intake.handlers import uploads
 from services.intake.handlers.documents import file_name
@@ -25,7 +25,7 @@ from shared.web.guard import guarded
 Start = Callable[[str, UnitOfWork], Upload]
 """Announces a file of this name."""
 
-_RECEIVED = "Received. The checks take a moment."
+_OF_ONE_FILE = frozenset({"file-empty", "file-name", "upload-too-large"})
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -38,7 +38,6 @@ def add(pages: Blueprint, front: Front) -> None:
         wrong = take_files(front, partial(_start, front, request_id, channel))
         if wrong:
             return _again(front, request_id, wrong), 422
-        flash(_RECEIVED, "success")
         return redirect(f"/requests/{request_id}", 303)
 
     @pages.get("/requests/<request_id>/by-email")
@@ -52,7 +51,6 @@ def add(pages: Blueprint, front: Front) -> None:
         wrong = take_files(front, partial(_start, front, request_id, Channel.EMAIL))
         if wrong:
             return _emailed(front, request_id, {"file": wrong}), 422
-        flash(_RECEIVED, "success")
         return redirect(f"/requests/{request_id}", 303)
 
     @pages.get("/documents/<document>/replace")
@@ -75,17 +73,24 @@ def add(pages: Blueprint, front: Front) -> None:
 def take_files(front: Front, start: Start) -> str:
     """Take the present form's files as they stream in, never spooled to disk.
 
-    Answers what is wrong, or nothing.
+    Answers what is wrong, or nothing. A file that is refused is named, and stops no other.
     """
-    taken = 0
+    taken, refused = 0, []
     try:
         for part in file_parts(request.stream, request.mimetype_params.get("boundary", "")):
             if part.name == "file" and part.file_name:
-                _take(front, start, part)
-                taken += 1
+                try:
+                    _take(front, start, part)
+                    taken += 1
+                except Invalid as error:
+                    if error.code not in _OF_ONE_FILE:
+                        raise
+                    refused.append(f"{part.file_name[:MAX_NAME]}: {error.message}")
     except (Invalid, Conflict) as error:
-        return error.message
-    return "" if taken else "Choose a file to send"
+        return " ".join([*refused, error.message])
+    if refused and taken:
+        refused.append("The other file arrived." if taken == 1 else "The other files arrived.")
+    return " ".join(refused) if taken or refused else "Choose a file to send"
 
 
 def _take(front: Front, start: Start, part: FilePart) -> None:

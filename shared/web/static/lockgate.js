@@ -10,6 +10,7 @@
 // Progress: <div data-module="lockgate-progress" data-source="/…" data-seconds="3">
 //   holds a line with role="status" and one element, the list. Both are fetched again until the list
 //   has data-finished. The line stays in place, and only what changes in it is read out.
+//   An element #file-alerts after them replaces the page's own; its data-title begins the page's title.
 // Drop zone: <input type="file" class="lockgate-drop"> shows when files hover over it, and lists several.
 // Printing: <button data-module="lockgate-print" disabled>.
 // A place of the page that its address points to, if it has tabindex="-1", gets the focus.
@@ -216,6 +217,37 @@ function uploadLine(form, file) {
   return { show, fail };
 }
 
+// The page's title without what an error has put before it.
+const alertsTitle = () => (document.getElementById("file-alerts") || { dataset: {} }).dataset.title || "";
+const plainTitle = document.title.slice(alertsTitle().length).replace(/^Error: /, "");
+const FAILED = "lockgate-failed-files";
+
+function retitle() {
+  const hasErrors = document.querySelector(".govuk-error-summary");
+  document.title = (alertsTitle() || (hasErrors ? "Error: " : "")) + plainTitle;
+}
+
+// Lists the files that did not arrive at the top of the page, each with what to do.
+function showFailures(failures, input) {
+  for (const old of document.querySelectorAll(`#${FAILED}`)) old.remove();
+  if (failures.length) {
+    const append = (parent, tag, className) => parent.appendChild(Object.assign(document.createElement(tag), { className }));
+    const summary = Object.assign(document.createElement("div"), { id: FAILED, className: "govuk-error-summary", tabIndex: -1 });
+    const alert = append(summary, "div", "");
+    alert.setAttribute("role", "alert");
+    append(alert, "h2", "govuk-error-summary__title").textContent = failures.length > 1 ? `${failures.length} files were not sent` : "1 file was not sent";
+    const list = append(append(alert, "div", "govuk-error-summary__body"), "ul", "govuk-list govuk-error-summary__list govuk-!-text-break-word");
+    for (const [name, text] of failures) {
+      const line = append(list, "li", "");
+      Object.assign(append(line, "a", ""), { href: `#${input.id}`, textContent: name });
+      line.append(`: ${text}`);
+    }
+    document.querySelector("main").prepend(summary);
+    summary.focus();
+  }
+  retitle();
+}
+
 function upload(form) {
   form.classList.add("lockgate-upload");
   const input = form.querySelector('input[type="file"]');
@@ -228,7 +260,8 @@ function upload(form) {
     button.disabled = true;
     for (const state of form.querySelectorAll(".lockgate-upload__state--failed")) state.parentElement.remove();
     let next = form.dataset.done;
-    let failed = false;
+    const failures = [];
+    showFailures(failures, input);
     for (const file of input.files) {
       if (arrived.has(file)) continue;
       const { show, fail } = uploadLine(form, file);
@@ -240,12 +273,14 @@ function upload(form) {
         arrived.add(file);
         next = (await done.json().catch(() => ({}))).next || next;
       } catch (error) {
-        failed = true;
-        fail(error instanceof Failure ? error.message : "The connection was lost. Press the button to go on.");
+        const text = error instanceof Failure ? error.message : "The connection was lost. Press the button to go on.";
+        failures.push([file.name, text]);
+        fail(text);
       }
     }
     button.disabled = false;
-    if (failed) lists.forEach((look) => look());
+    showFailures(failures, input);
+    if (failures.length) lists.forEach((look) => look());
     else if (next) window.location.assign(next);
   });
 }
@@ -274,7 +309,32 @@ function dropZone(input) {
 // Each answer brings form tokens of its own, which are no news.
 const withoutTokens = (list) => list.outerHTML.replace(/(name="csrf_token" value=")[^"]*/g, "$1");
 
+// A file that was refused just now gets the focus, unless somebody is filling in a form.
+function updateAlerts(fresh) {
+  const shown = document.getElementById("file-alerts");
+  if (!shown || !fresh) return;
+  const listRefused = (alerts) => Array.from(alerts.querySelectorAll("li"), (line) => line.textContent);
+  const before = listRefused(shown);
+  const hadFocus = shown.contains(document.activeElement);
+  const summary = fresh.querySelector(".govuk-error-summary");
+  for (const alerts of [shown, fresh]) alerts.querySelectorAll("noscript").forEach((one) => one.remove());
+  if (shown.textContent === fresh.textContent) return;
+  if (summary) summary.removeAttribute("autofocus");
+  const kept = shown.querySelector(".govuk-error-summary");
+  if (kept && listRefused(fresh).join() === before.join()) { // it stays, so as not to be read out again
+    while (kept.nextSibling) kept.nextSibling.remove();
+    summary.remove();
+    shown.append(...fresh.children);
+    return;
+  }
+  shown.replaceWith(fresh);
+  retitle();
+  const isNews = listRefused(fresh).some((line) => !before.includes(line));
+  if (summary && (hadFocus || (isNews && !document.activeElement.matches("input, textarea, select")))) summary.focus();
+}
+
 function update(region, fresh) {
+  updateAlerts(fresh.querySelector("#file-alerts"));
   const [status, list] = region.children;
   const [newStatus, newList] = fresh.children;
   if (status.textContent !== newStatus.textContent) status.textContent = newStatus.textContent;

@@ -1,21 +1,30 @@
 """The child, the family and the incident are entered once and offered at each later step."""
 
+import io
 from dataclasses import replace
 from datetime import date, timedelta
 
+import docx
 import lxml.html
 import pytest
 from werkzeug.datastructures import MultiDict
 
 from services.intake.domain.cases import Case
+from services.intake.domain.drafts import Draft
 from services.intake.domain.facts import ClockFact
+from services.intake.handlers.case_records import Recording
 from services.intake.people.records import CaseMembership
+from services.intake.review.handlers import referrals
 from services.intake.review.handlers.case_details import load_case_details
+from services.intake.review.handlers.rapid_review import rapid_review
+from services.intake.review.handlers.word_drafts import import_draft
+from services.intake.review.kinds.learning import BRIEFING
 from services.redaction import bootstrap
 from services.redaction.domain.records import CaseRegister
 from services.redaction.handlers.reading import registers
-from shared.domain.policy import Role
+from shared.domain.policy import TABLE, Action, Role
 from shared.ports.vault import Actor
+from tests.build_once import SANDBOX
 from tests.unit.intake.room import LA, MANAGER, START
 from tests.unit.intake.start_kit import REFERRAL, THRESHOLD, Manager, boxes, referred, summary, told
 
@@ -145,6 +154,39 @@ def test_the_review_starts_with_the_notified_characteristics(manager):
     take_on(manager)
     manager.sends("child", {"part": "harmed", "name": "Tilly", "disability": "not-known"})
     assert "Tilly. Disability: Not known<" in manager.reads("rapid-review/sections")
+
+
+def test_what_happened_starts_from_the_referral_wherever_the_review_is_written(site, manager):
+    """Also if the notification leaves it out. It is saved only when somebody saves it."""
+    take_on(manager)
+    form = read_form(manager.reads("notification-pack")) | CHOSEN
+    manager.sends("notification-pack", form | {"incident_description": ""})
+    section = "rapid-review/sections/incident"
+    offered = read_form(manager.reads(section))
+    assert offered["text"].strip() == f"The incident was on 2 November 2026.\n{REFERRAL['what']}"
+    assert REFERRAL["what"] in manager.reads("rapid-review/sections")
+    assert "Not written yet. It starts from" in manager.reads("rapid-review")
+    word = manager.browser.get(f"/cases/{manager.case}/rapid-review/draft.docx").data
+    assert REFERRAL["what"] in [one.text for one in docx.Document(io.BytesIO(word)).paragraphs]
+    assert not site.find(Draft)
+    manager.sends(section, read_form(manager.reads(section)) | {"text": "In my words"})
+    manager.sends(section, offered)
+    with site.units() as uow:
+        at = Recording(manager.case, MANAGER, uow, site.desk)
+        import_draft([word], SANDBOX, at)
+        review = rapid_review(at)
+    assert (review.section("incident").text, review.section("incident").asides) == (
+        "In my words",
+        (),
+    )
+    assert review.section("safety").text == DETAILED["safety"]
+
+
+def test_only_readers_of_the_referral_are_offered_its_words(manager):
+    """The briefing goes to practitioners with labels, so its "What happened" starts empty."""
+    assert TABLE[Action.REVIEW_WRITE] <= TABLE[referrals.REFERRAL.reads]
+    take_on(manager)
+    assert REFERRAL["what"] not in manager.reads(BRIEFING)
 
 
 def test_a_wrong_answer_saves_and_logs_no_part_of_the_notification(site, manager):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import replace
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request
@@ -15,10 +14,10 @@ from services.intake.domain.sections import EQUALITY, SAFETY
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
 from services.intake.handlers.case_records import Recording, holding
+from services.intake.handlers.listing import LATELY, select_refused, shown_uploads
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.pages.multipart import file_parts
 from services.intake.pages.review.drafts import (
-    fresh_form,
     render,
     render_parts,
     save,
@@ -29,7 +28,7 @@ from services.intake.review.handlers import own_documents, rapid_review, word_dr
 from services.intake.review.handlers.decisions import current_decision
 from services.intake.review.handlers.drafts import Part
 from services.intake.review.handlers.own_documents import Sending, sent_of
-from services.intake.review.handlers.starting_text import suggest_sections
+from services.intake.review.handlers.starting_text import offer_sections
 from services.intake.review.handlers.word_files import fingerprint_of
 from services.intake.views.own_documents import shown
 from shared.domain.document_names import OTHER_PAPER, RAPID_REVIEW
@@ -120,16 +119,18 @@ def _add_whole_draft(pages: Blueprint, front: Front) -> None:
 
 
 def _open_sections(at: Recording) -> tuple[dict[str, Part], Form]:
-    """Each section by its fields' suffix; one never written starts from the case's details."""
-    boxes, typed, suggested = {}, {"opening": new_id("key")}, suggest_sections(at)
-    for number, part in enumerate(rapid_review.rapid_review(at).sections, start=1):
-        suffix = f"-{number}"
-        boxes[suffix] = part
-        if not part.draft and part.key in suggested:
-            text = suggested[part.key]
-            hint = f"{part.hint} Started from the case's details: check them."
-            boxes[suffix] = replace(part, text=text, hint=hint)
-            typed[f"offered{suffix}"] = fingerprint(text)
+    """Each section by its fields' suffix."""
+    sections = rapid_review.rapid_review(at).sections
+    return _open_boxes({f"-{number}": one for number, one in enumerate(sections, start=1)}, at)
+
+
+def _open_boxes(parts: Mapping[str, Part], at: Recording) -> tuple[dict[str, Part], Form]:
+    """Sections as a form shows them: one never written starts from the case's details."""
+    boxes, typed, offered = {}, {"opening": new_id("key")}, offer_sections(parts.values(), at)
+    for suffix, part in parts.items():
+        boxes[suffix] = offered.get(part.key, part)
+        if part.key in offered:
+            typed[f"offered{suffix}"] = fingerprint(offered[part.key].text)
         typed |= {f"text{suffix}": boxes[suffix].text, f"seen{suffix}": fingerprint(part.text)}
     return boxes, Form(typed=typed)
 
@@ -170,6 +171,7 @@ def _page(front: Front, case: str, errors: Mapping[str, str], reason: str | None
         sent = sent_of(case, RAPID_REVIEW, uow)
         papers = sent_of(case, OTHER_PAPER, uow)
         files = at.desk.open_texts(case, FILE_NAME, [one.upload.sealed_name for one in papers])
+        mine = [one.upload for one in papers if one.upload.person == at.by]
         last = own_documents.last_good(sent)
         shared = holding(rapid_review.SAFETY_SHARED, case, uow)
         people = {one.draft.written_by for one in review.sections if one.draft}
@@ -178,6 +180,8 @@ def _page(front: Front, case: str, errors: Mapping[str, str], reason: str | None
             case=case,
             needed=rapid_review.is_needed(at),
             review=review,
+            offered=offer_sections(review.sections, at),
+            refused=select_refused(shown_uploads(mine, at.desk), at.desk.clock.now() - LATELY),
             safety=SAFETY,
             equality=review.section(EQUALITY),
             shared=shared[-1] if shared else None,
@@ -212,12 +216,13 @@ def _send(front: Front, case: str, reason: str, then: str) -> Any:
 def _section(front: Front, at: Recording, key: str, form: Form | None = None) -> str:
     review = rapid_review.rapid_review(at)
     part = review.section(key)
+    boxes, fresh = _open_boxes({"": part}, at)
     return render(
         "review/section.html",
         front,
         at,
-        part,
-        form or fresh_form(part, part.text),
+        part if form else boxes[""],
+        form or fresh,
         number=min((*review.sections, part).index(part) + 1, len(review.sections)),
         count=len(review.sections),
         back=f"{_home(at.case)}#section-{key}",

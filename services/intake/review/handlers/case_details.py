@@ -54,7 +54,10 @@ def offer_from_referral(kind: str, referral: Values) -> dict[str, str]:
 
 
 def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
-    """Each part as the notification has it or, until that part is saved, as the referral does."""
+    """Each part as the notification has it or, until that part is saved, as the referral does.
+
+    What happened is also the referral's if the notification leaves it empty.
+    """
     referral = answers("referral", case, uow, desk)
     incident, around = (
         answers(kind, case, uow, desk) or offer_from_referral(kind, referral)
@@ -72,7 +75,7 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
         children_text="\n".join(filter(None, lines)),
         family="\n".join(filter(None, map(around.get, ("parents", "siblings", "household")))),
         incident_on=_parse_day(incident.get("happened_on")),
-        incident=incident.get("description", ""),
+        incident=incident.get("description") or referral.get("what", ""),
         why_referred=referral.get("why", ""),
         safety_action=around.get("action", ""),
         agencies=around.get("agencies", ""),

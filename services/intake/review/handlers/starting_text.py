@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from services.intake.domain.notification_form import CHILD
 from services.intake.domain.sections import SAFETY
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.case_details import load_case_details
+from services.intake.review.handlers.drafts import Part
 from services.intake.review.handlers.notification_pack import children
 from services.intake.review.handlers.record_words import answer_in_words
 
@@ -45,4 +47,21 @@ def suggest_sections(at: Recording) -> dict[str, str]:
     }
     return {
         key: "\n".join(text.splitlines()).strip() for key, text in texts.items() if text.strip()
+    }
+
+
+def offer_sections(sections: Iterable[Part], at: Recording) -> dict[str, Part]:
+    """By key, the sections that nobody ever wrote, with the text that they start from.
+
+    Nothing is saved: the text becomes part of the review only when a writer saves it.
+    """
+    texts = suggest_sections(at)
+    return {
+        one.key: replace(
+            one,
+            text=texts[one.key],
+            hint=f"{one.hint} Started from the case's details: check them.",
+        )
+        for one in sections
+        if not one.draft and one.key in texts
     }

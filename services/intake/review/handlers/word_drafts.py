@@ -25,6 +25,7 @@ from services.intake.review.handlers.rapid_review import (
     rapid_review,
     require_needed,
 )
+from services.intake.review.handlers.starting_text import offer_sections
 from services.intake.review.handlers.word_files import Passage, make_headed_table, word_file
 from shared.domain.errors import Invalid, Unavailable
 from shared.domain.ids import new_id
@@ -35,19 +36,22 @@ MAX_BYTES = 20 << 20
 _PROGRAM = "services.intake.review.handlers.word_draft_program"
 _LIMITS = Limits(wall_seconds=60, cpu_seconds=30, frame_bytes=8 << 20, total_bytes=8 << 20)
 _MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
-_CASE, _ACTIONS = "_case", "_actions"
+_CASE, _ACTIONS, _OFFERED = "_case", "_actions", "_offered-"
 
 
 def export_draft(at: Recording) -> Download:
-    """Every section under its heading; the download is logged.
+    """Every section under its heading, or the text that it starts from; the download is logged.
 
     The file's properties hold each section's fingerprints, which tell later who changed what.
     """
     review = rapid_review(at)
     properties = {_CASE: at.case, _ACTIONS: _hash_blocks([make_headed_table(review.action_rows)])}
-    passages = []
-    for one in review.sections:
-        properties[one.key] = f"{fingerprint(one.text)} {_hash_blocks(one.blocks)}"
+    passages, offered = [], offer_sections(review.sections, at)
+    for written in review.sections:
+        one = offered.get(written.key, written)
+        properties[one.key] = f"{fingerprint(written.text)} {_hash_blocks(written.blocks)}"
+        if one is not written:
+            properties[_OFFERED + one.key] = _hash_blocks(one.blocks)
         table = review.action_rows if one.key == SAFETY else ()
         passages.append(Passage(one.heading, one.text, table, one.document))
     made = Download("rapid-review-draft.docx", _MEDIA_TYPE, word_file(passages, properties))
@@ -76,6 +80,8 @@ def import_draft(chunks: Iterable[bytes], sandbox: Sandbox | None, at: Recording
         seen, _, exported = properties.get(key, f"{fingerprint('')} {fingerprint('')}").partition(
             " "
         )
+        if parts[key].draft and _hash_blocks(blocks) == properties.get(_OFFERED + key):
+            continue  # an untouched starting text gives way to what somebody wrote
         if _hash_blocks(blocks) not in {exported, _hash_blocks(parts[key].blocks)}:
             changes[key] = blocks, seen
     said = f"Sections changed in the Word file: {len(changes)}."
