@@ -206,6 +206,7 @@ def _consumers(
     return {
         **projection.consumers(),
         "membership.granted": waiting_work.on_membership_granted,
+        "membership.revoked": waiting_work.follow_recipients(projection.on_membership_revoked),
         "work.asked": waiting_work.on_work_asked,
         "case.opened": partial(registers.on_case_opened, vault=vault),
         "case.linked": partial(registers.on_case_linked, vault=vault),
@@ -226,8 +227,8 @@ def _consumers(
             ),
         ),
         "document.named": titles.on_document_named,
-        "deadline.changed": deadlines.on_deadline_changed,
-        "requester.changed": requesters.on_requester_changed,
+        "deadline.changed": waiting_work.follow_recipients(deadlines.on_deadline_changed),
+        "requester.changed": waiting_work.follow_recipients(requesters.on_requester_changed),
         "answer.written": partial(
             answer_texts.on_answer_written,
             units=units,
@@ -239,7 +240,7 @@ def _consumers(
             chronology_copies.on_chronology_requested, workshop=workshop
         ),
         "services.asked": chronology_files.on_services_asked,
-        "reading.chosen": case_reading.on_reading_chosen,
+        "reading.chosen": waiting_work.follow_recipients(case_reading.on_reading_chosen),
         "document.replaced": reviews.on_document_replaced,
         "document.withdrawn": reviews.on_document_withdrawn,
         "document.written": authorship.on_document_written,

@@ -11,11 +11,14 @@ import sqlalchemy as sa
 from services.intake.domain.decisions import Outcome
 from services.intake.domain.documents import DocumentProgress, WorkStage
 from services.intake.domain.facts import FactKind
+from services.intake.handlers import listing
+from services.intake.review.handlers import projections
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.policy import Role
 from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
 from tests.unit.intake.site import Site
 from tests.unit.intake.start_kit import REFERRAL, referred
+from tests.unit.intake.test_projections import event
 from tests.unit.intake.test_task_list import happen, record
 
 TITLE = "Baby O'Quill <b>head</b> injury"
@@ -207,3 +210,28 @@ def test_the_queries_of_today_do_not_grow_with_the_cases(site, manager, monkeypa
     assert count_queries("/today") == with_one > 8
     monkeypatch.setattr(SqlUnitOfWork, "as_of", lambda _: "unchanged")
     assert max(map(count_queries, ("/today", "/cases", f"/cases/{case}"))) <= 8
+
+
+def test_a_document_waits_for_the_second_reader_while_a_chosen_recipient_lacks_it(site):
+    """One that is for nobody does not. Reports may come in any order."""
+    case = site.open_case(aware_at=START)
+    document = site.document(site.ask(case)[0]).id
+    second_reader = grant(site, case, Role.REDACTION_APPROVER)
+
+    def tell(stage, minutes):
+        body = {"document": document, "stage": stage, "done": 0, "total": 0, "audience": "PANEL"}
+        hear = projections.document_proved if stage == "proved" else projections.document_progress
+        with site.unit() as uow:
+            hear(event("x", case, body, minutes), uow)
+            [shown] = listing.documents_of(id=document, uow=uow, desk=site.desk)
+        return shown.stage_words, list_duties(second_reader)
+
+    waits = ["Approve redacted documents (1)"]
+    assert tell("submitted", 1) == ("Waits for approval", waits)
+    assert tell("not-wanted", 2) == ("Not to be given to anybody", [])
+    tell("wanted", 4)
+    tell("approved", 3)
+    assert tell("proved", 5) == ("Waits for approval for a recipient who lacks it", waits)
+    tell("approved", 7)
+    tell("wanted", 6)
+    assert tell("proved", 8) == ("Redacted and checked", [])

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import threading
 import time
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -44,6 +45,7 @@ from services.intake.domain.documents import (
     DocumentProgress,
     DocumentState,
     WorkStage,
+    adjust_stage,
 )
 from services.intake.domain.messages import UNANSWERED, MessageState
 from services.intake.domain.next_step import CaseNow, Step, next_step
@@ -305,9 +307,12 @@ def _stages(
     ids: Sequence[str], aside: Sequence[str], uow: UnitOfWork
 ) -> Mapping[tuple[Any, ...], int]:
     """How many documents of each case are at each stage, without those that were set aside."""
-    found = uow.tally(DocumentProgress, ("case", "stage"), case=ids)
+    found = Counter[tuple[Any, ...]]()
+    tallied = uow.tally(DocumentProgress, ("case", "stage", "wanted"), case=ids)
+    for (case, stage, wanted), count in tallied.items():
+        found[case, adjust_stage(WorkStage(stage), wanted=wanted)] += count
     for one in uow.find(DocumentProgress, id=aside):
-        found[one.case, one.stage] -= 1
+        found[one.case, adjust_stage(one.stage, wanted=one.wanted)] -= 1
     return found
 
 

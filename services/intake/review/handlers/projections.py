@@ -40,17 +40,23 @@ _HANDED_ON = {
     "sent-back": WorkStage.PROPOSED,
     "approved": WorkStage.APPROVED,
 }
+_WANTED = {"wanted": True, "not-wanted": False}
 # or will be, by a report that is late
 _PEOPLE_DONE = (WorkStage.PROPOSED, WorkStage.APPROVED, WorkStage.PROVED)
 
 
 def document_progress(event: Event, uow: UnitOfWork) -> None:
-    """``document.progress``: being read, so many parts of so many, or handed on by a person."""
+    """``document.progress``: being read, handed on by a person, or wanted by a recipient."""
     body = event.body
     if body["stage"] in _HANDED_ON:
         _tell(event, uow, stage=_HANDED_ON[body["stage"]], reason="")
+    elif body["stage"] not in _WANTED:
+        _tell(event, uow, stage=WorkStage.READING, done=body["done"], total=body["total"])
         return
-    _tell(event, uow, stage=WorkStage.READING, done=body["done"], total=body["total"])
+    known = _get_progress(event, uow)
+    if (known.wanted_told_at or event.occurred_at) <= event.occurred_at:
+        wanted = _WANTED.get(body["stage"])
+        uow.save(replace(known, wanted=wanted, wanted_told_at=event.occurred_at))
 
 
 def document_quarantined(event: Event, uow: UnitOfWork) -> None:
@@ -70,14 +76,18 @@ def document_proved(event: Event, uow: UnitOfWork) -> None:
 
 
 def _tell(event: Event, uow: UnitOfWork, **changes: Any) -> None:
+    known = _get_progress(event, uow)
+    if known.told_at <= event.occurred_at:
+        uow.save(replace(known, told_at=event.occurred_at, **changes))
+
+
+def _get_progress(event: Event, uow: UnitOfWork) -> DocumentProgress:
     key = event.body["document"]
     known = uow.find(DocumentProgress, id=key)
     if not known:
         uow.get(Document, key)  # an event about a document that was never accepted is refused
         raise Unavailable("document-not-yet", "The document is still being accepted.")
-    if known[0].told_at > event.occurred_at:
-        return
-    uow.save(replace(known[0], told_at=event.occurred_at, **changes))
+    return known[0]
 
 
 def edition_proved(event: Event, uow: UnitOfWork) -> None:

@@ -96,11 +96,10 @@ def choose_recipients(
     for_later = {one for one in pairs if one in PROFESSIONALS and {*pairs[one]} >= returns > set()}
     if for_later:
         recipients.save_choice(_amend(recipients.find_choice(case), for_later, give=give))
-    if give:
-        announce_newly_waiting(case, before, uow)
-    else:
+    if not give:
         for edition in list_copies_held(case, documents, audiences, uow):
             withdraw_edition(edition, NOT_CHOSEN, uow)
+    announce_newly_waiting(case, before, uow)
     kind = "recipient-chosen" if give else "recipient-removed"
     for audience, its in pairs.items():
         _log(kind, case, its, {"actor": person, "audience": audience}, vault)

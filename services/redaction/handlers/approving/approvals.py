@@ -35,8 +35,10 @@ from services.redaction.handlers.approving.waiting_work import announce_sent_bac
 from services.redaction.handlers.approving.withdrawals import (
     announce_approved,
     announce_submitted,
+    announce_wanted,
     withdraw_edition,
 )
+from services.redaction.handlers.approving.work_queue import work_on
 from services.redaction.handlers.building.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.deciding.checked_pages import keep_relied_on, require_still_checked
 from services.redaction.handlers.deciding.reopenings import note_reopening
@@ -87,6 +89,8 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
     uow.remove(Reopening, document)
     announce_submitted(submitted, uow)
     _tell_stage(review, "submitted", uow)
+    if not work_on(submitted, uow).waits_for_approver:
+        announce_wanted(review, uow, wanted=False)
 
 
 def _require_main_file(review: Review, uow: UnitOfWork) -> None:
@@ -216,6 +220,8 @@ def approve(
     made = [key for edition in approved for key in _order(edition, uow, vault)]
     if made:
         _tell_stage(review, "approved", uow)
+    if (wanted := not copies_of(review, uow).approved) or not made:
+        announce_wanted(review, uow, wanted=wanted)
     return made
 
 

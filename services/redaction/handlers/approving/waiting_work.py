@@ -1,11 +1,11 @@
-"""Tells the notification service for whom documents wait; it decides when to write."""
+"""Tells intake which documents wait, and notification for whom; it decides when to write."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from services.redaction.domain.records import Review
-from services.redaction.handlers.approving.withdrawals import announce_submitted
+from services.redaction.domain.records import Review, ReviewState
+from services.redaction.handlers.approving.withdrawals import announce_submitted, announce_wanted
 from services.redaction.handlers.approving.work_queue import (
     STAGE_OF,
     Work,
@@ -15,6 +15,7 @@ from services.redaction.handlers.approving.work_queue import (
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
+from shared.service import Consumer
 from shared.web import projection
 from shared.web.projection import MembershipFact
 
@@ -35,12 +36,33 @@ def announce_sent_back(review: Review, uow: UnitOfWork) -> None:
 
 
 def announce_newly_waiting(case: str, before: Sequence[Work], uow: UnitOfWork) -> None:
-    """Tell the second readers, once, if documents wait for them that did not ``before``."""
+    """Tell intake which documents began or ceased to wait for a second reader since ``before``.
+
+    If any began, the second readers are told too, once.
+    """
     waited = {one.review.id for one in before if one.waits_for_approver}
-    for one in list_case_work(case, uow):
-        if one.waits_for_approver and one.review.id not in waited:
-            announce_submitted(one.review, uow)
-            return
+    changed = [
+        one
+        for one in list_case_work(case, uow)
+        if one.waits_for_approver != (one.review.id in waited)
+    ]
+    for one in changed:
+        announce_wanted(one.review, uow, wanted=one.waits_for_approver)
+    if newly := [one for one in changed if one.waits_for_approver]:
+        announce_submitted(newly[0].review, uow)
+
+
+def follow_recipients(consumer: Consumer) -> Consumer:
+    """The consumer of an event that may change who gets a case's documents, announcing that."""
+
+    def consume(event: Event, uow: UnitOfWork) -> None:
+        is_sent_on = uow.count(Review, case=event.case, state=ReviewState.SUBMITTED)
+        before = list_case_work(event.case, uow) if is_sent_on else []
+        consumer(event, uow)
+        if before:
+            announce_newly_waiting(event.case, before, uow)
+
+    return consume
 
 
 def on_membership_granted(event: Event, uow: UnitOfWork) -> None:

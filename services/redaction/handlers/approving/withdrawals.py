@@ -162,3 +162,13 @@ def announce_submitted(review: Review, uow: UnitOfWork) -> None:
         aggregate=review.id,
         body={"document": review.id, "version": review.version, "person": review.submitted_by},
     )
+
+
+def announce_wanted(review: Review, uow: UnitOfWork, *, wanted: bool) -> None:
+    """Tell intake whether a document that was sent on waits for a second reader.
+
+    It holds until the document is next sent on or approved.
+    """
+    stage = "wanted" if wanted else "not-wanted"
+    body = {"document": review.id, "stage": stage, "done": 0, "total": 0}
+    uow.emit("document.progress", case=review.case, aggregate=review.id, body=body)

@@ -33,6 +33,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving.relatives import list_relatives
 from services.redaction.handlers.approving.withdrawals import (
     LIVE,
+    announce_wanted,
     withdraw_edition,
     withdraw_for_approval,
 )
@@ -97,9 +98,12 @@ def withhold(
     )  # fmt: skip
     uow.add(passage)
     announce_secrets(review.case, uow)
-    for edition in uow.find(Edition, document=document, state=LIVE):
-        if _names(passage, edition.audience):
-            withdraw_edition(replace(edition, withdrawn_for=passage_id), "replaced", uow)
+    live = uow.find(Edition, document=document, state=LIVE)
+    outdated = [one for one in live if _names(passage, one.audience)]
+    for edition in outdated:
+        withdraw_edition(replace(edition, withdrawn_for=passage_id), "replaced", uow)
+    if outdated and review.state is ReviewState.SUBMITTED:
+        announce_wanted(review, uow, wanted=True)
     return 1
 
 

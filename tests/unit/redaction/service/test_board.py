@@ -326,3 +326,21 @@ def test_more_documents_cost_no_more_queries_and_no_opening(site: Site):
     for number in range(2, 5):
         add_documents(number)
     assert 0 < count_queries() <= few
+
+
+def test_intake_is_told_whenever_a_recipient_begins_or_ceases_to_wait(site: Site):
+    """By an approval that leaves one out, a choice, or somebody joining or leaving the case."""
+
+    def list_told() -> list[str]:
+        return [one["stage"] for one in site.sent("document.progress") if one["stage"] != "reading"]
+
+    site.accept("a", write("a"))
+    choose(site, "a", MOTHER)
+    site.through("a", "PANEL")
+    assert list_told() == ["submitted", "approved", "wanted"]
+    choose(site, "a", MOTHER, give=False)
+    choose(site, "a", "PARTNER", give=False)
+    join(site, "per-r", "reviewer")
+    site.hear("membership.revoked", membership="mem-per-r", person="per-r")
+    choose(site, "a", MOTHER)
+    assert list_told()[3:] == ["not-wanted", "wanted", "not-wanted", "wanted"]

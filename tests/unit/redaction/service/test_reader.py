@@ -282,12 +282,12 @@ def test_a_letter_is_approved_for_its_relative_and_no_other(site: Site):
 
 
 def test_the_front_desk_is_told_what_people_did(site: Site):
-    """Submitted, approved and sent back, in that order."""
+    """Submitted, approved though the partners still lack it, and sent back, in that order."""
     path = submitted(site, "doc-1", TEXT)
     site.approve("doc-1")
     site.browser(APPROVER).post(path, f"{path}/send-back")
     stages = [one["body"]["stage"] for one in site._outbox() if one["type"] == "document.progress"]
-    assert stages[-3:] == ["submitted", "approved", "sent-back"]
+    assert stages[-4:] == ["submitted", "approved", "wanted", "sent-back"]
 
 
 def test_the_pages_of_redaction_say_no_jargon_and_no_long_id(site: Site):
