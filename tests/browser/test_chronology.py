@@ -139,7 +139,7 @@ def _review(story, people):
     reviewer.press("Apply the filter")
     reviewer.reads("1 of 10 rows")
     reviewer.look("filtered")
-    reviewer.follow("H-01, page 1, row 4", "source")
+    reviewer.follow("H-01, row 4", "source")
     assert "[Child A] stayed on the ward" in reviewer.page.text_content("main")
     reviewer.page.go_back()
     reviewer.follow("Mark or cite")

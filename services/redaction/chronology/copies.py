@@ -46,13 +46,19 @@ class Copy:
 
     ``guarded`` has, by "line column", the cells whose date or time must not be worked out: they
     are ``HIDDEN``, or a ``BIRTH``. ``kept`` has, by line, the words that people decided to leave.
-    ``dates`` is how its edition writes them.
+    ``dates`` is how its edition writes them. Where the lines have the pages of a typeset edition,
+    ``original_pages`` has those of the original.
     """
 
     lines: Sequence[Line]
     guarded: dict[str, str] = field(default_factory=dict)
     kept: dict[str, list[str]] = field(default_factory=dict)
     dates: DateStyle = DateStyle.EXACT
+    original_pages: Sequence[int] = ()
+
+    def get_cited_page(self, at: int) -> int:
+        """The page by which a line is cited; 0 where the original has none."""
+        return self.original_pages[at] if self.original_pages else self.lines[at].page
 
     def find_guarded(self, kind: str) -> set[int]:
         """The lines that have a cell which is ``HIDDEN``, or a ``BIRTH``."""
@@ -60,17 +66,16 @@ class Copy:
 
     def to_bytes(self) -> bytes:
         """For sealing."""
-        return json.dumps(
-            [self.lines, self.guarded, self.kept, self.dates], ensure_ascii=False
-        ).encode()
+        parts = [self.lines, self.guarded, self.kept, self.dates, *self.original_pages]
+        return json.dumps(parts, ensure_ascii=False).encode()
 
     @classmethod
     def from_bytes(cls, data: bytes) -> Copy:
         """What ``to_bytes`` was given."""
-        lines, guarded, kept, dates = json.loads(data)
+        lines, guarded, kept, dates, *pages = json.loads(data)
         if lines and len(lines[0]) < len(Line._fields):  # as 0.2.0 stored them
             lines = [Line(*line) for line in lines]
-        return cls(tuples_as(Line, lines), guarded, kept, DateStyle(dates))
+        return cls(tuples_as(Line, lines), guarded, kept, DateStyle(dates), tuple(pages))
 
 
 @collector_paused()
@@ -197,7 +202,7 @@ def on_pages(copy: Copy, pages: Iterable[str]) -> Copy:
         # A short title, or one that the edition words otherwise, may be found too far on.
         at = here if line.table != TEXT or len(letters) >= _OPENING else at
         lines[index] = line._replace(page=max(1, bisect_left(ends, here)))
-    return replace(copy, lines=lines)
+    return replace(copy, lines=lines, original_pages=tuple(line.page for line in copy.lines))
 
 
 def _letters(text: str) -> str:

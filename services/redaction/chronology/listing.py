@@ -80,7 +80,10 @@ def _list_file(source: Source, dating: Dating) -> Iterator[Listed]:
     copy, reasons = source.copy, dict(source.rows.listed)
     for at in source.rows.taken_in:
         del reasons[at]
-    places, hidden = find_places(copy.lines, reasons), copy.find_guarded(HIDDEN)
+    lines = copy.lines
+    if reasons and copy.original_pages:
+        lines = [line._replace(page=copy.get_cited_page(at)) for at, line in enumerate(lines)]
+    places, hidden = find_places(lines, reasons), copy.find_guarded(HIDDEN)
     runs: list[list[int]] = []
     for at, place in places.items():
         last = runs[-1][-1] if runs else at

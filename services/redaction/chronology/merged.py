@@ -112,8 +112,9 @@ class Event(NamedTuple):
 
     @property
     def reference(self) -> str:
-        """``H-03, page 4, row 12``."""
-        page = f", page {self.page}" if self.page else ""
+        """``H-03, page 4, row 12``, with the page of the original if it has pages."""
+        number = self.source.copy.get_cited_page(self.row.lines[0])
+        page = f", page {number}" if number else ""
         return f"{self.source.cited}{page}, row {self.number}"
 
     @property

@@ -491,7 +491,7 @@ def test_a_listed_line_is_shown_as_redacted_and_can_be_taken_in(case):
     case.withhold("doc-h", "9 March 2016 about shouting")
     case.share("doc-h")
     [(place, _, words)] = case.ask(REVIEWER).json["listed"]
-    assert place == "doc-h, page 1, paragraph 1"
+    assert place == "doc-h, paragraph 1"
     assert words == "[Mother] rang on 9 March 2016 about shouting."
     mother = case.site.browser(MOTHER)
     for text in (mother.get(HERE), mother.get(f"{HERE}/download?type=csv")):
