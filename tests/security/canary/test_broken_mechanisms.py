@@ -48,7 +48,7 @@ def test_typed_text_that_is_not_held_against_the_secrets(site, monkeypatch):
     """A passage pasted into an answer reaches the father from whom it is withheld."""
     canary = play_story(site)
     canary.read_everything(("father-a",))
-    monkeypatch.setattr(text_checker, "find_in_typed_text", lambda *_, **__: [])
+    monkeypatch.setattr(text_checker, "open_secret_finder", lambda *_, **__: lambda _text: [])
     canary.paste_secrets()
     assert not canary.leaks["open"]
     assert ("passage from all outside", "father-a") in canary.leaks["pasted"]

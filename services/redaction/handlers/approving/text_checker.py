@@ -10,7 +10,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.signed_texts import Finding, findings, make_finding, without
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.building.editions import Prove
-from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
+from services.redaction.handlers.deciding.case_secrets import open_secret_finder
 from services.redaction.handlers.reading.registers import linked_part, open_register
 from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark
 from shared.domain.audience import Audience, AudienceKind
@@ -38,13 +38,14 @@ class TextChecker:
     def find_words(self, texts: Texts) -> list[Finding]:
         """What the audience's copy of a document would lose, and what resembles a secret."""
         found = []
+        find_secrets = open_secret_finder(
+            self.record.id, self.audience, units=self.units, vault=self.vault
+        )
         for field, text in texts:
             for index, register in enumerate(self.registers):
                 own = findings(field, text, self.detect(text, register), register, self.audience)
                 found += [one for one in own if not (index and one.mark.passable)]
-            for place in find_in_typed_text(
-                self.record.id, text, self.audience, units=self.units, vault=self.vault
-            ):
+            for place in find_secrets(text):
                 category = WITHHELD if place.certain else LIKE_WITHHELD
                 found.append(make_finding(Mark(field, place.start, place.end, category), text))
         return list({one.mark: one for one in found}.values())

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from services.redaction.detectors.tables import cues
 from services.redaction.domain.overlap import PEOPLE
@@ -49,10 +49,17 @@ def find_in_typed_text(
     case: str, text: str, audience: Audience, *, units: UnitOfWorkFactory, vault: Vault
 ) -> list[SecretPlace]:
     """Where a text holds, or resembles, a secret that is kept from its reader."""
+    return open_secret_finder(case, audience, units=units, vault=vault)(text)
+
+
+def open_secret_finder(
+    case: str, audience: Audience, *, units: UnitOfWorkFactory, vault: Vault
+) -> Callable[[str], list[SecretPlace]]:
+    """``find_in_typed_text`` for many texts, with the secrets opened once."""
     with units() as uow:
         secrets = list_secrets(case, uow)
         if not secrets:
-            return []
+            return lambda _text: []
         record = uow.get(CaseRegister, case)
     register = open_register(record, vault, SEARCHER).register
     theirs = [
@@ -61,9 +68,14 @@ def find_in_typed_text(
         if concerns(one, audience, register)
         or (one.case != case and audience.kind in _OF_ANOTHER_CASE)
     ]
-    within, wordings = FoldedText(text), open_wordings(theirs, units, vault)
-    matchers = (SecretMatcher(one.kind, wordings[one.id]) for one in theirs)
-    return sorted({place for one in matchers for place in one.find_places(within)})
+    wordings = open_wordings(theirs, units, vault)
+    matchers = [SecretMatcher(one.kind, wordings[one.id]) for one in theirs]
+
+    def find_places(text: str) -> list[SecretPlace]:
+        within = FoldedText(text)
+        return sorted({place for one in matchers for place in one.find_places(within)})
+
+    return find_places
 
 
 def refuse_secret_labels(
