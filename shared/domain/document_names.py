@@ -79,6 +79,10 @@ _SENDERS = {
 }
 
 
+SELF_TITLED = frozenset({*_SENDERS, OTHER_PAPER, MEETING_PAPER, EVIDENCE})
+"""Documents whose purpose does not tell them apart, so that their own heading is their title."""
+
+
 def describe_document(purpose: str, kind: str = "Document") -> str:
     """A title for recipients, to whom "return" means nothing: ``Email from the police``."""
     return f"{kind} from {_SENDERS[purpose]}" if purpose in _SENDERS else title_of(purpose)

@@ -138,6 +138,11 @@ def find_date(text: str) -> When:
     return next((when for when in map(read_when, forms) if when.start), When())
 
 
+def locate_date(text: str) -> tuple[int, int]:
+    """Where a text first mentions a day or month with its year; zeros if it does not."""
+    return next((one.span() for one in _IN_TEXT.finditer(text)), (0, 0))
+
+
 def find_opening_date(text: str) -> tuple[int, int, int]:
     """Where the date that opens a paragraph begins and ends, and the rest begins; else zeros.
 

@@ -53,6 +53,11 @@ def normalise_title(untrusted_title: str) -> str:
     return title
 
 
+def is_attached(file: Item, items: Sequence[Item]) -> bool:
+    """Whether a file came inside another readable one, and not merely in a ZIP."""
+    return any(file.path.startswith(f"{one.path}.") for one in items if one.state == "read")
+
+
 def make_standard_titles(items: Sequence[Item], reference: str, purpose: str) -> dict[str, str]:
     """By id, for each readable file: ``H-02 Email from the police``, ``Attachment 2 to H-02``.
 
@@ -64,7 +69,7 @@ def make_standard_titles(items: Sequence[Item], reference: str, purpose: str) ->
     for file in sorted(files, key=lambda one: [int(part) for part in one.path.split(".")]):
         kind = _KINDS.get(file.file_type, "Document")
         number = f" {file.path[2:]}".rstrip() if has_several_parts else ""
-        if any(file.path.startswith(f"{one.path}.") for one in files):
+        if is_attached(file, files):
             relation = f"Picture{number} in" if kind == "Picture" else f"Attachment{number} to"
             titles[file.id] = f"{relation} {reference or 'the document'}"
         else:

@@ -41,6 +41,7 @@ from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.approving.approvals import retire_earlier
 from services.redaction.handlers.approving.decision_hashes import item_decisions
 from services.redaction.handlers.approving.withdrawals import LIVE, announce_end
+from services.redaction.handlers.building.contents_entries import make_entry
 from services.redaction.handlers.building.edition_plans import wanted_for
 from services.redaction.handlers.building.edition_summaries import summarise_edition
 from services.redaction.handlers.building.picture_editions import (
@@ -50,7 +51,7 @@ from services.redaction.handlers.building.picture_editions import (
 )
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
 from services.redaction.handlers.deciding.case_secrets import get_version
-from services.redaction.handlers.deciding.file_titles import CheckTitle, choose_title
+from services.redaction.handlers.deciding.file_titles import CheckTitle
 from services.redaction.handlers.deciding.labels import open_labels, reserving
 from services.redaction.handlers.deciding.secret_origins import announce_secrets
 from services.redaction.handlers.reading.registers import linked_part
@@ -245,8 +246,11 @@ def _make_file(
         if not report.clean:
             readings = witness.shown.list_readings()
             return _Outcome(edition, partial(_stop, job, report, readings, workshop))
-    title, typed = _choose_title(job, workshop)
-    if not seal_title(edition.case, sealed.object, title, workshop.vault, _BUILDER):
+    title, typed, entry = make_entry(
+        edition, job.review, job.reading, job.wanted, labeller,
+        check=workshop.check_title, units=workshop.units, vault=workshop.vault,
+    )  # fmt: skip
+    if not seal_title(edition.case, sealed.object, title, workshop.vault, _BUILDER, entry):
         return _refuse(edition, "decisions-changed", workshop)
     keep_searchable_guesses(
         sealed.object, job.item, job.reading, job.wanted, workshop.prove, workshop.units,
@@ -312,15 +316,6 @@ def _store(
     _announce(job, sealed, certificate, typed, uow, workshop)
     if typed and get_version(job.edition.case, uow) != secrets_version:
         announce_secrets(job.edition.case, uow)  # their check of titles may have passed this one by
-
-
-def _choose_title(job: _Job, workshop: Workshop) -> tuple[str, bytes | None]:
-    """No title if most of the file is withheld: a copy of a withheld file is so by passages."""
-    if 2 * sum(one.end - one.start for one in job.wanted.withheld) > len(job.reading.text):
-        return "", None
-    return choose_title(
-        job.edition, job.review, workshop.check_title, workshop.units, workshop.vault
-    )
 
 
 def _stale_reason(edition: Edition, uow: UnitOfWork) -> str:

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
-from services.redaction.domain.file_titles import FileTitle, make_standard_titles
+from services.redaction.domain.file_titles import FileTitle, is_attached, make_standard_titles
 from services.redaction.domain.passages import Passage, concerns
-from services.redaction.domain.records import Edition, Review
+from services.redaction.domain.records import Edition, Item, Review
+from services.redaction.handlers.deciding.own_titles import OwnTitle
 from services.redaction.handlers.deciding.proposals import open_review
 from services.redaction.handlers.reading.reviews import current_items, find_typed_titles
 from shared.domain.audience import Audience
-from shared.domain.document_names import add_reference
+from shared.domain.document_names import SELF_TITLED, add_reference
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.web.titles import titles_of
+from shared.web.titles import DocumentTitle, titles_of
 
 PURPOSE = "redaction-file-title"
 
@@ -68,17 +70,22 @@ def save_titles(
 
 
 def choose_title(
-    edition: Edition, review: Review, check: CheckTitle, units: UnitOfWorkFactory, vault: Vault
+    edition: Edition,
+    review: Review,
+    check: CheckTitle,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    own: OwnTitle | None = None,
 ) -> tuple[str, bytes | None]:
     """What an edition's recipients see it called and, if that was typed, the sealed words.
 
-    A typed title that fails the ``check`` gives way to the standard one, which is empty until the
-    document's reference is known. So does that of a file from which a passage is withheld: no
-    check can tell whether it says the same in other words.
+    A typed title that fails the ``check`` gives way to the file's ``own``, and that to the standard
+    one, which is empty until the document's reference is known. So does the typed title of a file
+    from which a passage is withheld: no check can tell whether it says the same in other words.
     """
     with units() as uow:
         name = titles_of([review.id], uow)[review.id]
-        standard = make_standard_titles(current_items(review, uow), name.reference, name.purpose)
+        items = current_items(review, uow)
         reader, passages = (
             Audience.parse(edition.audience),
             uow.find(Passage, document=review.id, item=edition.item),
@@ -88,8 +95,32 @@ def choose_title(
             if any(concerns(one, reader) for one in passages)
             else uow.find(FileTitle, id=edition.item)
         )
+    passes = partial(check, edition.case, edition.audience)
     for one in typed:
         title = vault.open_value(one.case, PURPOSE, one.sealed).decode()
-        if check(edition.case, edition.audience, title):
+        if passes(title):
             return add_reference(title, name.reference, name.purpose), one.sealed
-    return standard.get(edition.item, "") if name.reference else "", None
+    if not name.reference:
+        return "", None
+    return propose_title(edition.item, items, name, own or OwnTitle(), passes), None
+
+
+def propose_title(
+    item: str,
+    items: Sequence[Item],
+    name: DocumentTitle,
+    own: OwnTitle,
+    passes: Callable[[str], bool],
+) -> str:
+    """The title of one of a document's files if none is typed, by what ``passes`` the check.
+
+    Its own words need no later check: whatever rules them out withdraws the copy that shows them.
+    """
+    standard = make_standard_titles(items, name.reference, name.purpose).get(item, "")
+    if name.purpose not in SELF_TITLED or not standard:
+        return standard
+    if own.heading and passes(own.words):
+        if any(one.id == item and is_attached(one, items) for one in items):
+            return f"{standard}: {own.words}"
+        return add_reference(own.words, name.reference, name.purpose)
+    return f"{standard}, {own.date}" if own.date and passes(own.date) else standard

@@ -2,28 +2,41 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response
 
 from services.redaction.domain.file_titles import normalise_title
-from services.redaction.domain.records import Review, ReviewState
+from services.redaction.domain.records import Item, Review, ReviewState
 from services.redaction.domain.spans import Category
 from services.redaction.handlers.approving.title_checker import TitleChecker
+from services.redaction.handlers.building.contents_entries import write_edition_title
+from services.redaction.handlers.building.edition_plans import wanted_for
+from services.redaction.handlers.building.editions import reserved_labels
 from services.redaction.handlers.deciding.file_titles import (
     TitledFile,
     list_titled_files,
+    propose_title,
     save_titles,
 )
+from services.redaction.handlers.deciding.own_titles import OwnTitle, find_opening, quote_opening
+from services.redaction.handlers.reading.reviews import current_items
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import audience_named, documents_named, recipients_of
 from shared.contracts.marks import LIKE_WITHHELD, REGISTERED, WITHHELD, Mark
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.document_names import SELF_TITLED
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
+from shared.ports.vault import Actor
 from shared.web.forms import Form
 from shared.web.guard import guarded, identity, may
+from shared.web.titles import titles_of
 
+_SHOWN_FOR = str(AudienceKind.REVIEWER)
+_QUOTED_PAGES = 200  # a longer file would keep the workbench waiting
 _REASONS = {
     REGISTERED: "it is on the register. You can use a label, such as Child A",
     WITHHELD: "it is taken out or withheld in this case",
@@ -33,12 +46,28 @@ _REASONS = {
 
 
 def blueprint(desk: Desk, checker: TitleChecker) -> Blueprint:
-    """The page, and ``list_files_with_titles`` for the templates of other pages."""
+    """The page, and what the templates of other pages ask about titles."""
     pages = Blueprint("file_titles", __name__)
 
     @pages.app_template_global()
     def list_files_with_titles(review: Review) -> list[TitledFile]:
         return list_titled_files(review, desk.units, desk.vault)
+
+    @pages.app_template_global()
+    def propose_file_title(review: Review, item: Item, audience: str) -> str:
+        """Before the check, which can only make it plainer; empty if it is typed or standard."""
+        untyped = [f for f in list_files_with_titles(review) if f.item == item.id and not f.typed]
+        title = _propose_title(desk, review, item, audience, lambda _: True) if untyped else ""
+        return "" if untyped and title == untyped[0].standard else title
+
+    @pages.app_template_global()
+    def quote_file_title(review: Review, item: Item) -> str:
+        """In the file's own words, so that it stays true while the officer decides."""
+        typed = (one.typed for one in list_files_with_titles(review) if one.item == item.id)
+        with desk.units() as uow:
+            purpose = titles_of([review.id], uow)[review.id].purpose
+        quoted = item.state == "read" and purpose in SELF_TITLED and item.pages <= _QUOTED_PAGES
+        return next(typed, "") or (quote_opening(desk.reading(item)) if quoted else "")
 
     @pages.get("/documents/<document>/titles")
     @guarded(Action.REDACTION_SEE, desk.find_target)
@@ -46,7 +75,7 @@ def blueprint(desk: Desk, checker: TitleChecker) -> Blueprint:
         review, files = _load_files(desk, document)
         typed = {field: one.typed for field, one in files.items()}
         errors = _check_titles(desk, checker, review, typed)
-        return _render_page(desk, review, files, Form(typed=typed, errors=errors))
+        return _render_page(desk, checker, review, files, Form(typed=typed, errors=errors))
 
     @pages.post("/documents/<document>/titles")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
@@ -54,7 +83,8 @@ def blueprint(desk: Desk, checker: TitleChecker) -> Blueprint:
         review, files = _load_files(desk, document)
         typed = {field: request.form.get(field, one.typed) for field, one in files.items()}
         if errors := _check_titles(desk, checker, review, typed):
-            return _render_page(desk, review, files, Form(typed=typed, errors=errors)), 422
+            form = Form(typed=typed, errors=errors)
+            return _render_page(desk, checker, review, files, form), 422
         titles = {files[field]: normalise_title(one) for field, one in typed.items()}
         changed = {file.item: one for file, one in titles.items() if one != file.typed}
         version = request.form.get("version", 0, type=int)
@@ -66,7 +96,7 @@ def blueprint(desk: Desk, checker: TitleChecker) -> Blueprint:
                 uow.commit()
         except Conflict as error:
             form = Form(typed=typed, errors={"": error.message})
-            return _render_page(desk, review, files, form), 409
+            return _render_page(desk, checker, review, files, form), 409
         if changed:
             flash("Saved. Recipients see a new title once the document is approved.", "success")
         return redirect(url_for("redaction.document_page", document=document), 303)
@@ -106,13 +136,37 @@ def _explain_mark(mark: Mark, title: str, audience: str) -> str:
     return f"Change “{title[mark.start : mark.end]}”: {reason.format(audience_named(audience))}"
 
 
-def _render_page(desk: Desk, review: Review, files: Mapping[str, TitledFile], form: Form) -> str:
+def _propose_title(
+    desk: Desk, review: Review, item: Item, audience: str, passes: Callable[[str], bool]
+) -> str:
+    """A file's title for an audience if none is typed, and all that is open were taken out."""
+    with desk.units() as uow:
+        name, items = titles_of([review.id], uow)[review.id], current_items(review, uow)
+    own, ports = OwnTitle(), (desk.units, desk.vault)
+    if name.purpose in SELF_TITLED and find_opening(reading := desk.reading(item)):
+        reader, actor = Audience.parse(audience), Actor(identity().actor, "register")
+        wanted = wanted_for(item, reading, reader, *ports, actor, open_too=True)
+        own = write_edition_title(
+            reading, wanted, reserved_labels(item.case, reading, wanted, *ports)
+        )
+    return propose_title(item.id, items, name, own, passes)
+
+
+def _render_page(
+    desk: Desk, checker: TitleChecker, review: Review, files: Mapping[str, TitledFile], form: Form
+) -> str:
+    passes = partial(checker.is_readable, review.case, _SHOWN_FOR)
+    proposed = {
+        field: _propose_title(desk, review, desk.item(one.item), _SHOWN_FOR, passes)
+        for field, one in files.items()
+    }
     decides = may(Action.REDACTION_DECIDE, Target(case=review.case))
     return render_template(
         "redaction/titles.html",
         review=review,
         called=documents_named(desk, review.case)[review.id],
         files=files,
+        proposed=proposed,
         form=form,
         errors=form.errors,
         deciding=decides and review.state is ReviewState.PROPOSED,

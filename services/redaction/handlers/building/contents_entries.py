@@ -1,0 +1,59 @@
+"""Gives an edition its title, its place in a list of contents, and the pages it is cited by."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from services.redaction.chronology.dating import Dating
+from services.redaction.chronology.when import find_date
+from services.redaction.domain.file_titles import is_attached
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.passages import is_everything
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import Edition, Review
+from services.redaction.engine import pipeline
+from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle, choose_title
+from services.redaction.handlers.deciding.own_titles import OwnTitle, find_order, write_own_title
+from services.redaction.handlers.reading.reviews import current_items
+from shared.edition_titles import ATTACHED, ContentsEntry
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+
+def make_entry(
+    edition: Edition,
+    review: Review,
+    reading: Reading,
+    wanted: pipeline.Wanted,
+    labeller: Labeller,
+    *,
+    check: CheckTitle,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> tuple[str, bytes | None, ContentsEntry]:
+    """The title, its sealed words if it was typed, and the rest. A typed date wins over its own."""
+    own, title, typed = write_edition_title(reading, wanted, labeller), "", None
+    if not _is_mostly_withheld(reading, wanted):
+        title, typed = choose_title(edition, review, check, units, vault, own)
+    order = own.order
+    if typed and (day := find_date(vault.open_value(edition.case, PURPOSE, typed).decode()).start):
+        order = find_order(day, Dating(wanted.audience, wanted.register))
+    with units() as uow:
+        items = current_items(review, uow)
+    if any(one.id == edition.item and is_attached(one, items) for one in items):
+        order = ATTACHED
+    pages = len(reading.pages) or len(reading.page_starts) + bool(reading.page_starts)
+    shown = 0 if is_everything(wanted.withheld) else pages
+    return title, typed, ContentsEntry(order, shown, not pipeline.is_paged(reading, wanted))
+
+
+def write_edition_title(reading: Reading, wanted: pipeline.Wanted, labeller: Labeller) -> OwnTitle:
+    """A file's own heading and date in this edition; none if most of it is withheld."""
+    if _is_mostly_withheld(reading, wanted):
+        return OwnTitle()
+    return write_own_title(reading, wanted, partial(pipeline.written, reading, wanted, labeller))
+
+
+def _is_mostly_withheld(reading: Reading, wanted: pipeline.Wanted) -> bool:
+    """A copy of a withheld file is withheld by passages."""
+    return 2 * sum(one.end - one.start for one in wanted.withheld) > len(reading.text)
