@@ -8,11 +8,14 @@ from functools import partial
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask import Blueprint
 
+from services.storage.domain.citations import RECORDS as CITATION_RECORDS
 from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
+from services.storage.domain.role_records import RECORDS as ROLE_RECORDS
 from services.storage.handlers import advocates, facts, guest_contacts, released, viewings
 from services.storage.handlers.family_holds import on_family_hold_changed, on_health_hold_changed
+from services.storage.handlers.label_key import on_roles_changed
 from services.storage.handlers.packs import on_pack_readable
 from services.storage.handlers.publications import on_review_published
 from services.storage.handlers.questions import on_question_told
@@ -65,6 +68,8 @@ MOUNT = "/library"
 RECORDS = (
     *OWN_RECORDS,
     *READER_RECORDS,
+    *CITATION_RECORDS,
+    *ROLE_RECORDS,
     *projection.RECORDS,
     *titles.RECORDS,
     *chronologies.RECORDS,
@@ -204,6 +209,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "case.opened": facts.on_case_opened,
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),
+        **dict.fromkeys(("roles.changed", "roles.listed"), on_roles_changed),
         "document.named": titles.on_document_named,
         **dict.fromkeys(("question.asked", "question.answered"), on_question_told),
         "chronology.read": chronologies.on_chronology_read,

@@ -438,6 +438,8 @@ _event(
 )
 _event("names.changed", "redaction", ("redaction.work",), document=_id())
 _event("reading.requested", "redaction", ("redaction.work",), document=_id(), version=_count())
+_event("roles.changed", "redaction", ("redaction.work", "storage.facts"), version=_count())
+_event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 _event(

@@ -13,7 +13,8 @@ _KEYS = "case_key unmoved_key"
 _WORKING = """
     applied_change case_fact chronology_copy chronology_file file_findings file_terms holder
     index_segment item_print last_look log_state membership_facts page_copy passage_answer
-    person_access question_fact reading_place reopening search_index upload_part deferred_work"""
+    person_access question_fact reading_place reopening search_index upload_part deferred_work
+    page_starts roles_fact roles_version"""
 PRIVATE_NOTES = frozenset({"marked_passage", "reader_note", "row_note"})
 OMITTED_TABLES = frozenset(f"{_CREDENTIALS} {_KEYS} {_WORKING}".split())
 
@@ -31,6 +32,7 @@ SEALED_TEXT = {
     "clock_fact.sealed_reference": "sin-reference",
     "document.sealed_name": "file-name",
     "edition.sealed_title": "redaction-file-title",
+    "edition_fact.sealed_order": "edition-order",
     "edition_fact.sealed_title": "edition-title",
     "extension.sealed_reason": "extension-reason",
     "file_title.sealed": "redaction-file-title",
@@ -67,7 +69,7 @@ SEALED_JSON = {
 }
 SEALED = SEALED_TEXT | SEALED_JSON
 CLEAR_JSON = frozenset({"case_destruction.certificate", "log_leaf.body", "receipt.body"})
-FILE_NAMES = frozenset({"file-name", "redaction-file-title", "edition-title"})
+FILE_NAMES = frozenset({"file-name", "redaction-file-title", "edition-title", "edition-order"})
 """Purposes that stay sealed for a withdrawn document, which may be another child's."""
 
 CASE_COLUMNS = {

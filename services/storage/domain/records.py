@@ -241,6 +241,9 @@ class EditionFact:
     proved_at: datetime
     revision: int = 0
     sealed_title: bytes | None = None
+    sealed_order: bytes | None = None
+    original_pages: int | None = None
+    typeset: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -152,6 +152,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "dispatch.closed": ("notification.facts",),
     "dispatch.requested": ("notification.facts",),
     "chronology.read": ("intake.facts", "storage.facts"),
+    "roles.changed": ("redaction.work", "storage.facts"),
+    "roles.listed": ("storage.facts",),
     "chronology.requested": ("redaction.work",),
     "services.asked": ("redaction.facts",),
     "document.accepted": ("redaction.work", "notification.work"),

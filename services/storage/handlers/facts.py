@@ -16,7 +16,7 @@ from services.storage.domain.records import (
     StoredObject,
 )
 from services.storage.handlers import corrections
-from services.storage.handlers.edition_titles import copy_title
+from services.storage.handlers.edition_titles import CopiedEntry, copy_entry
 from services.storage.handlers.releases import settle
 from services.storage.sealing import objects
 from services.storage.transparency.log import Log
@@ -90,7 +90,7 @@ def on_edition_proved(
     speaks of, so that nothing else can ever be released in its name.
     """
     body = event.body
-    sealed_title = copy_title(event.case, body["object"], vault) if vault else None
+    copied = copy_entry(event.case, body["object"], vault) if vault else CopiedEntry()
     known = uow.find(EditionFact, id=body["edition"])
     if known and known[0].object:
         return
@@ -108,7 +108,10 @@ def on_edition_proved(
         state=known[0].state if known else EditionState.PROVED,
         proved_at=event.occurred_at,
         revision=known[0].revision if known else 0,
-        sealed_title=sealed_title,
+        sealed_title=copied.sealed_title,
+        sealed_order=copied.sealed_order,
+        original_pages=copied.entry.original_pages,
+        typeset=copied.entry.typeset,
     )
     if known:
         uow.save(fact)

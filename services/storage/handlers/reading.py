@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
+from services.storage.domain.citations import OriginalPages
 from services.storage.domain.records import (
     CaseFact,
     CaseKey,
@@ -23,6 +24,7 @@ from shared.domain.derived_access import Access
 from shared.domain.document_names import LETTERS, add_reference, describe_document, sender_of
 from shared.domain.errors import Refused
 from shared.domain.policy import Subject
+from shared.edition_titles import ATTACHED
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import ObjectContext
@@ -50,6 +52,12 @@ class ReleaseView:
     """Gives the editions' own titles, by edition; none in a view for anybody but the recipient."""
     paused: bool = False
     """Whether a hold after a restore keeps it closed."""
+    open_order: Callable[[], Mapping[str, str]] = field(default=dict, compare=False)
+    """Gives, by edition, what sorts it by date; as ``open_titles``."""
+    load_pages: Callable[[], Mapping[str, OriginalPages]] = field(default=dict, compare=False)
+    """Gives, by edition, the pages of its original."""
+    open_roles: Callable[[], Mapping[str, str] | None] = field(default=dict, compare=False)
+    """Gives, by label, the roles that its audience may read; None while they are being checked."""
 
     @property
     def for_family(self) -> bool:
@@ -58,12 +66,21 @@ class ReleaseView:
 
     @property
     def in_order(self) -> list[ReleaseItem]:
-        """Its files as its recipient is shown them: letters first, then by reference."""
+        """Its files as its recipient is shown them: letters first, then by date and reference.
 
-        def place(item: ReleaseItem) -> tuple[bool, str, int, str]:
-            title = self._title(item)
+        Those without a date come last, and an attachment follows the file that it came in.
+        """
+        orders, dates, latest = self.open_order(), dict[str, str](), dict[str, str]()
+        for item in self.items:
+            if (order := orders.get(item.edition, "")) != ATTACHED:
+                latest[item.document] = order
+            dates[item.id] = latest.get(item.document, "")
+
+        def place(item: ReleaseItem) -> tuple[bool, bool, str, str, int, str]:
+            title, date = self._title(item), dates[item.id]
             reference = title.reference
-            return title.purpose not in LETTERS, reference[:1], len(reference), reference
+            later = title.purpose not in LETTERS
+            return later, not date, date, reference[:1], len(reference), reference
 
         return sorted(self.items, key=place)
 
@@ -82,11 +99,33 @@ class ReleaseView:
         """The kind of agency that a file came from; an agency's name could tell where."""
         return sender_of(self._title(item).purpose)
 
-    def citation(self, item: ReleaseItem, page: int) -> str:
-        """``H-03, page 4``; ``H-03, file 2, page 4`` in a later file of the same document."""
+    def describe_sender(self, item: ReleaseItem) -> str:
+        """``Sent from the police``, for an agency's file whose title does not say so."""
+        sender = describe_document(self._title(item).purpose, "")
+        told = not sender.startswith(" ") or sender in self.called(item)
+        return "" if told else f"Sent{sender}"
+
+    def name_file(self, item: ReleaseItem) -> str:
+        """``H-03``; ``H-03, file 2`` for a later file of the same document."""
         files = [one.id for one in self.items if one.document == item.document]
         which = files.index(item.id) + 1 if self._title(item).reference else 1
-        return f"{self.reference_of(item)}{f', file {which}' if which > 1 else ''}, page {page}"
+        return f"{self.reference_of(item)}{f', file {which}' if which > 1 else ''}"
+
+    def citation(self, item: ReleaseItem, page: int, at: int | None = None) -> str:
+        """``H-03, page 4``, for a ``page`` of the copy or the character ``at`` of its text."""
+        return f"{self.name_file(item)}, {self.describe_page(item, page, at)}"
+
+    def describe_page(self, item: ReleaseItem, page: int, at: int | None = None) -> str:
+        """The same without the file: the original's pages, else ``page 2 of the copy``."""
+        return self.get_original(item).describe(page, at)
+
+    def find_original_page(self, item: ReleaseItem, page: int, at: int | None = None) -> int:
+        """The first page of the original that this can be on; 0 if none is known."""
+        return self.get_original(item).find(page, at)[0]
+
+    def get_original(self, item: ReleaseItem) -> OriginalPages:
+        """The pages of a file's original."""
+        return self.load_pages().get(item.edition) or OriginalPages()
 
     def called(self, item: ReleaseItem, describe: Callable[[str], str] = describe_document) -> str:
         """The edition's title, else what ``describe`` calls its purpose, with which file it is."""

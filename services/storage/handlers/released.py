@@ -20,10 +20,7 @@ def over(units: UnitOfWorkFactory, clock: Clock, called: Callable[[str], str] = 
             view = release_view(found[0].id, uow=uow, clock=clock) if found else None
         if view is None or not view.readable or view.release.recipient_key:
             return None
-        items = {
-            one.edition: (one.id, view.citation(one, 1).removesuffix(", page 1"))
-            for one in view.items
-        }
+        items = {one.edition: (one.id, view.name_file(one)) for one in view.items}
         return Released(view.release.id, view.downloads, items, called(person))
 
     return look

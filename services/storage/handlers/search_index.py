@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 
+from services.storage.domain.citations import PageStarts, note_page_starts
 from services.storage.domain.reader_records import IndexSegment, IndexState, SearchIndex
 from services.storage.domain.records import CaseKey, EditionFact, KeyState
 from shared.domain.errors import Conflict, Corrupt, Invalid
@@ -47,6 +48,8 @@ def forget(edition: str, uow: UnitOfWork) -> None:
     """Delete an edition's index."""
     for segment in uow.find(IndexSegment, edition=(edition, edition + _GUESSES, edition + _NOTES)):
         uow.remove(IndexSegment, segment.id)
+    for starts in uow.find(PageStarts, edition=edition):
+        uow.remove(PageStarts, starts.id)
     uow.remove(SearchIndex, edition)
 
 
@@ -182,10 +185,11 @@ class Indexer:
             segments += self._seal_segments(index.case, index.id + _GUESSES, first, guessed)
         state = IndexState.DONE if last.number == last.count else IndexState.WAITING
         index = replace(index, sealed_digest=self._seal_digest(index, batch, text))
-        self._commit(replace(index, state=state, pages=last.count, done=last.number), *segments)
+        done = replace(index, state=state, pages=last.count, done=last.number)
+        self._commit(done, *segments, note_page_starts(index.id, batch))
         return replace(index, pages=last.count, done=last.number, revision=index.revision + 1)
 
-    def _commit(self, index: SearchIndex, *segments: IndexSegment) -> None:
+    def _commit(self, index: SearchIndex, *segments: IndexSegment | PageStarts) -> None:
         with self.units() as uow:
             if not uow.count(SearchIndex, id=index.id):
                 raise Conflict("index-gone", "The document was withdrawn meanwhile.")

@@ -1,6 +1,6 @@
 """A release as one ZIP: neutral names, proofs beside the files, a manifest; made while it is sent.
 
-The same release gives the same bytes whenever it is downloaded: entries are stored uncompressed
+The same files and roles give the same bytes at each download: entries are stored uncompressed
 under a fixed date, in order of their numbers. Layout: docs/formats/releases.md.
 """
 
@@ -15,6 +15,7 @@ from shared.ports.source import Source
 from shared.zip_stream import stream_zip
 
 FORMAT = "lockgate-bundle/1"
+KEY = "key-to-the-labels.csv"
 
 OpenFile = Callable[[ReleaseItem], Source]
 """Checks that the item may still be read, puts the opening on record, and gives its bytes."""
@@ -27,6 +28,7 @@ def bundle(
     edition: OpenFile,
     certificate: OpenFile,
     titles: Mapping[str, str] | None = None,
+    key: bytes = b"",
 ) -> Iterator[bytes]:
     """The ZIP's bytes. Whatever ``edition`` or ``certificate`` raises ends the stream there."""
 
@@ -35,6 +37,8 @@ def bundle(
         for item in items:
             yield item.name, edition(item).chunks()
             yield certificate_name(item), certificate(item).chunks()
+        if key:
+            yield KEY, [key]
 
     return stream_zip(files())
 

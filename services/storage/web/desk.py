@@ -12,18 +12,21 @@ from datetime import datetime
 from functools import cache, partial
 from typing import TypeVar
 
+from services.storage.domain.reader_records import IndexState, SearchIndex
 from services.storage.domain.records import CaseFact, RecipientKey, Release, ReleaseItem
 from services.storage.handlers import (
     download_rules,
+    label_key,
     logbook,
     lookup,
     reading,
     recipient_keys,
     releases,
 )
-from services.storage.handlers.edition_titles import open_titles
+from services.storage.handlers.edition_titles import load_original_pages, open_order, open_titles
 from services.storage.handlers.logbook import Line, Question
 from services.storage.handlers.reading import ReleaseView
+from services.storage.handlers.search_index import SLICE_SECONDS, Indexer
 from services.storage.transparency.log import Log
 from services.storage.web.bundles import bundle
 from services.storage.web.downloads import Sent, watched
@@ -157,15 +160,27 @@ class Desk:
 
     def _add_titles(self, view: ReleaseView) -> ReleaseView:
         """The view for its recipient. A release sealed to a key has titles only in its packages."""
-        if not view.readable or view.release.recipient_key:
+        view, ports = self._add_pages(view), (self.units, self.vault)
+        if not view.readable:
             return view
-        return replace(view, open_titles=cache(partial(open_titles, view, self.units, self.vault)))
+        view = replace(view, open_roles=cache(partial(label_key.open_roles, view.release, *ports)))
+        if view.release.recipient_key:
+            return view
+        return replace(
+            view,
+            open_titles=cache(partial(open_titles, view, *ports)),
+            open_order=cache(partial(open_order, view, *ports)),
+        )
+
+    def _add_pages(self, view: ReleaseView) -> ReleaseView:
+        return replace(view, load_pages=cache(partial(load_original_pages, view, self.units)))
 
     def own(self, release_id: str, subject: Subject) -> ReleaseView:
         """A release for its recipient, also when it is closed; see ``reading.own_release``."""
-        return self.read(
+        view = self.read(
             lambda uow: reading.own_release(release_id, subject, uow=uow, clock=self.clock)
         )
+        return self._add_pages(view)
 
     def _downloadable(self, release_id: str, subject: Subject) -> ReleaseView:
         view = self.readable(release_id, subject)
@@ -234,8 +249,28 @@ class Desk:
 
         taken = view.items if items is None else items
         titles = open_titles(view, self.units, self.vault)
-        made = bundle(view.reference, view.release.audience, taken, edition, certificate, titles)
+        key, audience = self._write_key(view, taken), view.release.audience
+        made = bundle(view.reference, audience, taken, edition, certificate, titles, key)
         return watched(made, lambda: self._downloadable(release_id, subject))
+
+    def _write_key(self, view: ReleaseView, items: Sequence[ReleaseItem]) -> bytes:
+        """The key to the labels of these files; empty unless one of them has a role."""
+        if self.sandbox is None or not view.open_roles():
+            return b""
+        indexer = Indexer(self.units, self.vault, self.sandbox)
+
+        def find(uow: UnitOfWork) -> dict[str, SearchIndex]:
+            return {one.id: one for one in uow.find(SearchIndex, id=[i.edition for i in items])}
+
+        indexer.work(self.read(find).values(), SLICE_SECONDS)
+        indexes = self.read(find)
+        texts = (
+            (one, indexer.text(indexes[one.edition])) for one in items if one.edition in indexes
+        )
+        labels = label_key.list_labels(view, texts)
+        done = {key for key, one in indexes.items() if one.state is IndexState.DONE}
+        unread = [one for one in items if one.edition not in done]
+        return label_key.write_key(labels, unread) if any(one.role for one in labels) else b""
 
     def _readable_item(
         self, release_id: str, item_id: str, subject: Subject

@@ -12,10 +12,12 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import accumulate
 
+from services.storage.domain.citations import OF_THE_COPY
 from services.storage.domain.reader_records import IndexState, ReadingPlace, SearchIndex
 from services.storage.domain.records import ItemState, ReleaseItem
 from services.storage.domain.search import Piece, Query, citation_in, folded
 from services.storage.handlers import search_index
+from services.storage.handlers.label_key import Label, blank_example, list_labels
 from services.storage.handlers.reading import ReleaseView, edition_context
 from services.storage.handlers.search_index import PAGE_END, Indexer
 from services.storage.sealing import objects
@@ -32,8 +34,7 @@ from shared.web.layout import uk_date
 
 HITS_AT_ONCE = 20
 _PATIENCE = 10.0  # seconds for which a search indexes what is not indexed yet
-_NAMING = re.compile(r"\[((?!Day 0|Withheld)[A-Z][\w '\u2019-]{0,58})\]")
-"""A label for somebody or something; dates, ages and withheld passages are written otherwise."""
+_RANGE = re.compile(r"(?i)pages (\d+) to \d+$")
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +52,11 @@ class Hit:
         """The words around what was found."""
         return "".join(text for text, _ in self.pieces)
 
+    @property
+    def place(self) -> str:
+        """Its citation without the file: ``page 4``."""
+        return self.citation.rpartition(", ")[2]
+
 
 @dataclass(frozen=True, slots=True)
 class Found:
@@ -60,16 +66,6 @@ class Found:
     hits: Sequence[Hit] = ()
     by_item: Counter[str] = field(default_factory=Counter)
     unsearched: Sequence[ReleaseItem] = ()
-
-
-@dataclass(slots=True)
-class Label:
-    """A label, where it stands first, and on how many pages."""
-
-    text: str
-    item: ReleaseItem
-    page: int
-    pages: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -148,10 +144,19 @@ class Reader:
         return files[0] if old and len(files) == 1 and files[0].number > old.number else None
 
     def cited(self, view: ReleaseView, typed: str) -> tuple[ReleaseItem, int] | None:
-        """The file and page that a typed citation means, if the bundle has that file."""
-        reference, file, page = citation_in(typed) or ("", 0, 0)
+        """The file, and the page of its copy, that a typed citation means, if the bundle has it."""
+        words = " ".join(typed.lower().split())
+        plain = _RANGE.sub(r"page \1", words.removesuffix(OF_THE_COPY))
+        reference, file, page = citation_in(plain) or ("", 0, 0)
         files = [one for one in view.items if view.reference_of(one).lower() == reference]
-        return (files[file - 1], page) if 1 <= file <= len(files) else None
+        if not 1 <= file <= len(files):
+            return None
+        item = files[file - 1]
+        if page > 1 and not words.endswith(OF_THE_COPY):
+            if self.desk.shows(view.release, item):
+                self.page_count(view, item)  # so that its marks are read
+            page = view.get_original(item).locate(page)
+        return (item, page) if page else None
 
     # --- search ---------------------------------------------------------------------------------
 
@@ -164,7 +169,7 @@ class Reader:
         for item, index in (one for one in indexes if one[1].done):
             text, guesses = self._indexer.text(index), self._indexer.open_guesses(index)
             pages, own = text.split(PAGE_END), query.passing_over(self._indexer.open_notes(index))
-            for number, plain in enumerate(folded(text).split(PAGE_END), start=1):
+            for number, plain in enumerate(folded(blank_example(text)).split(PAGE_END), start=1):
                 typed = own.finds(plain)
                 guess = guesses[number - 1] if not typed and number <= len(guesses) else ""
                 if not typed and not (guess and own.finds(f"{plain} | {folded(guess)}")):
@@ -173,19 +178,16 @@ class Reader:
                 total += within in {"", item.id}
                 if within in {"", item.id} and skip < total <= skip + HITS_AT_ONCE:
                     pieces = own.snippet(pages[number - 1]) if typed else []
-                    hits.append(Hit(item, number, view.citation(item, number), pieces, not typed))
+                    spans = own.spans(blank_example(pages[number - 1])) if typed else []
+                    cited = _cite_spans(view, item, number, spans)
+                    hits.append(Hit(item, number, cited, pieces, not typed))
         self._record(view, hits)
         return Found(total, hits, by_item, _unsearched(view, indexes))
 
     def labels(self, view: ReleaseView) -> tuple[list[Label], list[ReleaseItem]]:
         """The labels in the bundle by name and number, and the items that were not all read."""
         indexes = self._ready(view)
-        found: dict[str, Label] = {}
-        for item, text in self._texts(indexes):
-            for number, page in enumerate(text.split(PAGE_END), start=1):
-                for label in set(_NAMING.findall(_without_notice(page, number))):
-                    found.setdefault(label, Label(label, item, number)).pages += 1
-        return sorted(found.values(), key=_in_order), _unsearched(view, indexes)
+        return list_labels(view, self._texts(indexes)), _unsearched(view, indexes)
 
     def _record(self, view: ReleaseView, hits: Sequence[Hit]) -> None:
         def work(uow: UnitOfWork) -> None:
@@ -280,14 +282,12 @@ def highlights(page: Page, query: Query) -> list[Box]:
     ]
 
 
-def _without_notice(page: str, number: int) -> str:
-    """An edition's first page explains labels by an example, which stands for nobody."""
-    return re.sub(r"such as\s+\[Child A\]", "", page, count=1) if number == 1 else page
-
-
-def _in_order(label: Label) -> tuple[str, int]:
-    name, _, number = label.text.rpartition(" ")
-    return (name.lower(), int(number)) if number.isdecimal() else (label.text.lower(), 0)
+def _cite_spans(
+    view: ReleaseView, item: ReleaseItem, page: int, spans: Sequence[tuple[int, int]]
+) -> str:
+    """The citation that all these places on a page of a copy share, else that of the whole page."""
+    cited = {view.describe_page(item, page, start) for start, _ in spans}
+    return view.citation(item, page, spans[0][0] if len(cited) == 1 else None)
 
 
 def _unsearched(

@@ -103,6 +103,30 @@ class BundleHitsSchema(Schema):
     unsearched = fields.List(fields.Pluck(EntrySchema, "id"))
 
 
+class LabelPlaceSchema(Schema):
+    """A page of a copy that has a label."""
+
+    item = fields.String(attribute="item.id")
+    page = fields.Integer()
+    citation = fields.String()
+
+
+class KeyLabelSchema(Schema):
+    """A label with all its places. ``role`` is empty where you may read none."""
+
+    label = fields.String(attribute="text")
+    role = fields.String()
+    places = fields.List(fields.Nested(LabelPlaceSchema))
+
+
+class LabelKeySchema(Schema):
+    """The key to the labels. It has no roles while they are being checked again."""
+
+    labels = fields.List(fields.Nested(KeyLabelSchema))
+    checking_roles = fields.Boolean()
+    unsearched = fields.List(fields.Pluck(EntrySchema, "id"))
+
+
 class PageNoteSchema(Schema):
     """A note. Send the ``version`` that you last saw, or 0 for a new one."""
 
@@ -183,7 +207,20 @@ def add(api: Any, reader: Reader) -> None:
         view, file = open_to(desk, release, sent["item"], subject())
         reader.keep_place(view, file, sent["page"], sent["passage"])
 
+    _add_key(api, reader, own)
     _add_notes(api, reader, own)
+
+
+def _add_key(api: Any, reader: Reader, own: Any) -> None:
+    @api.get("/releases/<release>/labels")
+    @own
+    @api.response(200, LabelKeySchema)
+    def see_key(release: str) -> dict[str, Any]:
+        """The labels in your copies, each with its role and places."""
+        view = reader.desk.readable(release, subject())
+        labels, unsearched = reader.labels(view)
+        checking = view.open_roles() is None and not view.for_family
+        return {"labels": labels, "checking_roles": checking, "unsearched": unsearched}
 
 
 def _add_notes(api: Any, reader: Reader, own: Any) -> None:
