@@ -195,6 +195,8 @@ class Settings:
     """Whether the name model works beside the rules, once it has been fetched."""
     models_dir: Path = _MODELS_DIR
     """Where the name model is; by default in the Python environment, where every user finds it."""
+    partnership_logo_file: Path | None = None
+    """A picture of the partnership's logo, for its reports and letters."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -420,6 +422,7 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "partnership_name": _text(""),
     "partnership_area": _text(""),
     "partnership_contact": _text(""),
+    "partnership_logo_file": _file,
     "contact": _text(""),
     "privacy_notice": _text(""),
     "accessibility_statement": _text(""),

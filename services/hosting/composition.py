@@ -45,7 +45,9 @@ from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.review.handlers.sections_file import load_sections
+from services.redaction.domain.papers import Publisher
 from services.redaction.engine.detection import make_detections
+from services.redaction.engine.logo import load_logo
 from services.redaction.engine.signing import signed_pdf
 from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
@@ -351,6 +353,11 @@ def build_redaction(
         ocr=ground.settings.ocr,
         releases=releases,
         find_names=find_names,
+        publisher=Publisher(
+            ground.settings.partnership_name.strip(),
+            ground.settings.panel_name,
+            load_logo(ground.settings.partnership_logo_file, sandbox),
+        ),
     )
 
 

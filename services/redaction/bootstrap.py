@@ -11,6 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
+from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.recipients import RECORDS as RECIPIENTS
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
@@ -97,6 +98,7 @@ def build(
     ocr: bool | None = None,
     detect_in_requests: Detect | None = None,
     find_names: QueueNames = find_no_names,
+    publisher: Publisher = UNNAMED,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
 
@@ -104,7 +106,7 @@ def build(
     whether scans are read; by default as ``ocr_available``. ``detect_in_requests`` checks a title
     while its writer waits; ``detect`` checks it again before it leaves.
     """
-    desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock)
+    desk = Desk(units=units, vault=vault, sandbox=sandbox, clock=clock, publisher=publisher)
     title_checker = TitleChecker(units, vault, detect, prove)
     workshop = editions.Workshop(
         units=units,
@@ -117,6 +119,7 @@ def build(
         dpi=page_dpi,
         check_title=title_checker.is_readable,
         verifier=VerifierReadings(units, vault, sandbox, page_dpi),
+        publisher=publisher,
     )
     application = create_app(
         NAME,
@@ -221,6 +224,7 @@ def _consumers(
                 vault=vault,
                 read=read,
                 read_table=partial(read, hint="csv"),
+                read_paper=partial(read, hint="paper"),
                 detect=detect,
                 certain=CERTAIN,
                 verifier=workshop.verifier,

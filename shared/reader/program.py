@@ -33,7 +33,8 @@ _ROWS_TO_A_PAGE = 40
 _LONGEST_SIDE = 1400  # pixels
 _HYPHEN_AT_THE_END = {"\x02": "-", "\ufffe": "-"}  # as pdfium gives one that ends a line
 _WRAPS_AFTER = (" ", "-", "/", "\u2013", "\u2014")
-_KINDS = {"P": "paragraph", **{f"H{level}": "heading" for level in range(2, 7)}}
+_KINDS = {"P": "paragraph", **{f"H{level}": "heading" for level in range(1, 7)}}
+_RAISED = str.maketrans("0123456789", "\u2070\xb9\xb2\xb3\u2074\u2075\u2076\u2077\u2078\u2079")
 
 
 def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
@@ -150,8 +151,9 @@ def _section(page: Any, number: int, source: ProgramSource) -> Section:
         for at in range(pdfium.FPDF_StructTree_CountChildren(tree))
     ]
     found = [one for top in tops if top for one in tags.passages(top) if any(one.cells)]
+    has_figure = any(map(_holds_figure, filter(None, tops)))
     pdfium.FPDF_StructTree_Close(tree)
-    return Section(number, tuple(found), bool(corners))
+    return Section(number, tuple(found), has_figure or (bool(corners) and not typeset))
 
 
 def _marked_text(page: Any, *, keep_breaks: bool) -> dict[int, str]:
@@ -185,7 +187,7 @@ class _Tags:
         self._tables = 0
 
     def passages(self, element: Any) -> Iterator[Passage]:
-        """What stands under a tag, without the file's title: the web page has its own."""
+        """What stands under a tag. An item or a note begins with its number."""
         tag = _tag(element)
         if tag == "Table":
             self._tables += 1
@@ -194,8 +196,16 @@ class _Tags:
                 yield Passage(kind, cells, self._tables)
         elif tag in _KINDS:
             yield Passage(_KINDS[tag], (self._text(element),))
-        elif tag not in {"H1", "Lbl"}:
-            yield from self._within(element, "list-item" if tag == "LBody" else "paragraph")
+        elif tag != "Lbl":
+            first = next(iter(_children(element)), None)
+            label = self._text(first) if first and _tag(first) == "Lbl" else ""
+            kind = {"LBody": "list-item", "Note": "note"}.get(tag, "paragraph")
+            for one in self._within(element, kind):
+                if any(one.cells) and any(map(str.isalnum, label)):
+                    yield replace(one, cells=(f"{label} {one.cells[0]}", *one.cells[1:]))
+                    label = ""
+                else:
+                    yield one
 
     def _rows(self, element: Any) -> Iterator[tuple[str, list[Cell]]]:
         """The kind and the cells of each row of a table, or of its head or body."""
@@ -207,14 +217,17 @@ class _Tags:
             yield from (row for child in children if child for row in self._rows(child))
 
     def _within(self, element: Any, kind: str) -> Iterator[Passage]:
-        """A container's blocks; text that stands in it directly is a passage of ``kind``."""
+        """A container's blocks; text that stands in it directly is a passage of ``kind``.
+
+        A heading with which the file begins is its title, and the web page has its own.
+        """
         loose = ""
         for at, child in enumerate(_children(element)):
             if not child:
                 loose += self._mark(element, at)
             elif _tag(child) == "Span" or (kind == "list-item" and _tag(child) != "L"):
                 loose += self._raw(child)
-            else:
+            elif at or _tag(child) != "H1":
                 yield Passage(kind, (_tidy(loose),))
                 loose = ""
                 yield from self.passages(child)
@@ -224,14 +237,27 @@ class _Tags:
         return _tidy(self._raw(element)) if element else ""
 
     def _raw(self, element: Any) -> str:
-        return "".join(
+        text = "".join(
             self._raw(child) if child else self._mark(element, at)
             for at, child in enumerate(_children(element))
         )
+        tag = _tag(element)
+        if tag == "Reference" and text.strip().isdecimal():
+            return text.translate(_RAISED)
+        return f" {text} " if tag in {"Note", "Lbl"} else text
 
     def _mark(self, element: Any, at: int) -> str:
         mark = pdfium.FPDF_StructElement_GetChildMarkedContentID(element, at)
         return self._marked.get(mark, "") if mark >= 0 else ""
+
+
+def _holds_figure(element: Any) -> bool:
+    """Whether there is a picture or a diagram to see, other than the logo of a letterhead."""
+    if _tag(element) != "Figure":
+        return any(map(_holds_figure, filter(None, _children(element))))
+    room = ctypes.create_string_buffer(32)
+    pdfium.FPDF_StructElement_GetAltText(element, room, len(room))
+    return room.raw.decode("utf-16-le", "replace").rstrip("\x00") != "Logo"
 
 
 def _tidy(text: str) -> str:

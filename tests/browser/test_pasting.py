@@ -132,13 +132,13 @@ def test_a_word_table_and_list_reach_the_panels_pdf(lockgate, browser, monkeypat
     pdf = next(one for one in files if "Themes" in text_of(one))
     pages = pypdf.PdfReader(io.BytesIO(pdf)).pages
     laid_out = "\n".join(one.extract_text(extraction_mode="layout") for one in pages)
-    assert re.search(r"Visit +\[Child A\] {3,}Named nurse {3,}15 April 2027\n", laid_out)
+    assert re.search(r"Visit +Child A {3,}Named nurse {3,}15 April 2027\n", laid_out)
     assert re.search(r"\n *\u2022 +Records were late\n", laid_out)
     for words in (
         SCRIPT,
-        "Talk to [Child A]",
+        "Talk to Child A",
         "20 November 2026",
         "Day 0 + 30",
-        "seen on [Day 0 - 14]",
+        "seen on Day 0 - 14",
     ):
         assert words in text_of(pdf)

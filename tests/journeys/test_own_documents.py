@@ -157,7 +157,7 @@ def test_a_letter_reaches_its_relative_and_no_other_and_reads_well(story) -> Non
     assert approve(approver, place, "FAMILY:Father A").ok
     wait_for("the release", lambda: page(manager, here).count("Released to them on") == 1)
     (read,) = read_by(story.players["family-one"])
-    assert read.startswith("A letter for you Kirklees Safeguarding Children Partnership")
+    assert read.startswith("A letter for you")
     assert " ".join(first.split()) in read
     assert "Liam" not in read
     assert read_by(story.players["family-two"]) == []

@@ -70,7 +70,7 @@ def test_a_reviewer_is_removed_and_replaced(lockgate, monkeypatch) -> None:
     bundle, editions = bundle_of(first)
     with zipfile.ZipFile(io.BytesIO(first.call("GET", bundle).content)) as archive:
         read = " ".join(text_of(archive.read(n)) for n in archive.namelist() if n.endswith(".pdf"))
-    assert "Why were worries about [Child A] not shared?" in read
+    assert "Why were worries about Child A not shared?" in read
     first.api("POST", f"{here}/meeting", json=WORK)
     wait_for("the first notices", lambda: notified() == 1)
 

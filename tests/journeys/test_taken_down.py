@@ -116,7 +116,7 @@ def test_a_real_edition_is_public_until_the_register_learns_a_word_in_it(lockgat
 
     (review,) = public("/public/reviews.json").json()["reviews"]
     file = public(review["download"]).content
-    assert "Nobody asked [Child A] about the sparrowhawk" in text_of(file)
+    assert "Nobody asked Child A about the sparrowhawk" in text_of(file)
     shown = text_of(file) + file.decode("latin-1")
     assert not [one for one in (story.case, story.reference, "Tilly") if one in shown]
     (deposit,) = wait_for("the NSPCC's copy", lambda: gone("published"))

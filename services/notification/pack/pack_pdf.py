@@ -19,6 +19,7 @@ from services.notification.pack import typesetting
 from services.notification.pack.date_styles import explain_dates
 from services.notification.pack.pack_parts import OpenObject, Signed, edition_chunks
 from shared.domain.errors import Corrupt
+from shared.edition_pictures import is_paper_picture
 
 
 def pack_pdf(
@@ -62,7 +63,8 @@ def _review(signed: Signed, enclosed: Sequence[Enclosure], opened: OpenObject) -
         return [typesetting.rapid_review_pdf(signed.decision, "")]
     editions = [one.edition for one in enclosed if one.is_review]
     if editions and all(editions):
-        return [b"".join(edition_chunks(one, opened)) for one in editions if one]
+        bound = (one for one in editions if one and not is_paper_picture(one.object))
+        return [b"".join(edition_chunks(one, opened)) for one in bound]
     instead = (
         "The rapid review stands here once it is approved for the Panel."
         if editions

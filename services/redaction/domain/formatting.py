@@ -19,6 +19,7 @@ MOST_ENTRIES = 100_000
 LEVEL_FROM = 4
 """With so many lines in two cells of a row, each line may belong to the one beside it."""
 MOST_BLANKS = 60
+SHAPES, MOST_SHAPES = ("polygon", "ellipse", "line"), 400
 MOST_COLUMNS, MOST_TABS, LONGEST_LEAD, LONGEST = 1_000, 64, 200, 10_000
 
 
@@ -56,12 +57,29 @@ class CellStyle(NamedTuple):
     blanks: tuple[int, ...] = ()
 
 
+class DrawnShape(NamedTuple):
+    """One of ``SHAPES`` in a diagram. ``points`` are x and y in turn; an ellipse has its box's.
+
+    ``arrows`` has a bit for each end of a line. Its words are ``start`` to ``end`` of the text.
+    """
+
+    kind: str
+    points: tuple[int, ...] = ()
+    ink: str = ""
+    fill: str = ""
+    dashed: bool = False
+    arrows: int = 0
+    start: int = 0
+    end: int = 0
+
+
 @dataclass(frozen=True, slots=True)
 class Formatting:
     """Each field is in order.
 
     ``styles`` are ranges of the text. ``paragraphs`` and ``rows`` are known by where their block
-    begins, and the ``widths`` of a table's grid by the table's number.
+    begins, and the ``widths`` of a table's grid by the table's number. ``diagrams`` are those of a
+    paper, whose text has the note "[diagram 1]" for the first.
     """
 
     styles: tuple[tuple[int, int, TextStyle], ...] = ()
@@ -69,6 +87,7 @@ class Formatting:
     rows: tuple[tuple[int, tuple[CellStyle, ...]], ...] = ()
     widths: tuple[tuple[int, tuple[int, ...]], ...] = ()
     landscape: bool = False
+    diagrams: tuple[tuple[DrawnShape, ...], ...] = ()
 
 
 UNFORMATTED = Formatting()
@@ -82,6 +101,7 @@ def dump_formatting(formatting: Formatting) -> dict[str, Any]:
         "rows": _number_values(formatting.rows),
         "widths": _number_values(formatting.widths),
         "landscape": formatting.landscape,
+        **({"diagrams": formatting.diagrams} if formatting.diagrams else {}),
     }
 
 
@@ -97,7 +117,11 @@ def load_formatting(raw: Mapping[str, Any]) -> Formatting:
     for name, make in makers.items():
         values = list(map(make, raw[name]["values"]))
         fields[name] = tuple((*place, values[at]) for *place, at in raw[name]["entries"])
-    return Formatting(**fields, landscape=raw["landscape"])
+    diagrams = tuple(
+        tuple(DrawnShape(*one)._replace(points=tuple(one[1])) for one in shapes)
+        for shapes in raw.get("diagrams", ())
+    )
+    return Formatting(**fields, landscape=raw["landscape"], diagrams=diagrams)
 
 
 def _number_values(entries: Iterable[tuple[Hashable, ...]]) -> dict[str, Any]:

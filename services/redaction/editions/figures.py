@@ -7,7 +7,7 @@ colour is the picture's position in the list, and the dots are exchanged in its 
 from __future__ import annotations
 
 import io
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 import pikepdf
@@ -33,13 +33,17 @@ def describe_figures(figures: Sequence[Figure]) -> dict[str, list[float]]:
     return {one.notes[0].text: [at, *one.size] for at, one in enumerate(figures)}
 
 
-def insert_figures(typeset: bytes, figures: Sequence[Figure]) -> bytes:
-    """A file of the typesetter's with the pictures in place of their dots."""
-    if not figures:
+def insert_figures(
+    typeset: bytes, figures: Sequence[Figure], change: Callable[[pikepdf.Pdf], None] | None = None
+) -> bytes:
+    """A file of the typesetter's with the pictures in place of their dots, after any ``change``."""
+    if not figures and not change:
         return typeset
     out = io.BytesIO()
     file = PdfObjects(out)
     with pikepdf.open(io.BytesIO(typeset)) as pdf:
+        if change:
+            change(pdf)
         for dot in pdf.objects:
             if isinstance(dot, Stream) and dot.get("/Subtype") == Name.Image:
                 image = figures[int.from_bytes(dot.read_bytes())].image

@@ -27,7 +27,6 @@ from services.redaction.editions.joining import joined, page_count
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
 from services.redaction.editions.tabbed_lines import with_columns
 from services.redaction.editions.text_template import TEXT_TEMPLATE
-from shared.domain.document_names import LETTER_TITLE
 from shared.glyphs import drawable
 from shared.heap import give_back
 from shared.typesetting import typeset_pdf
@@ -35,7 +34,7 @@ from shared.typesetting import typeset_pdf
 _WHOLE = 400_000  # characters of layout: up to here there is memory to typeset all at once
 _LEFTWARD = re.compile("[\u0590-\u06ff]")
 _BOXES = re.compile("[\u2610-\u2612]")
-_FIRST = ("ua-1", "a-2a")
+STANDARDS = ("ua-1", "a-2a")
 _LATER = ("a-2a",)  # a section by itself begins in the middle: the whole has the headings in order
 _COPY = "This copy was made from the original."
 _NOTICE = (
@@ -110,13 +109,19 @@ def build_text_edition(
         "key": _NOTES * noted,
         "landscape": landscape,
         "whole": len(sections) == 1,
-        "letter": title == LETTER_TITLE and len(sections) == 1,
-        "leftward": any(map(_LEFTWARD.search, sections)),
-        "boxes": any(map(_BOXES.search, sections)),
+        **describe_scripts(sections),
         "pictures": describe_figures(figures),
     }
     made = [insert_figures(section, figures) for section in _typeset(head, sections)]
     return joined(made)  # in turns, typesetting and joining would tear the heap apart
+
+
+def describe_scripts(contents: Sequence[str]) -> dict[str, bool]:
+    """For a template: whether any text runs from the right, or has boxes to tick."""
+    return {
+        "leftward": any(map(_LEFTWARD.search, contents)),
+        "boxes": any(map(_BOXES.search, contents)),
+    }
 
 
 def _typeset(head: dict[str, object], sections: list[str]) -> Iterator[bytes]:
@@ -124,7 +129,7 @@ def _typeset(head: dict[str, object], sections: list[str]) -> Iterator[bytes]:
     page = 1
     while sections:
         whole = _as_json({**head, "page": page})[:-1] + f',"items":{sections.pop(0)}}}'
-        made = typeset_pdf(TEXT_TEMPLATE, whole, _FIRST if page == 1 else _LATER)
+        made = typeset_pdf(TEXT_TEMPLATE, whole, STANDARDS if page == 1 else _LATER)
         page += page_count(made) if sections else 0
         yield made
 
@@ -144,6 +149,12 @@ def notices(reading: Reading) -> list[str]:
 def remarks(reading: Reading) -> list[str]:
     """What a recipient should know of how the original was read."""
     return [_REMARKS[code] for code in reading.warnings if code in _REMARKS]
+
+
+def list_losses(reading: Reading, *, undrawn: bool) -> list[str]:
+    """The remarks that even a publication must make: words of its author's are missing."""
+    unread = "text-left-out" in reading.warnings
+    return [*[_REMARKS["text-left-out"]] * unread, *[_UNDRAWN] * undrawn]
 
 
 def list_page_remarks(reading: Reading) -> list[str]:

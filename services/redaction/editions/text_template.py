@@ -3,7 +3,85 @@
 Kept as a module so that it is always installed with the code that uses it.
 """
 
-TEXT_TEMPLATE = rb"""
+STYLED = rb"""
+#let styled(body, s) = {
+  let extent = s.at("extent", default: 0) * 1pt
+  if "look" in s { body = looks.at(s.look)(body) }
+  if "italic" in s { body = text(style: "italic", body) }
+  if "underlined" in s { body = underline(evade: false, offset: 0.17em, extent: extent, body) }
+  if "struck" in s { body = strike(extent: extent, body) }
+  if "highlight" in s or "boxed" in s {
+    body = highlight(
+      fill: if "highlight" in s { rgb(s.highlight) }, stroke: if "boxed" in s { 0.5pt + black },
+      extent: extent, body,
+    )
+  }
+  if "ink" in s { body = text(fill: rgb(s.ink), body) }
+  if "size" in s { body = text(size: s.size * 0.01em, body) }
+  body
+}
+"""
+"""For a template that has defined ``looks``."""
+
+TABLES = rb"""
+#let rlm = text(lang: "ar", "\u{200f}")
+#let leftward = regex("^\P{L}*[\p{Arabic}\p{Hebrew}]")
+#let words-of(p) = if type(p) == str { p } else if p != 0 and p.len() > 1 { p.first() } else { "" }
+// The first letter outside labels decides the direction.
+#let runs-left(c) = d.at("leftward", default: false) and {
+  let words = if type(c) == str { c } else { c.map(words-of).sum(default: "") }
+  words.contains(leftward)
+}
+#let shown(c) = {
+  let body = if type(c) == str { c } else { c.map(piece).join() }
+  if runs-left(c) { text(dir: rtl, rlm + body + rlm) } else { body }
+}
+#let sides(bits) = for (bit, side) in ((1, "left"), (2, "top"), (4, "right"), (8, "bottom")) {
+  if bits.bit-and(bit) > 0 { ((side): rule) } else { (:) }
+}
+#let aligned = (center: center, right: right)
+#let paragraphs(c) = {
+  set par(spacing: 0.95em)
+  for line in c.split(0) {
+    let words = line.map(words-of).sum(default: "")
+    let depth = ("\u{2022} ", "\u{2013} ").position(bullet => words.starts-with(bullet))
+    if depth == none { par(shown(line)) }
+    else { pad(left: (0.5 + depth) * 1em, par(hanging-indent: 0.65em, shown(line))) }
+  }
+}
+#let cell-of(c, look) = {
+  let body = look(if "lines" in c { paragraphs(c.c) } else { shown(c.c) })
+  table.cell(
+    colspan: c.at("x", default: 1), rowspan: c.at("y", default: 1),
+    ..if "f" in c { (fill: rgb(c.f)) }, ..if "b" in c { (stroke: sides(c.b)) },
+    ..if "a" in c { (align: aligned.at(c.a)) }, ..if "whole" in c { (breakable: false) },
+    if "size" in c { text(size: c.size * 0.01em, body) } else { body },
+  )
+}
+#let grid-of(t) = {
+  set text(size: 9.5pt)
+  set table(stroke: none) if not t.at("ruled", default: true)
+  let cells(rows, look: c => c) = rows.map(row => row.map(c => {
+    if type(c) == dictionary { cell-of(c, look) }
+    else if row.len() == 1 { table.cell(colspan: t.columns.len(), look(shown(c))) }
+    else { look(shown(c)) }
+  })).join()
+  let unit = if "ruled" in t and "squeezed" not in t { 1mm } else { 1fr }
+  let columns = t.columns.map(width => width * unit)
+  if t.head.len() > 0 {
+    table(columns: columns, table.header(..cells(t.head, look: strong)), ..cells(t.rows))
+  } else {
+    table(columns: columns, ..cells(t.rows))
+  }
+}
+#let tabled(t) = if t.sheet > 0 {
+  let height = calc.max(210, calc.min(297, t.sheet * 0.7))
+  page(width: t.sheet * 1mm, height: height * 1mm, flipped: false, grid-of(t))
+} else { grid-of(t) }
+"""
+"""Text in its direction, and tables, for a template that has defined ``piece`` and ``rule``."""
+
+_SETTINGS = rb"""
 #let d = json(bytes(sys.inputs.content))
 #let grey = luma(228)
 #set document(title: d.title, author: "Lockgate", date: datetime(year: 2000, month: 1, day: 1))
@@ -58,22 +136,9 @@ TEXT_TEMPLATE = rb"""
   tab: space => space + h(1.2em),
   note: words => text(font: "DejaVu Sans Mono", size: 0.8em, weight: 100, words),
 )
-#let styled(body, s) = {
-  let extent = s.at("extent", default: 0) * 1pt
-  if "look" in s { body = looks.at(s.look)(body) }
-  if "italic" in s { body = text(style: "italic", body) }
-  if "underlined" in s { body = underline(evade: false, offset: 0.17em, extent: extent, body) }
-  if "struck" in s { body = strike(extent: extent, body) }
-  if "highlight" in s or "boxed" in s {
-    body = highlight(
-      fill: if "highlight" in s { rgb(s.highlight) }, stroke: if "boxed" in s { 0.5pt + black },
-      extent: extent, body,
-    )
-  }
-  if "ink" in s { body = text(fill: rgb(s.ink), body) }
-  if "size" in s { body = text(size: s.size * 0.01em, body) }
-  body
-}
+"""
+
+_PIECES = rb"""
 #let piece(p) = {
   if type(p) == str { p }
   else if p == 0 { linebreak() }
@@ -83,19 +148,10 @@ TEXT_TEMPLATE = rb"""
   else { looks.at(p.last())(p.first()) }
 }
 #let marks-a-page(c) = type(c) == array and c.any(p => type(p) == array and p.slice(1) == ("page",))
-#let rlm = text(lang: "ar", "\u{200f}")
-#let leftward = regex("^\P{L}*[\p{Arabic}\p{Hebrew}]")
-#let words-of(p) = if type(p) == str { p } else if p != 0 and p.len() > 1 { p.first() } else { "" }
-// The first letter outside labels decides the direction.
-#let runs-left(c) = d.at("leftward", default: false) and {
-  let words = if type(c) == str { c } else { c.map(words-of).sum(default: "") }
-  words.contains(leftward)
-}
-#let shown(c) = {
-  let body = if type(c) == str { c } else { c.map(piece).join() }
-  if runs-left(c) { text(dir: rtl, rlm + body + rlm) } else { body }
-}
+#let rule = 0.5pt + luma(120)
+"""
 
+_PAGES = rb"""
 #let entries(items) = list(
   marker: if items.first().numbered { [] } else { ([\u{2022}], [\u{2013}]) },
   ..items.map(item => list.item({
@@ -103,49 +159,6 @@ TEXT_TEMPLATE = rb"""
     if item.items.len() > 0 { entries(item.items) }
   })),
 )
-#let rule = 0.5pt + luma(120)
-#let sides(bits) = for (bit, side) in ((1, "left"), (2, "top"), (4, "right"), (8, "bottom")) {
-  if bits.bit-and(bit) > 0 { ((side): rule) } else { (:) }
-}
-#let aligned = (center: center, right: right)
-#let paragraphs(c) = {
-  set par(spacing: 0.95em)
-  for line in c.split(0) {
-    let words = line.map(words-of).sum(default: "")
-    let depth = ("\u{2022} ", "\u{2013} ").position(bullet => words.starts-with(bullet))
-    if depth == none { par(shown(line)) }
-    else { pad(left: (0.5 + depth) * 1em, par(hanging-indent: 0.65em, shown(line))) }
-  }
-}
-#let cell-of(c, look) = {
-  let body = look(if "lines" in c { paragraphs(c.c) } else { shown(c.c) })
-  table.cell(
-    colspan: c.at("x", default: 1), rowspan: c.at("y", default: 1),
-    ..if "f" in c { (fill: rgb(c.f)) }, ..if "b" in c { (stroke: sides(c.b)) },
-    ..if "a" in c { (align: aligned.at(c.a)) }, ..if "whole" in c { (breakable: false) },
-    if "size" in c { text(size: c.size * 0.01em, body) } else { body },
-  )
-}
-#let grid-of(t) = {
-  set text(size: 9.5pt)
-  set table(stroke: none) if not t.at("ruled", default: true)
-  let cells(rows, look: c => c) = rows.map(row => row.map(c => {
-    if type(c) == dictionary { cell-of(c, look) }
-    else if row.len() == 1 { table.cell(colspan: t.columns.len(), look(shown(c))) }
-    else { look(shown(c)) }
-  })).join()
-  let unit = if "ruled" in t and "squeezed" not in t { 1mm } else { 1fr }
-  let columns = t.columns.map(width => width * unit)
-  if t.head.len() > 0 {
-    table(columns: columns, table.header(..cells(t.head, look: strong)), ..cells(t.rows))
-  } else {
-    table(columns: columns, ..cells(t.rows))
-  }
-}
-#let tabled(t) = if t.sheet > 0 {
-  let height = calc.max(210, calc.min(297, t.sheet * 0.7))
-  page(width: t.sheet * 1mm, height: height * 1mm, flipped: false, grid-of(t))
-} else { grid-of(t) }
 #let quoted(depth, body) = {
   if depth == 0 { body } else { quote(block: true, quoted(depth - 1, body)) }
 }
@@ -205,27 +218,13 @@ TEXT_TEMPLATE = rb"""
   for note in d.notice { par(note) }
   if d.at("key", default: "") != "" { par(text(11pt, (looks.note)(d.key))) }
 }))
-#if d.at("letter", default: false) {
-  let navy = rgb("12355b")
-  set par(spacing: 1.3em)
-  show heading: set text(fill: navy)
-  show heading.where(level: 1): set text(size: 11pt, weight: "regular")
-  heading(level: 1, d.title)
-  for (at, item) in d.items.enumerate() {
-    if at == 0 and item.k == "heading" {
-      show heading: set text(size: 19pt)
-      block(width: 100%, inset: (bottom: 4mm), stroke: (bottom: 1pt + navy), draw(item))
-    } else { draw(item) }
-  }
-  v(1fr)
-  notice
-} else {
-  if d.page == 1 { heading(level: 1, d.title); notice }
-  for (at, item) in d.items.enumerate() {
-    if item.k == "footer" and d.items.slice(at).all(one => one.k == "footer") and (
-      at == 0 or d.items.at(at - 1).k != "footer"
-    ) { v(1fr) }
-    draw(item)
-  }
+#if d.page == 1 { heading(level: 1, d.title); notice }
+#for (at, item) in d.items.enumerate() {
+  if item.k == "footer" and d.items.slice(at).all(one => one.k == "footer") and (
+    at == 0 or d.items.at(at - 1).k != "footer"
+  ) { v(1fr) }
+  draw(item)
 }
 """
+
+TEXT_TEMPLATE = _SETTINGS + STYLED + _PIECES + TABLES + _PAGES

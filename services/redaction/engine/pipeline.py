@@ -14,6 +14,7 @@ from typing import Any
 
 from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR, list_replacements
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.papers import Paper
 from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay
 from services.redaction.domain.reader_notes import list_pictures
@@ -24,6 +25,8 @@ from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
+from services.redaction.editions.paper_edition import Pictures, build_paper, list_own_words
+from services.redaction.editions.paper_labels import list_names
 from services.redaction.editions.pixels import REMOVED
 from services.redaction.editions.table_edition import build_csv, build_xlsx, notice
 from services.redaction.editions.text_edition import build_text_edition, list_page_remarks, notices
@@ -68,7 +71,7 @@ class Wanted:
     ``kept`` are ranges that a person decided to leave; ``withheld`` those that this audience does
     not get, each with the mark that stands for it. ``held_back`` are the numbers of the document's
     parts that could not be read, as in "2.1". ``secrets`` are the case's, for the verifier.
-    ``passed`` are the spots that a person has decided on.
+    ``passed`` are the spots that a person has decided on. With ``paper`` it is a publication.
     """
 
     audience: Audience
@@ -82,6 +85,7 @@ class Wanted:
     held_back: Sequence[str] = ()
     secrets: Secrets | None = None
     passed: Sequence[Region] = ()
+    paper: Paper | None = None
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -127,6 +131,13 @@ def build(
         instead = in_place_of_all(reading, wanted.withheld[0].text)
         return build_text_edition(*instead, title=wanted.title)
     made = written(reading, wanted, labeller)
+    if wanted.paper and not is_paged(reading, wanted):
+        logo = pictures.make_logo(wanted.paper.publisher.logo) if pictures else None
+        return build_paper(
+            reading, made, wanted.paper, names=list_names(wanted.spans, made), kept=wanted.kept,
+            pictures=Pictures(pictures.make_figures(reading, made), logo) if pictures else None,
+            notes=_notes(wanted),
+        )  # fmt: skip
     gone = [*wanted.withheld, *(one for one in made if one.text == f"[{HIDDEN}]")]
     if gone and not is_paged(reading, wanted):
         reading = without_blocks(reading, gone)
@@ -193,10 +204,12 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
     marks |= {REMOVED, PARTLY_HIDDEN} if wanted.regions or wanted.withheld else set()
     marks |= {HANDWRITING, UNCLEAR} if reading.handwritten or reading.doubtful else set()
     own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
-    own.append(COMMENTS_LEFT_OUT)
+    own += [COMMENTS_LEFT_OUT, *(list_own_words(wanted.paper) if wanted.paper else ())]
     secrets, text = wanted.secrets, reading.text if wanted.withheld else ""
     if secrets:
         secrets = replace(secrets, allowed=[*secrets.allowed, *marks, *own, _PAGE_NUMBER])
+    if secrets and wanted.paper:
+        secrets = replace(secrets, labels=sorted(one[1:-1] for one in marks))
     return Withheld(
         source=_without(text, labels),
         shown=_without(text, [*labels, *wanted.withheld]),

@@ -22,6 +22,7 @@ from services.redaction.editions.figures import Figure
 _DOTS_TO_A_POINT = 300 / 72
 _MOST_DOTS = 60_000_000  # of all the pictures in one copy
 _ROOM = (470, 600)  # points that a picture takes at most, where its size is not known
+_LOGO, _LOGO_ROOM = 0, (200, 60)  # parts count from 1
 _QUALITY = 85  # the verifier codes each picture again, with the same
 
 
@@ -60,7 +61,7 @@ class ProvedPictures:
     @property
     def shown(self) -> list[int]:
         """The parts of which figures were made."""
-        return sorted(self._shown)
+        return sorted(set(self._shown) - {_LOGO})
 
     def add(self, part: int, copy: bytes) -> None:
         """Take in the copy of a part: a page edition that leaves with this one, or has left."""
@@ -84,6 +85,16 @@ class ProvedPictures:
                 self._shown[part] = (image.width, image.height)
                 figures.append(Figure(notes, size, image))
         return figures
+
+    def make_logo(self, logo: bytes) -> Figure | None:
+        """The figure of the installation's logo, which the verifier is given like a part's copy."""
+        if not logo or not (page := _open_first_page(logo)):
+            return None
+        self.add(_LOGO, logo)
+        share = min(room / side for room, side in zip(_LOGO_ROOM, page.size, strict=True))
+        image = _reduce(page, page.width, _MOST_DOTS)
+        self._shown[_LOGO] = (image.width, image.height)
+        return Figure((), (round(page.width * share, 1), round(page.height * share, 1)), image)
 
     def describe(self) -> dict[str, Any]:
         """For the verifier: where each copy that is shown lies, and to what it was reduced."""

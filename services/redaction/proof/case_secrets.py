@@ -22,7 +22,8 @@ class Secrets:
     """``words`` were taken out everywhere; ``passages`` and whole ``files`` were withheld.
 
     ``names`` occur in the passages, where a copy has labels. ``allowed`` are texts that this
-    edition may hold: what a second reader passed, its labels and its notices.
+    edition may hold: what a second reader passed, its labels and its notices. ``labels`` are those
+    that it may write without brackets.
     """
 
     words: Sequence[str] = ()
@@ -30,6 +31,7 @@ class Secrets:
     files: Sequence[str] = ()
     names: Sequence[str] = ()
     allowed: Sequence[str] = ()
+    labels: Sequence[str] = ()
 
 
 class SecretRuns:
@@ -37,6 +39,9 @@ class SecretRuns:
 
     def __init__(self, secrets: Secrets) -> None:
         self._names = frozenset(_split(" ".join(secrets.names)))
+        labels = sorted(filter(None, secrets.labels), key=len, reverse=True)
+        spelt = "|".join(r"\s+".join(map(re.escape, one.split())) for one in labels)
+        self._bare = re.compile(rf"\b(?:{spelt})\b") if labels else None
         self._words = {
             w for w in map(_split, secrets.words) if not _BY_CHANCE.fullmatch("".join(w))
         }
@@ -54,10 +59,12 @@ class SecretRuns:
         """Whether the view holds one; a file format's own bytes and keywords are not read."""
         if view.syntax or view.raw:
             return False
+        texts = {view.text, self._bare.sub(" ", view.text) if self._bare else view.text}
         return not (
             self._words.isdisjoint(_list_runs(_split(view.text), self._word_lengths))
-            and self._runs.isdisjoint(
-                _list_runs(self._split_without_names(view.text), self._lengths)
+            and all(
+                self._runs.isdisjoint(_list_runs(self._split_without_names(one), self._lengths))
+                for one in texts
             )
         )
 

@@ -4,7 +4,7 @@
 attachments, and last an ``end`` object. ``{"task": "render", "dpi": n, "pages": [..] or null}``
 emits, for each page, its size as an object and then its pixels. Ends in a result or a refusal code.
 A file that LibreOffice must convert is read only when the request names ``soffice``. With
-``asks`` the caller recognises pixels for it.
+``asks`` the caller recognises pixels for it. The hint ``paper`` asks for diagrams and alt text.
 """
 
 from __future__ import annotations
@@ -91,6 +91,7 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
         reader = load_reader(READERS[file_type])
         with _errors_as_damage():
             assembly = Assembly(emit, file_type, int(request.get("jobs", 1)))
+            assembly.formatting.is_paper = request.get("hint") == "paper"
             if request.get("ocr"):
                 assembly.holds_words = WordFinder().holds_words
             if converted:

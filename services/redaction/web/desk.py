@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass
 from functools import partial
 
 from services.redaction.domain.decisions import require_other_person
+from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -97,6 +98,7 @@ class Desk:
     vault: Vault
     sandbox: Sandbox
     clock: Clock
+    publisher: Publisher = UNNAMED
 
     # --- whose is it --------------------------------------------------------------------------
     def document_target(self, document: str) -> Target:

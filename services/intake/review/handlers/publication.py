@@ -37,6 +37,7 @@ from services.intake.review.handlers.public_reviews import PUBLIC, find_publishe
 from services.intake.review.handlers.reviewers import appointed
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Role
+from shared.edition_pictures import is_paper_picture
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 
@@ -97,7 +98,8 @@ def _newest(outcome: Outcome, at: Recording) -> Candidate:
     sent = last_good(sent_of(at.case, PUBLISHED_AS[outcome], at.uow))
     if sent is None:
         return Candidate(lacking=f"Hand in the {called} first.")
-    proved = [one.file for one in standing(at.uow, document=sent.upload.document)]
+    files = (one.file for one in standing(at.uow, document=sent.upload.document))
+    proved = [one for one in files if not is_paper_picture(one.object)]
     if not proved or sent.stage is not WorkStage.PROVED:
         return Candidate(
             lacking=f"The newest version of the {called} must first be redacted, approved for the "

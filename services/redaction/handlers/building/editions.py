@@ -18,6 +18,7 @@ from typing import Protocol
 from services.redaction.domain.chronology_records import ChronologyFile
 from services.redaction.domain.decisions import matches_register
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.policy import POLICY_VERSION, replacements
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.records import (
@@ -44,6 +45,7 @@ from services.redaction.handlers.approving.withdrawals import LIVE, announce_end
 from services.redaction.handlers.building.contents_entries import make_entry
 from services.redaction.handlers.building.edition_plans import wanted_for
 from services.redaction.handlers.building.edition_summaries import summarise_edition
+from services.redaction.handlers.building.papers import add_paper, is_picture_of_paper
 from services.redaction.handlers.building.picture_editions import (
     announce_left_pictures,
     find_picture_editions,
@@ -70,6 +72,7 @@ from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt, Invalid
+from shared.edition_pictures import PICTURE_SUFFIX
 from shared.edition_titles import seal_title
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
@@ -130,6 +133,7 @@ class Workshop:
     dpi: int = pipeline.DPI
     check_title: CheckTitle = lambda _case, _audience, _title: False
     verifier: VerifierReadings | None = None
+    publisher: Publisher = UNNAMED
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,6 +146,7 @@ class _Job:
     linked: Register | None = None
     summary: EditionSummary | None = None
     pictures: Sequence[Edition] = ()
+    is_paper_picture: bool = False
 
     @property
     def file_type(self) -> str:
@@ -192,7 +197,8 @@ def _make(edition: Edition, workshop: Workshop) -> list[_Outcome]:
     parts = pipeline.list_picture_parts(job.reading, job.wanted)
     proved, outcomes = _make_pictures(job, parts, workshop) if parts else ({}, [])
     with ExitStack() as stack:
-        pictures = stack.enter_context(ProvedPictures()) if parts else None
+        has_logo = job.wanted.paper and job.wanted.paper.publisher.logo
+        pictures = stack.enter_context(ProvedPictures()) if parts or has_logo else None
         if pictures:
             for part, one in proved.items():
                 pictures.add(part, workshop.vault.read(one.object, edition_context(one), _BUILDER))
@@ -239,7 +245,7 @@ def _make_file(
             made = workshop.sign_pdf(made, workshop.clock.now())
         report = _proved(made, labeller, job, workshop, pictures or witness)
         if report.clean:
-            sealed, content = _sealed(edition, made, workshop.vault)
+            sealed, content = _sealed(job, made, workshop.vault)
             if content is not made:
                 report = _proved(content, labeller, job, workshop, pictures or witness)
             built_pages_of(job.reading)
@@ -338,12 +344,24 @@ def _job(edition: Edition, workshop: Workshop) -> _Job:
         review = uow.get(Review, edition.document)
         item = uow.get(Item, edition.item)
         record = uow.get(CaseRegister, edition.case)
+        is_picture = is_picture_of_paper(item, uow)
     reading = open_reading(item, workshop.vault, _BUILDER)
     audience = Audience.parse(edition.audience)
     wanted = wanted_for(item, reading, audience, workshop.units, workshop.vault, _BUILDER)
     linked = linked_part(record, wanted.register, audience)
+
+    def is_clean(name: str) -> bool:
+        prove = partial(workshop.prove, "name.txt", name.encode())
+        return all(prove(one, audience).clean for one in (wanted.register, linked) if one)
+
+    wanted = add_paper(
+        wanted, item, reading, workshop.publisher, units=workshop.units, vault=workshop.vault,
+        is_clean=is_clean,
+    )  # fmt: skip
     summary = summarise_edition(edition, item, reading, wanted, workshop.units)
-    return _Job(edition, review, item, wanted, reading, linked, summary)
+    return _Job(
+        edition, review, item, wanted, reading, linked, summary, is_paper_picture=is_picture
+    )
 
 
 def written_for(
@@ -370,6 +388,7 @@ def preview_file(
     sandbox: Sandbox,
     actor: Actor,
     pages: Sequence[int] = (),
+    publisher: Publisher = UNNAMED,
 ) -> tuple[bytes, str]:
     """That edition and its type, neither signed, proved nor kept; raises like ``pipeline.build``.
 
@@ -377,6 +396,7 @@ def preview_file(
     """
     reading = open_reading(item, vault, actor)
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
+    wanted = add_paper(wanted, item, reading, publisher, units=units, vault=vault)
     labeller = reserved_labels(item.case, reading, wanted, units, vault)
     if pages and pipeline.is_paged(reading, wanted):
         chosen = tuple(page for page in reading.pages if page.number in pages)
@@ -452,14 +472,15 @@ def _proved(
     return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness, withheld)
 
 
-def _sealed(edition: Edition, made: bytes, vault: Vault) -> tuple[SealedObject, bytes]:
+def _sealed(job: _Job, made: bytes, vault: Vault) -> tuple[SealedObject, bytes]:
     """Seal what was built and proved, and give back what stands sealed.
 
     An earlier attempt may have died after sealing; then its bytes are the edition, and if they
     differ they are proved as well. Object ids carry the attempt.
     """
+    edition, suffix = job.edition, PICTURE_SUFFIX * job.is_paper_picture
     context = edition_context(edition)
-    sealed = vault.seal(f"{edition.id}.{edition.revision}", context, [made], _BUILDER)
+    sealed = vault.seal(f"{edition.id}.{edition.revision}{suffix}", context, [made], _BUILDER)
     if sealed.sha256 == hashlib.sha256(made).hexdigest():
         return sealed, made
     return sealed, vault.read(sealed.object, context, _BUILDER)

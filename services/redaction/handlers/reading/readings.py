@@ -163,6 +163,7 @@ def on_document_accepted(
     certain: float = math.inf,
     read_table: ReadFile | None = None,
     verifier: VerifierReadings | None = None,
+    read_paper: ReadFile | None = None,
 ) -> None:
     """Read a new document or version and propose what to take out.
 
@@ -171,6 +172,7 @@ def on_document_accepted(
     register with the confidence ``certain``. Names are exchanged with the rest of the case. Other
     documents of the case are read meanwhile.
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
+    ``read_paper`` reads the partnership's own documents, with their diagrams and alt text.
     With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
     It also takes ``reading.requested``, by which an officer has the same original read again.
     """
@@ -179,9 +181,13 @@ def on_document_accepted(
         review.sent_version and review.version != event.body["version"]
     ):
         return
-    report = _progress_reporter(review, units)
     recall = partial(find_recognised_reading, event.case, units=units, vault=vault)
-    found = list(_read_tree(review, vault, read, report, read_table or read, recall))
+    read_file = read_paper if read_paper and review.agency == PARTNERSHIP else read
+    found = list(
+        _read_tree(
+            review, vault, read_file, _progress_reporter(review, units), read_table or read, recall
+        )
+    )
     register = retry_transaction(partial(_register, event, units, vault), is_race=is_lost_race)
     secrets = open_register(register, vault, READER)
     added = _added_by_hand(review, units, vault)

@@ -12,6 +12,7 @@ from services.redaction.domain.formatting import (
     MOST_COLUMNS,
     MOST_ENTRIES,
     CellStyle,
+    DrawnShape,
     Formatting,
     ParagraphStyle,
 )
@@ -30,6 +31,8 @@ class FormattingRecord:
     def __init__(self) -> None:
         self.landscape = False
         self.lost = False
+        self.is_paper = False  # the partnership's own: its diagrams and alt text are read too
+        self.diagrams: list[tuple[DrawnShape, ...]] = []
         self._styles: list[Any] = []
         self._paragraphs: list[Any] = []
         self._rows: list[Any] = []
@@ -75,7 +78,7 @@ class FormattingRecord:
         """All that was kept."""
         entries = (self._styles, self._paragraphs, self._rows, sorted(self._widths))
         styles, paragraphs, rows, widths = map(tuple, entries)
-        return Formatting(styles, paragraphs, rows, widths, self.landscape)
+        return Formatting(styles, paragraphs, rows, widths, self.landscape, tuple(self.diagrams))
 
     def _has_room(self, entries: list[Any]) -> bool:
         return len(entries) < MOST_ENTRIES or not self.lost

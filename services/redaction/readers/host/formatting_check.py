@@ -15,7 +15,9 @@ from services.redaction.domain.formatting import (
     MOST_BLANKS,
     MOST_COLUMNS,
     MOST_ENTRIES,
+    MOST_SHAPES,
     MOST_TABS,
+    SHAPES,
 )
 
 _Test = Callable[[Any], bool]
@@ -67,7 +69,17 @@ def is_formatting(untrusted: Any, length: int) -> bool:
         isinstance(untrusted, dict)
         and _is_flag(untrusted.get("landscape"))
         and all(_is_field(untrusted.get(name), name, length) for name in _VALUES)
+        and _are_diagrams(untrusted.get("diagrams", []), length)
     )
+
+
+def _are_diagrams(untrusted: Any, length: int) -> bool:
+    def are_points(value: Any) -> bool:
+        return _list_of(_LENGTH, 8)(value) and len(value) in {4, 6, 8}
+
+    kind, place = _written("|".join(SHAPES)), _whole(length)
+    shape = _record(kind, are_points, _COLOUR, _COLOUR, _is_flag, _whole(3), place, place)
+    return _list_of(_list_of(shape, MOST_SHAPES), MOST_SHAPES)(untrusted)
 
 
 def _is_field(untrusted: Any, name: str, length: int) -> bool:

@@ -31,7 +31,8 @@ from services.redaction.readers.base.flowing import (
 from services.redaction.readers.base.formatting_record import GAP
 from services.redaction.readers.base.numbering import Numbers
 from services.redaction.readers.base.pictures_inside import leave_behind
-from services.redaction.readers.office.drawings import Drawings, Theme
+from services.redaction.readers.office.drawings import Drawings, Theme, find_child
+from services.redaction.readers.office.word_diagrams import Diagrams
 from services.redaction.readers.office.word_drawings import Overlays
 from services.redaction.readers.office.word_layout import (
     WordLayout,
@@ -42,7 +43,7 @@ from services.redaction.readers.office.word_layout import (
 from shared.office.colours import WHITE
 from shared.office.crossed_out import has_struck, note_struck
 from shared.office.formatting import Format
-from shared.office.notes import write_note
+from shared.office.notes import unsign_notes, write_note
 from shared.office.word_styles import Styles as Styles  # noqa: PLC0414 - a released name
 from shared.office.word_styles import find_list_depth, is_on
 from shared.office.word_text import (
@@ -61,6 +62,9 @@ _WORD_ART = "{urn:schemas-microsoft-com:vml}textpath"
 
 _LIST_NUMBER = re.compile(r"|\(?(?:\d{1,3}|[A-Za-z]{1,4})[.)]|\d{1,3}(?:\.\d{1,3})+[.)]?")
 """Before any other number, such as "Action 1:", an entry of a list would be given a bullet."""
+_FIGURE = re.compile(r"\[((?:picture, part|diagram) \d+)\]")
+_GUESSED = re.compile(r"automatically generated|AI-generated content may be incorrect")
+"""How Word ends alt text that nobody wrote."""
 _FULL_PAGE = 3_000  # characters that surely fit on a page
 _PARAGRAPH = 70  # what the end of a paragraph takes of them
 
@@ -94,6 +98,8 @@ class BodyReader(TextReader):
         self._layout = WordLayout(styles, self._theme)
         self._marks: list[str] = []  # of floating drawings, for the end of their paragraph
         self._in_margin = self._in_box = False
+        self.diagrams: Diagrams | None = None  # while the main text of a paper is read
+        self._descriptions: dict[str, str] = {}  # alt text by figure; empty once it is written
         self._page_ends: set[Element] = set()
         self._paragraphs: list[int] = []  # where each begins
         self.begin_part(Element(""), Drawings(assembly))
@@ -149,6 +155,8 @@ class BodyReader(TextReader):
     def end_part(self) -> None:
         """Say that a part is over."""
         self._part = ""
+        if self.diagrams:
+            self._assembly.formatting.diagrams, self.diagrams = self.diagrams.finish(), None
 
     def finish(self) -> None:
         """Write the hidden text of all parts."""
@@ -162,14 +170,27 @@ class BodyReader(TextReader):
         for child in list_children(element):
             if child.tag == f"{WORD}p":
                 self._paragraph(child)
+                self._write_descriptions()
                 for box in self._take_boxes():
+                    start = self._assembly.next_start
                     self._walk(box)
+                    if self.diagrams:
+                        self.diagrams.place_words(box, start, self._assembly.length)
             elif child.tag == f"{WORD}tbl":
                 add_table(self._assembly, self._table(child))
+                self._write_descriptions()
             elif child.tag in DELETED:
                 self._drop_deleted(child)
             elif child.tag not in SILENT:
                 self._walk(child)
+
+    def _write_descriptions(self) -> None:
+        """Alt text follows the block of its figure, so that it is decided on beside it."""
+        for figure, words in self._descriptions.items():
+            if words:
+                note = write_note(f"[description of {figure}]")
+                self._assembly.add(BlockKind.NOTE, f"{note} {words}")
+                self._descriptions[figure] = ""
 
     def _take_boxes(self) -> Iterator[Element]:
         """The text boxes of the last paragraph, while each is read: on its own ground, framed."""
@@ -329,14 +350,28 @@ class BodyReader(TextReader):
         """The notes for drawings in the line. Floating ones may be anchored amid a word."""
         notes: list[str] = []
         for holder in list_children(run) if self._overlays.shapes else ():
-            for shape in self._overlays.shapes.get(holder, ()):
-                covered = unseen or shape.element in self._overlays.covered
-                margin = self._in_margin or is_fold_mark(holder, shape)
-                note = self._drawings.mark_shape(shape, covered=covered, margin=margin)
+            for note in self._write_notes(holder, unseen=unseen):
                 if note and not unseen:
                     self._seen.append((False, self._turns.taken()))
                     (self._marks if holder in self._overlays.floating else notes).append(note)
+                    self._keep_description(holder, note)
         return f" {' '.join(dict.fromkeys(notes))} " if notes else ""
+
+    def _write_notes(self, holder: Element, *, unseen: bool) -> Iterator[str]:
+        number = self.diagrams.meet(holder) if self.diagrams and not unseen else None
+        if number is not None:
+            self._assembly.warn("drawn-shapes")
+            yield write_note(f"[diagram {number}]") if number else ""
+            return
+        for shape in self._overlays.shapes.get(holder, ()):
+            covered = unseen or shape.element in self._overlays.covered
+            margin = self._in_margin or is_fold_mark(holder, shape)
+            yield self._drawings.mark_shape(shape, covered=covered, margin=margin)
+
+    def _keep_description(self, holder: Element, note: str) -> None:
+        if self.diagrams and (figure := _FIGURE.fullmatch(unsign_notes(note))):
+            words = " ".join(find_child(holder, "*/{*}docPr").get("descr", "").split())
+            self._descriptions.setdefault(figure[1], "" if _GUESSED.search(words) else words)
 
     def _drop_deleted(self, element: Element) -> None:
         """Flag a tracked deletion, and keep its pictures from being handed out."""

@@ -16,8 +16,9 @@ from services.redaction.readers.base.numbering import Numbers
 from services.redaction.readers.base.package import Package, Relation
 from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.office.controls import with_controls
-from services.redaction.readers.office.drawings import Drawings, Theme
+from services.redaction.readers.office.drawings import Drawings, Theme, find_child
 from services.redaction.readers.office.word_body import BodyReader
+from services.redaction.readers.office.word_diagrams import Diagrams
 from shared.office.word_styles import Styles
 from shared.office.xml_tree import WORD
 from shared.ports.program import ProgramRefusal, ProgramSource
@@ -40,9 +41,10 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     main = _main_part(package)
     assembly.completeness.expect(shown_in_package(package))
     relations = package.relations(main)
-    styles = Styles(_optional(package, relations, "styles"))
+    styled = _optional(package, relations, "styles")
+    styles, theme = Styles(styled), Theme(package, main)
     numbers = Numbers(_optional(package, relations, "numbering"))
-    reader = BodyReader(assembly, styles, numbers, Theme(package, main))
+    reader = BodyReader(assembly, styles, numbers, theme)
     for title, parts in (
         ("Header", _targets(package, relations, "header")),
         ("Main text", [main]),
@@ -51,6 +53,9 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
         for part in parts:
             root = with_controls(package, part, assembly)
             reader.begin_part(root, Drawings(assembly, package, part))
+            if title == "Main text" and assembly.formatting.is_paper:
+                defaults = find_child(styled, f"{WORD}docDefaults/{WORD}pPrDefault")
+                reader.diagrams = Diagrams(root, theme, styles, defaults)
             reader.blocks(root, title)
             if title == "Main text":
                 reader.end_pages(_page_count(package))

@@ -7,11 +7,14 @@ from typing import Any
 
 from flask import Blueprint, Response, render_template, request, url_for
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Item, Region
+from services.redaction.domain.records import Item, Region, Review
+from services.redaction.editions.paper_edition import list_left_out
 from services.redaction.engine import pipeline
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.building.edition_plans import wanted_for
+from services.redaction.handlers.building.papers import add_paper
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import (
     audience_named,
@@ -53,6 +56,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             called=documents_named(desk, sight.review.case),
             screen=screen,
             refusal=refusal,
+            left_out=_list_left_out(desk, item, audience),
             address=lambda part=None, **other: url_for(
                 "redaction.preview", part=part, **{**here, **other}
             ),
@@ -63,10 +67,12 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REDACTION_SEE, desk.find_item_target)
     def preview_picture(document: str, item: str, page: int) -> Response:
         found, audience = desk.file(document, item), _audience()
-        if not is_paged(desk, found, desk.reading(found), audience):
+        paged = is_paged(desk, found, desk.reading(found), audience)
+        if not paged and not _plan_paper(desk, found, desk.reading(found), audience).paper:
             raise Invalid("page-missing", "There is no such page.")
         source, _ = _built(desk, found, audience, (page,))
-        return Response(released_picture(desk.sandbox, source, 1), mimetype="image/png")
+        drawn = released_picture(desk.sandbox, source, 1 if paged else page)
+        return Response(drawn, mimetype="image/png")
 
 
 def is_paged(desk: Desk, item: Item, reading: Reading, audience: Audience) -> bool:
@@ -89,6 +95,26 @@ def list_boxes(
     return [replace(box, label=drawn[place]) for place, box in stored.items() if place in drawn]
 
 
+def _plan_paper(desk: Desk, item: Item, reading: Reading, audience: Audience) -> pipeline.Wanted:
+    wanted = wanted_for(item, reading, audience, desk.units, desk.vault, _actor(), open_too=True)
+    return add_paper(wanted, item, reading, desk.publisher, units=desk.units, vault=desk.vault)
+
+
+def _list_left_out(desk: Desk, item: Item, audience: Audience) -> list[str]:
+    """What the publication layout drops of this file: the copy has no notice that says so."""
+    with desk.units() as uow:
+        if uow.get(Review, item.document).agency != PARTNERSHIP:
+            return []
+    reading = desk.reading(item)
+    wanted = _plan_paper(desk, item, reading, audience)
+    if wanted.paper is None:
+        return []
+    left_out = list_left_out(reading, wanted.withheld, wanted.paper)
+    if desk.publisher.name and not wanted.paper.publisher.name:
+        left_out.append("the partnership's name and logo, because words of the name are taken out")
+    return left_out
+
+
 def _audience() -> Audience:
     return Audience.parse(request.args.get("audience", "REVIEWER"))
 
@@ -102,7 +128,7 @@ def _built(
 ) -> tuple[BytesSource, str]:
     made, file_type = editions.preview_file(
         item, audience, units=desk.units, vault=desk.vault, sandbox=desk.sandbox, actor=_actor(),
-        pages=pages,
+        pages=pages, publisher=desk.publisher,
     )  # fmt: skip
     return BytesSource(made), file_type
 

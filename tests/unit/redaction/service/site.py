@@ -9,6 +9,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask.testing import FlaskClient
 
 from services.redaction.bootstrap import RECORDS, build
+from services.redaction.domain.papers import UNNAMED, Publisher
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.policy import Role
@@ -33,6 +34,7 @@ class Site(Room):
     """A room whose documents are read by the real readers and which people can visit."""
 
     really_prove: bool = False
+    publisher: Publisher = UNNAMED
     sandbox: ProcessSandbox = SANDBOX
     released: dict[str, Released] = field(default_factory=dict)
 
@@ -49,6 +51,7 @@ class Site(Room):
             web=WebSettings(secret_key=b"k" * 32, mount="/redaction", rate_limit=""),
             verify=fake_verify,
             releases=lambda _case, person, _audience: self.released.get(person),
+            publisher=self.publisher,
             **more,
         )
         self.consumers = dict(self.service.consumers)

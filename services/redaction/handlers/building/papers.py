@@ -1,0 +1,106 @@
+"""Whether an edition is set as a publication, and under whose name."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.labels import Labeller, normal
+from services.redaction.domain.papers import OPENINGS, UNNAMED, Opening, Paper, Publisher
+from services.redaction.domain.policy import replacements
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import CaseRegister, Item, Review
+from services.redaction.editions.paper_edition import LONGEST_PAPER
+from services.redaction.engine import pipeline
+from services.redaction.handlers.approving.decision_hashes import is_for_requester
+from services.redaction.handlers.building.picture_editions import find_holder
+from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
+from shared.domain.audience import AudienceKind
+from shared.domain.calendar import local_date
+from shared.domain.date_names import MONTHS
+from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.web.titles import titles_of
+
+_PROSE = frozenset(("docx", "pdf", "txt"))
+_COMMISSIONED = frozenset((REPORT, IMPROVEMENTS))
+_AUTHORS = {
+    RAPID_REVIEW: "Written by the safeguarding partners",
+    **dict.fromkeys(_COMMISSIONED, "Commissioned by the safeguarding partners"),
+}
+
+
+def add_paper(
+    wanted: pipeline.Wanted,
+    item: Item,
+    reading: Reading,
+    publisher: Publisher,
+    *,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    is_clean: Callable[[str], bool] = lambda _: True,
+) -> pipeline.Wanted:
+    """The same edition, with its ``paper`` if it is of the partnership's own writing.
+
+    The name and logo are left off if the name has words that this recipient may not read: a secret
+    of the case, something taken out of this copy, or what ``is_clean`` refuses.
+    """
+    is_prose = reading.file_type in _PROSE and len(reading.text) <= LONGEST_PAPER
+    if item.path != "0" or not is_prose or pipeline.is_paged(reading, wanted):
+        return wanted
+    with units() as uow:
+        if (opening := _find_opening(item.document, uow)) is None:
+            return wanted
+        review, record = uow.get(Review, item.document), uow.get(CaseRegister, item.case)
+        named = titles_of([review.id], uow)[review.id]
+        whole = is_for_requester(item, str(wanted.audience), uow)
+    is_national = len(wanted.register.entries) > record.entries  # it has the linked cases' too
+    if is_national:
+        publisher = Publisher(publisher.panel)
+    if publisher.name and not (
+        _is_readable(publisher.name, wanted, item, reading, units, vault)
+        and is_clean(publisher.name)
+    ):
+        publisher = UNNAMED
+    # Any other paper is written within weeks of the incident, whose month the public is not told.
+    is_dated = named.purpose in _COMMISSIONED or wanted.audience.kind is not AudienceKind.PUBLIC
+    day = local_date(review.received_at)
+    paper = Paper(
+        opening,
+        LETTER_TITLE if opening is Opening.LETTER else named.title,
+        publisher,
+        author="" if is_national else _AUTHORS.get(named.purpose, ""),
+        date=f"{MONTHS[day.month - 1]} {day.year}" * is_dated,
+        whole=whole,
+    )
+    return replace(wanted, paper=paper)
+
+
+def is_picture_of_paper(item: Item, uow: UnitOfWork) -> bool:
+    """Whether a file is a picture in the text of one of the partnership's own papers."""
+    holder = find_holder(item, uow)
+    return holder is not None and holder.path == "0" and bool(_find_opening(item.document, uow))
+
+
+def _find_opening(document: str, uow: UnitOfWork) -> Opening | None:
+    if uow.get(Review, document).agency != PARTNERSHIP:
+        return None
+    return OPENINGS.get(titles_of([document], uow)[document].purpose)
+
+
+def _is_readable(
+    name: str,
+    wanted: pipeline.Wanted,
+    item: Item,
+    reading: Reading,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> bool:
+    made = replacements(reading.text, wanted.spans, wanted.audience, wanted.register, Labeller())
+    words = f" {normal(name)} "
+    if any(f" {normal(reading.text[one.start : one.end])} " in words for one in made):
+        return False
+    places = find_in_typed_text(item.case, name, wanted.audience, units=units, vault=vault)
+    return not any(one.certain for one in places)

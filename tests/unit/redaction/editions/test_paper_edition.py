@@ -1,0 +1,271 @@
+"""The publication layout, from Word files that the real reader reads."""
+
+import re
+import zipfile
+from dataclasses import replace
+from functools import cache
+from io import BytesIO
+
+import pikepdf
+import pypdfium2
+import pytest
+from docx import Document
+
+from services.redaction.domain.papers import Opening, Paper, Publisher
+from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading_json import from_bytes, to_bytes
+from services.redaction.domain.spans import Replacement
+from services.redaction.editions.apply import Piece
+from services.redaction.editions.paper_edition import Pictures, build_paper, list_left_out
+from services.redaction.editions.paper_labels import write_labels
+from services.redaction.proof.case_secrets import SecretRuns, Secrets
+from services.redaction.proof.search import View
+from services.redaction.readers.host.client import read_document
+from shared.ports.source import BytesSource
+from shared.reader.released import released_screen
+from tests.build_once import SANDBOX
+from tests.builders import word_report
+
+pytestmark = pytest.mark.slow
+NAME = "Wharfe Safeguarding Children Partnership"
+PAPER = Paper(Opening.COVER, "Review report", Publisher(NAME), "Written by us", "May 2027")
+LABELS = {"Tilly(?: Doyle)?": "[Child A]", "Carys Doyle": "[Mother]", "Marek Novak": "[Father]"}
+REPORT = word_report.build_report(paragraphs=1, pictures=False)
+
+
+@cache
+def read(file=REPORT, hint="paper"):
+    """What the sandbox reads."""
+    return read_document(SANDBOX, BytesSource(file), ocr=False, hint=hint).reading
+
+
+def build(reading, *withheld, paper=PAPER):
+    """The paper with the family's labels, and without the passages between these words."""
+    text = reading.text
+    gone = [
+        Replacement(
+            text.index(first), text.index(last, text.index(first)) + len(last), "[Withheld]"
+        )
+        for first, last in withheld
+    ]
+    labels = [
+        Replacement(*found.span(), label)
+        for name, label in LABELS.items()
+        for found in re.finditer(name, text)
+        if not any(one.start <= found.start() < one.end for one in gone)
+    ]
+    written = sorted([*gone, *labels])
+    return build_paper(reading, written, paper, names=set(LABELS.values()), pictures=Pictures())
+
+
+def list_pages(pdf):
+    """The words of each page, on one line."""
+    pages = pypdfium2.PdfDocument(pdf)
+    return [" ".join(page.get_textpage().get_text_range().split()) for page in pages]
+
+
+def list_tags(pdf):
+    """Each tag with its alt text."""
+    with pikepdf.open(BytesIO(pdf)) as file:
+        things = (one for one in file.objects if isinstance(one, pikepdf.Dictionary))
+        tags = (one for one in things if one.get("/Type") == "/StructElem")
+        return [(str(one.S)[1:], str(one.get("/Alt", ""))) for one in tags]
+
+
+def save(word):
+    """The bytes of a Word file."""
+    word.save(made := BytesIO())
+    return made.getvalue()
+
+
+def change_report(change):
+    """The report with its main part changed."""
+    made = BytesIO()
+    with zipfile.ZipFile(BytesIO(REPORT)) as old, zipfile.ZipFile(made, "w") as new:
+        for name in old.namelist():
+            part = old.read(name).decode()
+            new.writestr(name, change(part) if name == "word/document.xml" else part)
+    return made.getvalue()
+
+
+def test_the_authors_cover_and_contents_are_not_doubled_and_the_pages_are_true():
+    """Each entry of the contents names the page on which its heading is."""
+    cover, contents, *_ = pages = list_pages(build(read()))
+    lines = "Child A Author: Independent reviewer Final report, November 2026"
+    assert cover == f"{NAME} {word_report.TITLE} {lines}"
+    assert " ".join(pages).count("Contents") == 1
+    for number, chapter in enumerate(word_report.CHAPTERS, 1):
+        page = int(re.search(rf"{number} {chapter}[ .]+(\d+)", contents)[1])
+        assert f"{number} {chapter}" in pages[page - 1]
+        assert pages[page - 1].endswith(f"Review report, page {page} of {len(pages)}")
+
+
+def test_every_word_of_the_source_is_shown_or_accounted_for():
+    """Paragraphs keep their author's numbers, and a footnote is on the page that refers to it."""
+    reading, pages = read(), list_pages(build(read()))
+    whole = " ".join(pages)
+    for absent in ("[", "original", "Main text", word_report.RUNNING_HEAD, word_report.COMMENT):
+        assert absent not in whole
+    assert list_left_out(reading, [], PAPER) == [
+        "the author's list of contents, for which a new one is made",
+        "the running header and footer",
+        "comments",
+    ]
+    for block in reading.blocks:
+        words = reading.text[block.start : block.end]
+        if block.kind is BlockKind.LIST_ITEM:
+            assert " ".join(re.split("Tilly|Carys", words)[0].split()[:4]) in whole
+    (page,) = [one for one in pages if "not to blame." in one]
+    assert word_report.FOOTNOTES[0] in page
+    all_of_it = " ".join(list_pages(build(reading, paper=replace(PAPER, whole=True))))
+    assert word_report.COMMENT in all_of_it
+    assert word_report.RUNNING_HEAD in all_of_it
+
+
+def test_it_is_tagged_and_holds_no_link():
+    """A drawn genogram is a figure, whose alt text has labels; the same input gives the same file."""
+    pdf = build(read())
+    tags = list_tags(pdf)
+    wanted = {"Title", "TOC", "TOCI", "H1", "H2", "L", "Lbl", "TH", "Reference", "Note"}
+    assert wanted <= {tag for tag, _ in tags}
+    assert [alt for tag, alt in tags if tag == "Figure"] == [
+        "The household: Child A and both parents. Father; Mother; Child A"
+    ]
+    assert b"/Annot" not in pdf
+    assert pdf == build(read())
+
+
+def test_the_reader_of_bundles_shows_chapters_numbers_notes_and_the_diagram():
+    """A footnote follows its paragraph, and only the page with a figure is shown as a picture."""
+    sections = released_screen(SANDBOX, BytesSource(build(read())), "pdf", 1).sections
+    said = [(one.kind, *one.cells) for section in sections for one in section.passages]
+    assert ("paragraph", word_report.TITLE) in said
+    at = said.index(("heading", "1 Introduction"))
+    assert said[at + 1][1].startswith("1.1 This review is about Child A,")
+    assert said[at + 1][1].endswith("not to blame.\N{SUPERSCRIPT ONE}")
+    assert said[at + 2] == ("note", f"1 {word_report.FOOTNOTES[0]}")
+    assert ("list-item", "(b) How did they share what they knew?") in said
+    (pictured,) = [one for one in sections if one.picture]
+    assert any("The household" in one.cells[0] for one in pictured.passages)
+
+
+@pytest.mark.parametrize(
+    ("passage", "absent"),
+    [
+        (("Official: draft", "Local child"), "Local child"),
+        (("Appendix: glossary\t", "seriously harmed"), "seriously"),
+        (("The household: ", "both parents"), "both parents"),
+        (("The genogram shows", "[2]"), word_report.FOOTNOTES[1]),
+        (("A genogram is", "in it."), "A genogram is"),
+        (("3 March 2025", "neighbour."), "Officers"),
+    ],
+)
+def test_a_withheld_passage_leaves_its_mark_wherever_it_begins(passage, absent):
+    """In a header, the contents, alt text, a note or a table; its footnotes go with it."""
+    pdf = build(read(), passage)
+    text = " ".join(list_pages(pdf))
+    assert "[Withheld]" in text
+    assert absent not in text + str(list_tags(pdf))
+
+
+def test_a_diagram_with_anything_withheld_is_not_drawn():
+    """Its shapes would tell who is missing."""
+    pdf = build(read(), ("Marek Novak", "Marek Novak"))
+    assert "[Diagram not shown] [Withheld] Mother Child A" in " ".join(list_pages(pdf))
+    assert "Figure" not in dict(list_tags(pdf))
+
+
+def test_only_a_paper_has_its_diagrams_and_alt_text_read():
+    """An agency's record is read as ever, and a stored reading keeps the shapes."""
+    record = read(hint="")
+    assert not record.formatting.diagrams
+    assert "both parents" not in record.text
+    assert from_bytes(to_bytes(read())) == read()
+    father, _, _, descent, _ = read().formatting.diagrams[0]
+    assert read().text[father.start : father.end] == "Marek Novak"
+    assert (descent.kind, descent.points) == ("line", (180, 25, 180, 100))
+
+
+def test_floating_shapes_are_one_diagram_and_an_unknown_shape_makes_none():
+    """A shape that is deleted with tracked changes is not drawn."""
+
+    def float_shapes(part):
+        group = re.search("<w:r><mc:AlternateContent>.*</mc:AlternateContent></w:r>", part)[0]
+        runs = []
+        for shape in re.findall("<wps:wsp>.*?</wps:wsp>", group):
+            x, y = re.search(r'<a:off x="(\d+)" y="(\d+)"', shape).groups()
+            runs.append(
+                '<w:r><w:drawing><wp:anchor><wp:positionH relativeFrom="column">'
+                f"<wp:posOffset>{x}</wp:posOffset></wp:positionH>"
+                f'<wp:positionV relativeFrom="paragraph"><wp:posOffset>{y}</wp:posOffset>'
+                f"</wp:positionV><a:graphic><a:graphicData>{shape}</a:graphicData></a:graphic>"
+                "</wp:anchor></w:drawing></w:r>"
+            )
+        return part.replace(group, f"{''.join(runs)}<w:del>{runs[0]}</w:del>")
+
+    (floating,) = read(change_report(float_shapes)).formatting.diagrams
+    assert [one.points for one in floating] == [one.points for one in read().formatting.diagrams[0]]
+    unknown = read(change_report(lambda part: part.replace('prst="ellipse"', 'prst="heart"')))
+    assert "[drawn line, position not shown]" in " ".join(list_pages(build(unknown)))
+    assert "brackets mark their places" in list_left_out(unknown, [], PAPER)[-1]
+
+
+def test_a_paper_without_a_cover_gets_one_and_typed_contents_find_their_headings():
+    """Its author used no styles."""
+    word, headings = Document(), ("Summary", "Findings", "Next steps")
+    for line in ("Contents", *(f"{one} ........ {at}" for at, one in enumerate(headings, 7))):
+        word.add_paragraph(line)
+    for heading in headings:
+        word.add_paragraph(heading)
+        word.add_paragraph("As is said on page 8, Tilly was heard.")
+    reading = read(save(word))
+    cover, text = list_pages(build(reading))
+    assert re.sub(r"[ .]+(?=\d )|[ .]+(?=2$)", " ", cover) == (
+        f"{NAME} Review report Written by us May 2027 Contents Summary 2 Findings 2 Next steps 2"
+    )
+    assert text.startswith("Summary As is said on page 8, Child A was heard. Findings")
+    assert "page numbers" in list_left_out(reading, [], PAPER)[-1]
+
+
+def test_a_letter_has_one_letterhead_and_no_cover_contents_or_page_number():
+    """The partnership's name with which its text begins is the letterhead."""
+    word = Document()
+    for heading in (NAME, "Why we are writing", "What we decided", "Who you can talk to"):
+        word.add_heading(heading)
+        word.add_paragraph("About Tilly.")
+    letter = Paper(Opening.LETTER, "A letter for you", Publisher(NAME), date="May 2027")
+    (page,) = list_pages(build(read(save(word)), paper=letter))
+    assert page.startswith(f"{NAME} A letter for you May 2027 About Child A. Why we are writing")
+    assert page.endswith("Who you can talk to About Child A.")
+
+
+@pytest.mark.parametrize(
+    ("written", "read_as"),
+    [
+        ("[Child A]'s bag", "Child A's bag"),
+        ("[Child A]\u2019 bag", "Child A\u2019s bag"),
+        ("She said 'I saw [Child A]' and left", "She said 'I saw Child A' and left"),
+        ("The social worker [Social Worker 2] rang", "The Social Worker 2 rang"),
+        ("On [date: spring], and in [date: May 2026]", "On a date in spring, and in May 2026"),
+        ("[date: spring]", "Spring"),
+        ("seen on [Day 0 - 14]", "seen on Day 0 - 14"),
+        ("She was [age 5 to 9], he aged [age 1 to 4]", "She was aged 5 to 9, he aged 1 to 4"),
+        ("at [address] on [date]: [Withheld]", "at [address] on [date]: [Withheld]"),
+    ],
+)
+def test_a_label_reads_as_words_unless_it_says_that_something_is_missing(written, read_as):
+    """A bare apostrophe would tell that the name ends in s."""
+    parts = filter(None, re.split(r"(\[.*?\])", written))
+    pieces = [Piece(one, label=one.startswith("[")) for one in parts]
+    labelled = write_labels(pieces, {"[Child A]", "[Social Worker 2]"})
+    assert "".join(one.text for one in labelled) == read_as
+
+
+def test_the_verifier_finds_a_secret_across_labels_without_brackets():
+    """It passes over them as it does over those in brackets."""
+    secrets = Secrets(
+        passages=["she saw Tilly hide food from Carys at night"], names=["Tilly Carys"]
+    )
+    view = View("file/pdf-text-1", "she saw Child\nA hide food from Mother at night")
+    assert not SecretRuns(secrets).occur_in(view)
+    assert SecretRuns(replace(secrets, labels=["Child A", "Mother"])).occur_in(view)
