@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import NamedTuple
 
+from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import (
     Edition,
     EditionState,
@@ -138,8 +139,8 @@ def take(review: Review, person: str, uow: UnitOfWork) -> None:
 class Change:
     """A decision that is there now and was not at the last look, or (not ``added``) the reverse.
 
-    ``kind`` is ``words``, ``passage``, ``whole``, ``box`` (``start`` is its page), ``title`` or
-    ``register``.
+    ``kind`` is ``words``, ``passage``, ``whole``, ``box`` (``start`` is its page), ``title``,
+    ``register`` or ``not-given`` (``detail`` is a recipient who was taken off the document).
     """
 
     kind: str
@@ -151,7 +152,7 @@ class Change:
 
 
 def decisions_of(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
-    """All that shapes the copies, a line each: kind, item, start, end and detail."""
+    """All that shapes the copies or bars one, a line each: kind, item, start, end and detail."""
     items = tuple(item.id for item in current_items(review, uow))
     lines = [f"register||0|0|{review.register_version}"]
     lines += [
@@ -170,6 +171,8 @@ def decisions_of(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
         for one in passages_of(review, uow)
     ]
     lines += [f"title|{one.id}|0|0|{one.digest}" for one in find_typed_titles(review, uow)]
+    for choice in uow.find(RecipientChoice, id=review.id):
+        lines += [f"not-given||0|0|{one}" for one in choice.not_given]
     return tuple(sorted(lines))
 
 
@@ -200,7 +203,7 @@ def look_again(
         return None
     seen, before = set(look.seen), set(look.before)
     changes = [_change(line, added=line in seen) for line in seen ^ before]
-    kept = [one for one in changes if one.added or one.kind != "register"]
+    kept = [one for one in changes if one.added or one.kind not in {"register", "not-given"}]
     return sorted(kept, key=lambda one: (one.added, one.item, one.start, one.kind))
 
 
