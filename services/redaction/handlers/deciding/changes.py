@@ -35,7 +35,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
-from services.redaction.domain.term_records import TermDecision
+from services.redaction.domain.term_records import FOR_CASE, TermDecision
 from services.redaction.domain.terms import SOUGHT
 from services.redaction.domain.workbench_records import AppliedChange, CaseDecision
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
@@ -51,7 +51,11 @@ from services.redaction.handlers.deciding.case_secrets import refuse_secret_labe
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
 from services.redaction.handlers.deciding.secret_search import apply_secrets
-from services.redaction.handlers.deciding.term_decisions import Deciding, follow_decisions
+from services.redaction.handlers.deciding.term_decisions import (
+    Deciding,
+    find_deciders,
+    follow_decisions,
+)
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
 from services.redaction.handlers.reading import ambiguous_names
 from services.redaction.handlers.reading.found_names import announce_names
@@ -166,7 +170,8 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> int:
         return by.open(item).reading.text
 
     def load(document: str) -> CaseTerms:
-        return load_terms(review.case, uow, by.vault, document=document, read_text=read_text)
+        read = read_text if document else None  # other documents may have been destroyed
+        return load_terms(review.case, uow, by.vault, document=document, read_text=read)
 
     marks = {
         now: was.state
@@ -219,10 +224,15 @@ def find_new_secrets(made: AppliedChange, uow: UnitOfWork) -> list[str]:
 def _decide(work: _Work, change: Change) -> int:
     seen, state, by = change["marks"], change["state"], work.by
     named = work.marks(list(seen))
-    wanted = []
+    spreads = change["everywhere"] or change.get("scope") == "case"
+    unseen = [one for one in named if spreads and one.state not in {state, seen[one.id]}]
+    wanted, deciders = [], find_deciders(unseen, work.uow, by.vault)
     for mark in named:
-        if is_overtaken(mark, seen[mark.id], state, by.person):
+        standing = replace(mark, decided_by=deciders.get(mark.id, mark.decided_by))
+        if is_overtaken(standing, seen[mark.id], state, by.person):
             work.conflicts.append(mark.id)
+        elif change.get("scope") == "here" and _follows_taking_out(mark, state):
+            work.uow.save(replace(mark, decided_by=by.person, decided_at=by.clock.now()))
         else:
             wanted.append(mark)
     if change["everywhere"]:
@@ -233,6 +243,11 @@ def _decide(work: _Work, change: Change) -> int:
             work.review.case, values, state, person=by.person, at=by.clock.now(), uow=work.uow
         )
     return proposals.set_state(wanted, state, by.person, work.uow, by.clock)
+
+
+def _follows_taking_out(mark: Proposal, wanted: ProposalState) -> bool:
+    """Whether it is out as wanted, but would be kept with the rest of its row."""
+    return mark.decided_by == FOR_CASE and mark.state == wanted == ProposalState.ACCEPTED
 
 
 def _elsewhere(

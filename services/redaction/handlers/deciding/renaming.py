@@ -31,6 +31,7 @@ from services.redaction.handlers.reading.reviews import current_items
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
+from shared.sealed_text import ignore_destroyed_key
 
 UNDO_KIND = "Labels"
 _UNDO = "redaction-labels-undo"
@@ -127,9 +128,9 @@ class Renaming:
     def _find_affected(
         self, items: Collection[Item], before: Labeller, after: Labeller
     ) -> Iterator[str]:
-        """The documents of the files in which some label differs."""
-        for item in items:
-            if item.state == "read":
+        """The documents of the files in which some label differs; none that was destroyed."""
+        for item in (one for one in items if one.state == "read"):
+            with ignore_destroyed_key():
                 was, now = (
                     self._read_labels(item, Labeller(one.assigned)) for one in (before, after)
                 )

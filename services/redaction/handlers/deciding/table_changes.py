@@ -24,7 +24,11 @@ from services.redaction.handlers.deciding import labels, renaming, word_list
 from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.deciding.changes import Change, Officer
-from services.redaction.handlers.deciding.term_decisions import Deciding, follow_decisions
+from services.redaction.handlers.deciding.term_decisions import (
+    Deciding,
+    follow_decisions,
+    withdraw_unasked,
+)
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
 from services.redaction.handlers.reading.found_names import announce_names
 from shared.domain.errors import Conflict, Invalid
@@ -64,6 +68,8 @@ class _Work:
     def take_out(self, row: Row, role: bytes | None = None) -> None:
         if row.state is RowState.KEPT or any(not one.take_out for one in row.made):
             self.deciding.reverse(self.case, row.terms, take_out=True)
+        elif kept := self.deciding.list_kept_everywhere(self.case, row.terms):
+            self.deciding.reverse(self.case, kept, take_out=True)
         self.deciding.record(self.case, row.own_terms, take_out=True, role=role)
 
     def start_renaming(self) -> renaming.Renaming:
@@ -126,7 +132,8 @@ def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> Non
 
 def _take_out(work: _Work, change: Change) -> None:
     row = work.open_row(change, RowState.TAKEN_OUT)
-    if row.waits_for_officer or not row.takes_new:
+    kept = work.deciding.list_kept_everywhere(work.case, row.terms)
+    if row.waits_for_officer or kept or not row.takes_new:
         work.take_out(row)
 
 
@@ -247,8 +254,8 @@ def _confirm(work: _Work, change: Change) -> None:
     if agreed and row.state is RowState.KEPT and reason not in KEEP_REASONS:
         raise Invalid("risk-answer", "Choose why these words may be kept")
     uow, case = work.deciding.uow, work.case
-    if not agreed:  # no second reader was asked about the places that were kept meanwhile
-        ended = [one for one in row.terms if case.decisions.is_agreed_keep(one)]
+    ended = [one for one in row.terms if not agreed and case.decisions.is_agreed_keep(one)]
+    if ended:  # no second reader was asked about the places that were kept meanwhile
         work.deciding.reverse(case, ended, take_out=True)
     for term in row.own_terms:
         (uow.save if term.id in case.decisions.said else uow.add)(
@@ -266,6 +273,7 @@ def _undo(work: _Work, change: Change) -> None:
             if row["kind"] == renaming.UNDO_KIND:
                 work.renamed += work.start_renaming().undo(row)
         undo((row for row in made.rows if row["kind"] != renaming.UNDO_KIND), uow)
+        withdraw_unasked(work.case, uow)
         return
     raise Invalid("change-missing", "You made no such change to this table.")
 

@@ -9,9 +9,11 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import cache
 from typing import Any
 
 from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.case_table import Row
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.pictures import PICTURE, SPOT_STATES, make_mark
 from services.redaction.domain.records import (
@@ -24,7 +26,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.term_records import FOR_CASE, TermDecision
-from services.redaction.domain.terms import MarkKey, Marks, Term
+from services.redaction.domain.terms import MarkKey, Marks, Owner, Term
 from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.handlers.approving.decision_hashes import is_as_approved
 from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
@@ -32,6 +34,7 @@ from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_decisions, load_terms
 from services.redaction.handlers.deciding.proposals import set_spot
 from services.redaction.handlers.reading.found_names import announce_names
+from shared.domain.audience import AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -86,7 +89,23 @@ class Deciding:
             for one in self.uow.find(CaseDecision, case=case.record.id, take_out=False):
                 if one.fingerprint in values:
                     self.uow.remove(CaseDecision, one.id)
+            self._end_unlisted_keeps(case)
             _act_on_changes(case.record.id, changed, self.uow)
+
+    def _end_unlisted_keeps(self, case: CaseTerms) -> None:
+        """When a Keep ends, so do those of words that no document under review has.
+
+        They may be forms of the same person. No row shows them, so nobody could end them.
+        """
+        listed = {one.id for one in case.terms.list_all()}
+        for one in self.uow.find(TermDecision, case=case.record.id, take_out=False):
+            if one.id not in listed:
+                self.uow.remove(TermDecision, one.id)
+
+    def list_kept_everywhere(self, case: CaseTerms, terms: Iterable[Term]) -> list[Term]:
+        """Those of the terms that the API's Keep ``everywhere`` still keeps in later documents."""
+        kept = self.uow.tally(CaseDecision, ("fingerprint",), case=case.record.id, take_out=False)
+        return [t for t in terms if kept and any((m.key.fingerprint,) in kept for m in t.marks)]
 
     def record_from_page(
         self,
@@ -118,11 +137,25 @@ class Deciding:
             if (first or news) and _may_spread(term, review, take_out=take_out):
                 wanted[take_out][term.id] = term
         for take_out, terms in wanted.items():
-            if reversed_ids := terms.keys() & here.decisions.made.keys():
+            reversed_ids = terms.keys() & here.decisions.made.keys()
+            if take_out and for_case:
+                reversed_ids |= {one.id for one in self.list_kept_everywhere(here, terms.values())}
+            if reversed_ids:
                 every = load("")
-                same = [one for one in every.terms.list_all() if one.id in reversed_ids]
+                same = _list_reversed(every.rows, reversed_ids, take_out=take_out)
                 self.reverse(every, same, take_out=take_out)
+                terms.update((one.id, one) for one in same)
             self.record(here, terms.values(), take_out=take_out)
+
+
+def _list_reversed(rows: Iterable[Row], ids: Collection[str], *, take_out: bool) -> list[Term]:
+    """These terms. Somebody who was kept is taken out in all their forms."""
+    found = []
+    for row in rows:
+        named = [one for one in row.terms if one.id in ids]
+        whole = named and take_out and row.key.owner is Owner.LABEL
+        found += row.terms if whole else named
+    return found
 
 
 def _may_spread(term: Term, review: Review, *, take_out: bool) -> bool:
@@ -147,8 +180,9 @@ def follow_decisions(
     """Give the marks that no person decided the state that the case's decisions give them.
 
     In a document that was sent on, nothing is reopened or newly kept, and what may no longer be
-    kept is taken out: its copies are withdrawn. ``known`` are the case's terms, if no mark or
-    label changed since they were loaded. Returns how many marks changed.
+    kept is taken out: its copies are withdrawn, as are those of one that was sent back. ``known``
+    are the case's terms, if no mark or label changed since they were loaded. Returns how many
+    marks changed.
     """
     if not has_decisions(case, uow):
         return 0
@@ -156,7 +190,18 @@ def follow_decisions(
         loaded = replace(known, decisions=load_decisions(case, uow))
     else:
         loaded = load_terms(case, uow, vault)
+    wanted = _plan_following(loaded, uow)
+    changed = find_marks(wanted, uow)
+    for one, mark in changed:
+        _set_for_case(mark, wanted[one], at, uow)
+    _act_on_changes(case, {mark.document for _, mark in changed}, uow)
+    return len(changed)
+
+
+def _plan_following(loaded: CaseTerms, uow: UnitOfWork) -> dict[Marks, ProposalState]:
+    """The marks that are to change, each with its new state."""
     wanted: dict[Marks, ProposalState] = {}
+    has_copies = cache(lambda item: uow.count(Edition, item=item, state=LIVE))
     for row in loaded.rows:
         for term in row.terms:
             for one in term.marks:
@@ -166,13 +211,11 @@ def follow_decisions(
                     certain = term.registered and one.key.confidence >= CERTAIN
                     if sent_on or (certain and one.state is _OUT):
                         state = _OUT if one.state is _KEPT and state is not _KEPT else one.state
+                    elif (one.state, state) == (_KEPT, _OPEN) and has_copies(one.key.item):
+                        state = _OUT
                     if state is not one.state:
                         wanted[one] = state
-    changed = find_marks(wanted, uow)
-    for one, mark in changed:
-        _set_for_case(mark, wanted[one], at, uow)
-    _act_on_changes(case, {mark.document for _, mark in changed}, uow)
-    return len(changed)
+    return wanted
 
 
 def _set_for_case(mark: Proposal, state: ProposalState, at: datetime, uow: UnitOfWork) -> None:
@@ -223,6 +266,39 @@ def _act_on_changes(case: str, documents: Collection[str], uow: UnitOfWork) -> N
         withdraw_for_approval([one for one in live if not is_as_approved(one, uow)], uow)
     withdraw_showing_more(case, documents, uow)
     announce_names(case, min(documents), uow)
+
+
+def withdraw_unasked(before: CaseTerms, uow: UnitOfWork) -> None:
+    """Withdraw relatives' copies with a person's Keep that was agreed ``before``, and is not now.
+
+    The agreement spared the second reader their question about it.
+    """
+    now = load_decisions(before.record.id, uow)
+    items = {
+        one.key.item
+        for term in before.terms.list_all()
+        if before.decisions.is_agreed_keep(term) and not now.is_agreed_keep(term)
+        for one in term.marks
+        if one.state is _KEPT and one.decided_by != FOR_CASE
+    }
+    live = uow.find(Edition, item=tuple(items), state=LIVE) if items else []
+    theirs = [one for one in live if one.audience.startswith(AudienceKind.FAMILY)]
+    withdraw_for_approval(theirs, uow)
+
+
+def find_deciders(marks: Sequence[Proposal], uow: UnitOfWork, vault: Vault) -> dict[str, str]:
+    """By the id of each of these marks that follows the case, the officer whom it follows."""
+    if not (following := [one for one in marks if one.decided_by == FOR_CASE]):
+        return {}
+    case = load_terms(following[0].case, uow, vault)
+    by_term = {
+        term: case.decisions.made.get(term.id, row.made[0]).decided_by
+        for row in case.rows
+        if row.made
+        for term in row.terms
+    }
+    terms = ((one.id, case.terms.find(one)) for one in following)
+    return {key: by_term[term] for key, term in terms if term and term in by_term}
 
 
 def list_kept_marks(review: Review, uow: UnitOfWork, vault: Vault) -> tuple[set[str], set[str]]:
