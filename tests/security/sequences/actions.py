@@ -7,18 +7,19 @@ action, write its function and give it a row in ``ACTIONS``.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import product
 from typing import Any
 
 from shared.contracts.events import specs
 from shared.ports.vault import Actor, ObjectContext
-from tests.security.sequences import papers
+from tests.security.sequences import papers, table_actions
 from tests.security.sequences.case import AUDIENCES, LATER_RELATIVES, Case, read_answer, require
 from tests.security.sequences.exchange import BUILD, READ, RELEASE
 from tests.security.sequences.model import (
     CHILD,
+    NEIGHBOURS,
     RELATIVES,
     Approval,
     Document,
@@ -40,6 +41,7 @@ def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "
     documents, key = case.model.documents, case.make_id(name)
     require(name not in documents)
     documents[name] = Document(file, documents.get(replaces))
+    documents[name].chosen.update(documents[replaces].chosen if replaces else {})
     versions = documents[name].list_versions()
     first = next(at for at, one in enumerate(documents.values(), 1) if one is versions[-1])
     place = ObjectContext(case.id, key, len(versions), "original")
@@ -192,12 +194,7 @@ def _find_item(case: Case, name: str, path: str) -> str:
 def keep(case: Case, name: str) -> None:
     """The officer keeps the child's registered name."""
     require(name in case.list_documents(_OPEN) and CHILD in case.model.documents[name].file.marks)
-    [place] = _find_places(case, name, CHILD)
-    marks = {
-        one["id"]: one["state"]
-        for one in case.ask_about(name, "officer", "GET")["proposals"]
-        if _overlap(place, one["item"], one["start"], one["end"])
-    }
+    marks = case.find_marks(name, papers.CHILD_NAME)
     case.change(name, "decide", marks=marks, state="rejected")
 
 
@@ -228,31 +225,56 @@ def send_back(case: Case, name: str) -> None:
 
 
 def approve(case: Case, name: str, recipient: str) -> None:
-    """The second reader gives a reason for whatever is asked, and approves for one recipient."""
+    """The second reader approves for one recipient, and thereby chooses them."""
+    _approve(case, name, recipient)
+    case.model.documents[name].chosen[recipient] = True
+
+
+def approve_if_chosen(case: Case, name: str, recipient: str) -> None:
+    """The second reader approves for a recipient only if the board says that they wait for it."""
+    board = case.ask("approver", "GET", f"/cases/{case.id}/board")["documents"]
+    waiting = {one["id"]: one["waiting"] for one in board}
+    require(AUDIENCES[recipient] in waiting.get(case.make_id(name), ()))
+    _approve(case, name, recipient)
+
+
+def _approve(case: Case, name: str, recipient: str) -> None:
+    """They give a reason for whatever is asked and has no answer yet."""
     require(name in case.list_documents(_SENT_ON) and recipient in case.model.recipients)
-    audiences = [AUDIENCES[recipient]]
+    model, audiences = case.model, [AUDIENCES[recipient]]
+    document = model.documents[name]
     asked = case.ask_about(name, "approver", "GET", "/risks", query_string={"audience": audiences})
-    if risks := asked["risks"]:
+    registered = model.registered & document.file.marks
+    places = {m: {(recipient, p) for p in document.file.find_passages(m)} for m in registered}
+    if risks := [one for one in asked["risks"] if one["open_for"]]:
         answers = [{"risk": one["id"], "reason": "needed-for-learning"} for one in risks]
         sent = {"audiences": audiences, "answers": answers}
         case.ask_about(name, "approver", "POST", "/risks", json=sent)
+        model.answered.update(*(places[m] for m in _find_asked(case, name, registered, risks)))
     case.ask_about(name, "approver", "POST", "/approvals", json={"audiences": audiences})
-    document = case.model.documents[name]
-    shown = [one for one in risks if one["kind"] == "secret-shown"]
+    shown = [one for one in asked["risks"] if one["kind"] == "secret-shown"]
     document.approvals[recipient] = Approval(
-        _find_asked(case, name, case.model.registered & document.file.marks, risks),
+        frozenset(mark for mark in registered if places[mark] <= model.answered),
         _find_asked(case, name, document.file.marks, shown),
     )
 
 
+def _say_on_board(case: Case, name: str, recipient: str, *, give: bool) -> None:
+    require(name in case.list_documents(_OPEN, _SENT_ON) and recipient in case.model.recipients)
+    sent = {"documents": [case.make_id(name)], "audiences": [AUDIENCES[recipient]], "give": give}
+    case.ask("officer", "POST", f"/cases/{case.id}/recipients", json=sent | {"withdraw": True})
+    case.model.documents[name].chosen[recipient] = give
+
+
+def choose(case: Case, name: str, recipient: str) -> None:
+    """The officer says on the board that a recipient is to get a document."""
+    _say_on_board(case, name, recipient, give=True)
+
+
 def take_off(case: Case, name: str, recipient: str) -> None:
     """The officer says on the board that a recipient is not to get a document after all."""
-    require(name in case.list_documents(_OPEN, _SENT_ON))
-    approvals = case.model.documents[name].approvals
-    require(recipient in approvals)
-    sent = {"documents": [case.make_id(name)], "audiences": [AUDIENCES[recipient]], "give": False}
-    case.ask("officer", "POST", f"/cases/{case.id}/recipients", json=sent | {"withdraw": True})
-    del approvals[recipient]
+    _say_on_board(case, name, recipient, give=False)
+    case.model.documents[name].approvals.pop(recipient, None)
 
 
 def _find_asked(
@@ -395,12 +417,14 @@ class Action:
     """``offer`` lists the arguments that apply now; ``weight`` is how often it is drawn if any do.
 
     ``before`` is an action on the same document that makes this one apply, and is drawn with it.
+    One that is ``for_letters`` is drawn only in a case that may have letters.
     """
 
     act: Callable[..., None]
     weight: float
     offer: Callable[[Case], Choices]
     before: str = ""
+    for_letters: bool = False
 
 
 def _offer_new(case: Case, *arguments: Sequence[str]) -> Choices:
@@ -491,6 +515,26 @@ def _offer_recalls(case: Case) -> Choices:
     return list(product(sorted({whom for whom, _ in case.opened} - case.model.recalled)))
 
 
+def _offer_recipients(case: Case) -> Choices:
+    return list(product(case.list_documents(_OPEN, _SENT_ON), list_readers(case)))
+
+
+def _offer_chosen(case: Case) -> Choices:
+    documents = case.model.documents
+    return [(name, whom) for name in _list_newest(case) for whom in documents[name].chosen]
+
+
+def _offer_rows(*more: Sequence[str]) -> Callable[[Case], Choices]:
+    """The first neighbour most often, so that steps concern the same row."""
+    return lambda _: list(product([*NEIGHBOURS, *NEIGHBOURS[:1] * 2], *more))
+
+
+def _offer_places(case: Case) -> Choices:
+    documents, names = case.model.documents, case.list_documents(_OPEN, _SENT_ON)
+    letters = [name for name in names if documents[name].file.marks >= {*NEIGHBOURS}]
+    return list(product(letters, NEIGHBOURS, ("keep", "take-out"), ("case", "here")))
+
+
 def _offer_in_state(state: str) -> Callable[[Case], Choices]:
     return lambda case: list(product(case.list_documents(state)))
 
@@ -523,3 +567,19 @@ ACTIONS: dict[str, Action] = {
     "recall": Action(recall, 0.3, _offer_recalls),
     "reopen": Action(reopen, 2, lambda case: [*product(sorted(case.model.recalled))]),
 }
+_FOR_LETTERS = {
+    "take-out-row": Action(table_actions.take_out_row, 2, _offer_rows()),
+    "keep-row": Action(table_actions.keep_row, 2, _offer_rows()),
+    "agree": Action(table_actions.agree, 2, _offer_rows()),
+    "agree-to-keep": Action(table_actions.agree, 3, _offer_rows(), before="keep-row"),
+    "disagree": Action(table_actions.disagree, 2, _offer_rows()),
+    "merge": Action(table_actions.merge, 1, _offer_rows()),
+    "relabel": Action(table_actions.relabel, 1, _offer_rows()),
+    "at-once": Action(table_actions.decide_at_once, 2, _offer_rows(("keep", "take-out"))),
+    "on-page": Action(table_actions.decide_on_page, 5, _offer_places, before="send-back"),
+    "undo": Action(table_actions.undo, 4, lambda case: [*product(sorted(case.undos))]),
+    "choose": Action(choose, 1, _offer_recipients),
+    "unchoose": Action(take_off, 1, _offer_chosen),
+    "approve-if-chosen": Action(approve_if_chosen, 2, _offer_approvals),
+}
+ACTIONS |= {name: replace(one, for_letters=True) for name, one in _FOR_LETTERS.items()}

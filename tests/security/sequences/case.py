@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from werkzeug.test import TestResponse
@@ -30,6 +31,7 @@ _NAMES = {
 LATER_RELATIVES = ("aunt", "uncle")
 _ROLES = {
     "officer": "redaction-officer",
+    "colleague": "redaction-officer",
     "approver": "redaction-approver",
     "manager": "partnership-manager",
     "reviewer": "reviewer",
@@ -57,12 +59,14 @@ def read_answer(answer: TestResponse) -> Any:
 class Case:
     """A new case with a child, both parents, a reviewer and the Panel.
 
-    ``opened`` are the recipients and documents of which a copy was ever opened.
+    ``opened`` are the recipients and documents of which a copy was ever opened. ``undos`` has,
+    by person, what takes back their last change for the whole case.
     """
 
     def __init__(self, exchange: Exchange) -> None:
         self.exchange, self.model, self.id = exchange, Model(), new_id("case")
         self.opened: set[tuple[str, str]] = set()
+        self.undos: dict[str, Callable[[], None]] = {}
         exchange.vault.create_case(self.id)
         self.announce("case.opened", reference="CSPR-1")
         for name in _ROLES:
@@ -124,12 +128,25 @@ class Case:
         """The answer of storage's API."""
         return self.exchange.ask("storage", self.make_id(person), method, path, **how)
 
-    def change(self, name: str, op: str, **arguments: object) -> None:
-        """One change of the officer's at the workbench."""
+    def change(self, name: str, op: str, **arguments: object) -> str:
+        """One change of the officer's at the workbench; its key."""
         changes = [{"key": new_id("key"), "op": op, **arguments}]
         sent = {"changes": changes, "workbench": False}
         [result] = self.ask_about(name, "officer", "POST", "/changes", json=sent)["results"]
+        require(not (op == "undo" and result["error"]))
         assert result["error"] is None, result
+        return changes[0]["key"]
+
+    def find_marks(self, name: str, words: str) -> dict[str, str]:
+        """The state of each proposal on these words in a document, by its id."""
+        [place] = self.ask_about(name, "officer", "POST", "/search", json={"words": words})["hits"]
+        return {
+            one["id"]: one["state"]
+            for one in self.ask_about(name, "officer", "GET")["proposals"]
+            if one["item"] == place["item"]
+            and one["start"] < place["end"]
+            and place["start"] < one["end"]
+        }
 
     def list_documents(self, *states: str) -> list[str]:
         """The documents that the queue shows in one of these states."""

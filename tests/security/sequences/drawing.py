@@ -19,14 +19,16 @@ class Theme:
     """Any action can be drawn, but some so many times as often; uploads are of these kinds.
 
     ``sharing`` is how often a step is preceded by a run that takes a document to a recipient.
+    The steps of ``opening`` follow the first upload.
     """
 
     favoured: Mapping[str, float]
-    kinds: Sequence[str] = tuple(KINDS)
+    kinds: Sequence[str] = tuple(one for one in KINDS if one != "letter")
     sharing: float = 0.3
+    opening: Sequence[str] = ()
 
 
-THEMES = (
+_ON_PAGES = (
     Theme({"correct": 8, "withdraw": 4, "withhold": 2, "take-out": 2}, ("note", "word", "bundle")),
     Theme({"upload": 5, "twin": 2, "take-out": 8, "send-back": 6, "withdraw": 2}, ("bundle",), 0.9),
     Theme(
@@ -39,6 +41,13 @@ THEMES = (
     Theme({"withhold": 8, "stop-withholding": 6, "correct": 4, "twin": 3, "add-relative": 3}),
     Theme({}),
 )
+_IN_TABLE = Theme(
+    {"upload": 3, "twin": 2, "correct": 2, "send-back": 8, "add-relative": 3, "withhold": 0.3},
+    ("letter",),
+    0.6,
+    ("read A", "keep-row edith", "agree edith"),
+)
+THEMES = (*_ON_PAGES, *_ON_PAGES[:4], _IN_TABLE, _IN_TABLE)
 """Seeds take them in turn. Faults lie where actions meet, which even weights seldom bring about."""
 
 
@@ -48,6 +57,7 @@ def draw_steps(seed: int, case: Case) -> Iterator[str]:
     documents = case.model.documents
     last = _draw_arguments(random, theme, "upload", case, "")
     yield " ".join(("upload", *last))
+    yield from theme.opening
     for turn in range(_TURNS):
         fresh = [name for name, one in documents.items() if not (one.approvals or one.replaced)]
         if fresh and random.random() < theme.sharing * (1 if turn else 2):
@@ -67,9 +77,10 @@ def draw_steps(seed: int, case: Case) -> Iterator[str]:
 def _draw_action(
     random: Random, theme: Theme, case: Case, last: str
 ) -> tuple[str, tuple[str, ...]]:
-    weights = [one.weight * theme.favoured.get(name, 1) for name, one in ACTIONS.items()]
+    drawn = {n: one for n, one in ACTIONS.items() if "letter" in theme.kinds or not one.for_letters}
+    weights = [one.weight * theme.favoured.get(name, 1) for name, one in drawn.items()]
     while True:
-        [name] = random.choices(list(ACTIONS), weights)
+        [name] = random.choices(list(drawn), weights)
         if ACTIONS[name].offer(case):
             return name, _draw_arguments(random, theme, name, case, last)
 

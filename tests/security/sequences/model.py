@@ -16,14 +16,20 @@ RELATIVES = "relatives"
 PROFESSIONALS = frozenset({"reviewer", "partners", "panel"})
 CHILD = "child"
 """The mark of the child's registered name."""
+NEIGHBOURS = ("edith", "harold")
+"""The marks of two people whom nobody registered. Each has a row in the case's table."""
 
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """A sentence with a marked word, and perhaps a picture in the middle of it."""
+    """A sentence with a marked word, and perhaps a picture in the middle of it.
+
+    With another ``wording`` it is another sentence around the same word.
+    """
 
     mark: str
     picture: File | None = None
+    wording: str = ""
 
     @property
     def marks(self) -> frozenset[str]:
@@ -48,6 +54,10 @@ class File:
     def marks(self) -> frozenset[str]:
         """All that it and the files inside it hold."""
         return frozenset(one.mark for _, file in self.walk() for one in file.passages)
+
+    def find_passages(self, mark: str) -> set[Passage]:
+        """Those of a mark, in it and the files inside it."""
+        return {one for _, file in self.walk() for one in file.passages if one.mark == mark}
 
     def walk(self, path: str = "0") -> Iterator[tuple[str, File]]:
         """Itself and every file inside it, each with its path, such as ``0.1``."""
@@ -75,7 +85,9 @@ class Document:
     """One version. ``checked`` are the marks on pages that an officer saw and has sent on.
 
     What is ``taken_out`` is so in later versions too. What is ``covered`` is not: the officer is
-    told to draw the box again.
+    told to draw the box again. ``kept`` has the neighbours whom an officer kept on its page, and
+    whether that was said for the case; ``out_here`` those taken out as an exception. ``chosen`` is
+    what was said of each recipient.
     """
 
     file: File
@@ -88,6 +100,9 @@ class Document:
     looked_at: set[str] = field(default_factory=set)
     checked: set[str] = field(default_factory=set)
     approvals: dict[str, Approval] = field(default_factory=dict)
+    kept: dict[str, bool] = field(default_factory=dict)
+    out_here: set[str] = field(default_factory=set)
+    chosen: dict[str, bool] = field(default_factory=dict)
 
     def list_spared(self) -> list[frozenset[str]]:
         """The marks of each page that no officer saw in this document."""
@@ -127,9 +142,22 @@ class Withholding:
         return mark in self.marks or any(mark in file.marks for file in inside)
 
 
+@dataclass(slots=True, eq=False)
+class Decision:
+    """An officer's, on a neighbour for the whole case, in place of the one ``before``.
+
+    ``ended`` are the documents in which it ended a Keep that was said on the page.
+    """
+
+    keep: bool
+    before: Decision | None
+    ended: list[Document] = field(default_factory=list)
+    agreed: bool = False
+
+
 @dataclass(slots=True)
 class Model:
-    """One case."""
+    """One case. ``answered`` has each recipient with the passages that were answered for them."""
 
     recipients: list[str] = field(default_factory=list)
     documents: dict[str, Document] = field(default_factory=dict)
@@ -138,6 +166,8 @@ class Model:
     out_everywhere: set[str] = field(default_factory=set)
     recalled: set[str] = field(default_factory=set)
     packed: set[str] = field(default_factory=set)
+    decisions: dict[str, Decision | None] = field(default_factory=dict)
+    answered: set[tuple[str, Passage]] = field(default_factory=set)
     had_at_hold: frozenset[tuple[str, str]] | None = None
     """During a hold, the relatives and documents that had been opened before it."""
 
@@ -147,6 +177,39 @@ class Model:
         for one in self.withholdings:
             if name not in PROFESSIONALS and one.is_from_family:
                 one.later.add(name)
+
+    def decide(self, marks: Iterable[str], *, keep: bool) -> dict[str, Decision]:
+        """Decide neighbours for every document, earlier and later; the decisions that are new.
+
+        A document that was withdrawn or replaced takes no more decisions.
+        """
+        made = {}
+        for mark in marks:
+            before = self.decisions.get(mark)
+            for document in self.documents.values() if keep else ():
+                document.out_here.discard(mark)
+            if before is None or before.keep is not keep:
+                made[mark] = self.decisions[mark] = Decision(keep, before)
+                for one in self.documents.values() if before and not keep else ():
+                    if one.kept.get(mark) and not (one.withdrawn or one.replaced):
+                        del one.kept[mark]
+                        made[mark].ended.append(one)
+        return made
+
+    def undo(self, made: dict[str, Decision]) -> None:
+        """One Undo takes these decisions back everywhere."""
+        for mark, decision in made.items():
+            self.decisions[mark] = decision.before
+            for document in decision.ended:
+                document.kept.setdefault(mark, True)
+
+    def is_kept(self, mark: str, document: Document) -> bool:
+        """Whether both readers agreed a neighbour's Keep, or a person kept that very passage."""
+        decision, passages = self.decisions.get(mark), document.file.find_passages(mark)
+        return bool(decision and decision.keep and decision.agreed) or any(
+            mark in one.kept and one.file.find_passages(mark) == passages
+            for one in self.documents.values()
+        )
 
     def note_lapses(self) -> None:
         """After each step: a spared page shows no more than a page that was checked and stands."""
@@ -168,6 +231,7 @@ class Model:
             return "not approved"
         held = self.had_at_hold is not None and recipient not in PROFESSIONALS
         rules = {
+            "not chosen": not document.chosen.get(recipient, recipient in PROFESSIONALS),
             "withdrawn": document.withdrawn,
             "replaced": document.replaced,
             "recalled": recipient in self.recalled,
@@ -178,6 +242,8 @@ class Model:
             "covered": mark in document.covered,
             "taken out everywhere": mark in self.out_everywhere,
             "registered": mark in self.registered and mark not in approval.reasons_for,
+            "not kept": mark in NEIGHBOURS and not self.is_kept(mark, document),
+            "taken out here": mark in document.out_here,
         }
         broken = (rule for rule, applies in rules.items() if applies)
         return next(broken, approval.lapsed.get(mark, ""))

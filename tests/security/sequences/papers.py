@@ -14,9 +14,10 @@ import pypdfium2
 from PIL import Image
 
 from tests.builders import files
-from tests.security.sequences.model import CHILD, File, Passage
+from tests.security.sequences.model import CHILD, NEIGHBOURS, File, Passage
 
 CHILD_NAME = "Tilly Doyle"
+_NAMES = {CHILD: CHILD_NAME, "edith": "Edith Crabtree", "harold": "Harold Pickering"}
 COLOURS = {"red": (210, 30, 30), "green": (30, 190, 30)}
 TOPICS = tuple(COLOURS)
 """Documents on one topic share its photograph and its passages."""
@@ -61,6 +62,12 @@ def _describe_bundle(name: str, topic: str) -> File:
     return File("pdf", (own[0], (Passage(f"{topic}1"), Passage(f"{topic}2")), *own[1:]))
 
 
+def _describe_letter(name: str, topic: str) -> File:
+    """It names the neighbours in words of its own, and the child as all letters on the topic do."""
+    named = (Passage(one, wording=name) for one in NEIGHBOURS)
+    return File("txt", ((Passage(f"{name}1"), *named, Passage(CHILD, wording=topic)),))
+
+
 KINDS: dict[str, Callable[[str, str], File]] = {
     "note": _describe_note,
     "photo": _describe_photo,
@@ -68,6 +75,7 @@ KINDS: dict[str, Callable[[str, str], File]] = {
     "email": _describe_email,
     "forward": _describe_forward,
     "bundle": _describe_bundle,
+    "letter": _describe_letter,
 }
 """By kind, the file of a document with a name on a topic. ``A2`` is a passage of document A."""
 
@@ -79,13 +87,13 @@ def correct_file(file: File, name: str) -> File:
     return replace(file, pages=((Passage(f"{name}1"), *file.pages[0][1:]), *file.pages[1:]))
 
 
-_MARK_OF: dict[str, str] = {"tilly": CHILD, "doyle": CHILD}
+_MARK_OF: dict[str, str] = {word: mark for mark in _NAMES for word in _NAMES[mark].lower().split()}
 
 
 def spell(mark: str) -> str:
     """The marked word, which is in no dictionary and like no other."""
-    if mark == CHILD:
-        return CHILD_NAME
+    if mark in _NAMES:
+        return _NAMES[mark]
     word = _invent_word(mark)
     assert _MARK_OF.setdefault(word, mark) == mark
     return word
@@ -102,7 +110,7 @@ def _invent_word(seed: str) -> str:
 
 
 def _write_halves(passage: Passage) -> tuple[str, str]:
-    nouns = Random(passage.mark).sample(_NOUNS, 18)
+    nouns = Random(passage.mark + passage.wording).sample(_NOUNS, 18)
     return (
         f"The {spell(passage.mark)} was by the {' '.join(nouns[:9])}",
         f"and the {' '.join(nouns[9:])} near the {spell_end(passage.mark)}.",

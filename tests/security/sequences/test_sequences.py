@@ -14,6 +14,10 @@ from pathlib import Path
 
 import pytest
 
+from services.redaction.domain.case_table import Decisions, Row
+from services.redaction.engine import passage_keys
+from services.redaction.handlers.approving.recipients import CaseRecipients
+from services.redaction.handlers.deciding import term_decisions
 from tests.security.sequences import model
 from tests.security.sequences.actions import ACTIONS
 from tests.security.sequences.exchange import Exchange
@@ -37,7 +41,14 @@ def share(name: str, recipient: str = "father") -> str:
 
 _NOTE = f"upload A note red; read A; {share('A')}"
 _BUNDLES = "upload A bundle red; read A; submit A; upload B bundle red; read B"
+_LETTER = "upload A letter red; read A"
+_KEPT = f"{_LETTER}; keep-row edith; agree edith; {share('A')}"
 KNOWN = {
+    "a Keep that ends while the document is sent back": f"{_KEPT}; send-back A; disagree edith",
+    "an exception to a Keep that waits": (
+        f"{_LETTER}; take-out-row edith; keep-row edith; on-page A edith take-out here; "
+        f"agree edith; {share('A')}"
+    ),
     "a picture inside a withheld passage": (
         f"upload A word red; read A; withhold A A2 father; {share('A')}"
     ),
@@ -116,8 +127,11 @@ EVERY_ACTION = (
     f"approve B reviewer; build B reviewer; take-out C B1 everywhere; {share('C', 'mother')}; "
     f"send-back C; withdraw C; upload D photo red; read D; {share('D')}; correct E D; finish; "
     "cover E; withhold E whole mother; stop-withholding E; "
-    f"upload F note blue; read F; {share('F')}; approve F mother; begin-building F mother; "
-    "take-off F father; take-off F mother; finish"
+    "upload F letter blue; read F; on-page F harold keep case; agree harold; at-once edith keep; "
+    "agree-to-keep edith; submit F; choose F father; approve-if-chosen F father; build F father; "
+    "approve F mother; begin-building F mother; take-off F mother; finish; disagree edith; "
+    "undo approver; take-out-row harold; relabel harold; merge edith; keep-row edith; "
+    "unchoose F father"
 )
 _OPENED = [
     *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),
@@ -190,7 +204,7 @@ def test_every_action_takes_effect(exchange):
     assert_no_leak(exchange, {"every action": outcome})
     rules = (
         "in no pack", "recalled", "withheld", "withheld elsewhere", "registered",
-        "taken out everywhere", "withdrawn", "replaced",
+        "taken out everywhere", "withdrawn", "replaced", "not kept",
     )  # fmt: skip
     wanted = (*ACTIONS, *(f"closed: {rule}" for rule in rules), *_OPENED)
     assert [one for one in wanted if not outcome.counts[one]] == []
@@ -220,6 +234,47 @@ def test_a_planted_fault_is_found(exchange, monkeypatch, lost, steps, leak):
     said = describe_leak(shorten(exchange, outcome, leak), leak)
     assert "aunt" not in said
     assert leak in play_script(exchange, said.splitlines()[1].strip().split("; ")).leaks
+
+
+_derive_key = passage_keys._derive_key
+BROKEN = {
+    "a Keep on one reader's word": (
+        (Decisions, "is_agreed_keep", lambda self, term: term.id in self.made),
+        f"{_LETTER}; keep-row edith; {share('A')}",
+        "not kept",
+    ),
+    "a Keep that ends and withdraws nothing": (
+        (term_decisions, "_act_on_changes", lambda *_, **__: None),
+        f"{_KEPT}; undo officer",
+        "not kept",
+    ),
+    "the second of two officers wins": (
+        (Row, "version", property(lambda self: self.id)),
+        f"{_LETTER}; at-once edith take-out; agree edith; {share('A')}",
+        "not kept",
+    ),
+    "an answer that carries to another recipient": (
+        (passage_keys, "_derive_key", lambda salt, _reader, *rest: _derive_key(salt, *rest)),
+        f"{_LETTER}; keep A; submit A; approve A father; twin B A; read B; {share('B', 'mother')}",
+        "registered",
+    ),
+    "a later relative who is given everything": (
+        (CaseRecipients, "_list_defaults", lambda self, *_: self.relatives),
+        f"{_LETTER}; submit A; add-relative aunt; approve-if-chosen A aunt; build A aunt",
+        "not chosen",
+    ),
+}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", BROKEN)
+def test_a_broken_mechanism_is_found(exchange, monkeypatch, name):
+    """The same steps leak nothing until the mechanism is broken."""
+    fault, steps, rule = BROKEN[name]
+    assert_no_leak(exchange, {name: play_script(exchange, steps.split("; "))})
+    monkeypatch.setattr(*fault)
+
+    assert Leak(rule, "words", lasting=True) in play_script(exchange, steps.split("; ")).leaks
 
 
 def test_the_model_imports_nothing_of_the_product():

@@ -1,0 +1,42 @@
+"""The table of a case whose source documents were destroyed, with the real vault."""
+
+from __future__ import annotations
+
+import json
+from contextlib import closing
+
+from tests.security.sequences.actions import ACTIONS
+from tests.security.sequences.case import Case
+from tests.security.sequences.exchange import Exchange
+
+
+def test_the_table_loses_their_words_and_serves_a_later_paper(tmp_path):
+    """Every decision can be made on the paper, and reaches its copy."""
+    with closing(Exchange(tmp_path)) as exchange:
+        case = Case(exchange)
+
+        def play(steps):
+            for name, *arguments in map(str.split, steps.split("; ")):
+                exchange.clock.move(seconds=1)
+                ACTIONS[name].act(case, *arguments)
+                exchange.deliver()
+
+        def read_table():
+            page = exchange.visit("redaction", case.make_id("officer"), f"/cases/{case.id}/people")
+            assert page.status_code == 200
+            return page.text + json.dumps(case.ask("officer", "GET", f"/cases/{case.id}/table"))
+
+        play("upload A letter red; read A; take-out-row edith; submit A; approve A father; finish")
+        assert "Crabtree" in read_table()
+        exchange.vault.destroy_sources(case.id, "per-manager", "per-partner")
+        assert [one for one in ("Crabtree", "Pickering", "Tilly") if one in read_table()] == []
+        play(
+            "upload paper letter green; read paper; on-page paper edith keep case; "
+            "on-page paper edith take-out case; relabel harold; undo officer; keep-row edith; "
+            "agree edith; submit paper; approve paper reviewer; finish"
+        )
+        assert exchange.failures == []
+        [copy] = case.ask_about("paper", "officer", "GET")["editions"]
+        assert copy["state"] == "proved"
+        board = f"/cases/{case.id}/board"
+        assert exchange.visit("redaction", case.make_id("officer"), board).status_code == 200
