@@ -129,8 +129,10 @@ _INPUTS = {
         intake/NewAnswerSchema answer
         intake/question answer""",
     REQUEST_LETTER: """
+        intake/ForwardSchema question
         intake/IssueSchema asked
-        intake/issue asked""",
+        intake/issue asked
+        intake/question question""",
     REQUEST_CONTACT: """
         intake/IssueSchema contact
         intake/_request_parts contact""",
@@ -168,8 +170,10 @@ _INPUTS = {
     DOCUMENT: """
         intake/ContributionSchema words
         intake/OwnContributionSchema words
+        intake/TypedAnswerSchema answer
         intake/draft_parts text
         intake/family_part words
+        intake/question_request answer
         intake/rapid_review reason
         intake/taking_part words
         redaction/ChangesSchema changes
@@ -220,7 +224,10 @@ _INPUTS = {
     OWN_NOTE: """
         redaction/RowMarkSchema note
         redaction/row note
+        storage/NewPassageSchema text
         storage/PageNoteSchema text
+        storage/PassageNoteSchema text
+        storage/_passages text
         storage/_sheet text""",
     DIRECTORY: """
         intake/AgencySchema name
@@ -245,7 +252,7 @@ _INPUTS = {
         intake/ContributionSchema who
         intake/IssueSchema agencies people
         intake/MembershipSchema person
-        intake/NewMessageSchema document
+        intake/NewMessageSchema document passage
         intake/PaperSchema purpose
         intake/PassSchema words
         intake/PassedWordsSchema check
@@ -312,11 +319,13 @@ _INPUTS = {
         storage/FingerprintForm fingerprint
         storage/GivenKeySchema public
         storage/KeyForm key
+        storage/NewPassageSchema quotation
         storage/PlaceSchema item
         storage/ProposalSchema proposal
         storage/QuestionSchema actor case document kind
         storage/SoughtSchema document person
         storage/StartSchema case
+        storage/_passages quotation
         storage/_reader_parts words
         storage/export recipient
         storage/key key

@@ -15,7 +15,7 @@ from shared.ports.unit_of_work import UnitOfWork
 class DocumentTitle:
     """A document's short reference and what it is; ``id`` is the document's.
 
-    ``audience`` is whom the partnership wrote it for, where that is one recipient.
+    ``audience`` is whom it was written for, where that is one recipient.
     """
 
     id: str

@@ -14,13 +14,17 @@ MOST_A_DAY = 30
 
 
 class MessageState(StrEnum):
-    """Only an ANSWERED message shows its answer. CLOSED: it was answered another way."""
+    """Only an ANSWERED message shows its answer. CLOSED: it was answered another way.
+
+    FORWARDED: a request has passed it on to an agency.
+    """
 
     OPEN = "open"
     CHECKING = "checking"
     STOPPED = "stopped"
     ANSWERED = "answered"
     CLOSED = "closed"
+    FORWARDED = "forwarded"
 
 
 UNANSWERED = (MessageState.OPEN, MessageState.CHECKING, MessageState.STOPPED)
@@ -33,6 +37,9 @@ class Message:
     Redaction checks the answer, as ``answer_object``, for ``audience``: ``marks`` is what it found
     under ``register_version``, ``passed`` those of them that a manager sent all the same. ``told``
     says that the sender has had an email about this answer.
+
+    One with a ``passage`` is for the agency that wrote it, and its ``page`` is the original's.
+    ``sealed_passage`` is the ``CitedPassage``. To answer it is to decline it.
     """
 
     id: str
@@ -54,6 +61,9 @@ class Message:
     told: bool = False
     revision: int = 0
     secret_changes: int = 0
+    passage: str = ""
+    citation: str = ""
+    sealed_passage: str = ""
 
     @property
     def found(self) -> list[Mark]:

@@ -68,6 +68,7 @@ class AgencyRequest:
 
     ``batch`` ties together what was issued in one action. ``answered_at`` is when the return was
     made; ``completed_at`` when somebody said that what came by a page is everything.
+    ``question`` is the reviewer's message that it passes on, if it asks for no records.
     """
 
     id: str
@@ -87,6 +88,7 @@ class AgencyRequest:
     answered_at: datetime | None = None
     revision: int = 0
     completed_at: datetime | None = None
+    question: str = ""
 
 
 @dataclass(frozen=True, slots=True)

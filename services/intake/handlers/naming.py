@@ -6,6 +6,8 @@ from collections.abc import Collection
 
 from services.intake.domain.documents import Document, DocumentName, OwnDocument, SkippedReferences
 from services.intake.domain.drafts import SentDraft
+from services.intake.domain.messages import Message
+from services.intake.domain.requests import AgencyRequest
 from services.intake.people.records import Agency
 from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -50,6 +52,7 @@ def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = Non
     uow.add(name)
     if own:
         _say_who_wrote(document, own[0], uow)
+    audience = own[0].audience if own else _join_to_question(document, uow)
     uow.emit(
         "document.named",
         case=document.case,
@@ -58,9 +61,20 @@ def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = Non
             "document": document.id,
             "reference": name.reference,
             "purpose": purpose,
-            "audience": own[0].audience if own else "",
+            "audience": audience,
         },
     )
+
+
+def _join_to_question(document: Document, uow: UnitOfWork) -> str:
+    """Say which reviewer's question it answers, if any; returns their audience, or nothing."""
+    asked = [one.question for one in uow.find(AgencyRequest, id=document.request) if one.question]
+    for one in uow.find(Message, id=asked):
+        body = {"message": one.id, "person": one.person, "passage": one.passage}
+        body["document"] = document.id
+        uow.emit("question.answered", case=one.case, aggregate=f"{document.id}.answer", body=body)
+        return one.audience
+    return ""
 
 
 def _say_who_wrote(document: Document, own: OwnDocument, uow: UnitOfWork) -> None:

@@ -12,6 +12,7 @@ from services.intake.domain import due_dates
 from services.intake.domain.cases import check_text
 from services.intake.domain.clocks import FactKind
 from services.intake.domain.documents import Document, DocumentState
+from services.intake.domain.messages import Message, MessageState
 from services.intake.domain.requests import (
     LEGAL_BASIS_VERSION,
     MOST_AGENCIES,
@@ -80,7 +81,9 @@ def issue_requests(
     check_details(case, ask.details, uow)
     if uow.count(Agency, id=chosen, active=False):
         raise Invalid("agencies", "Leave out the agencies that are retired.")
-    already = uow.find(AgencyRequest, case=case, agency=chosen, state=RequestState.OPEN)
+    already = uow.find(
+        AgencyRequest, case=case, agency=chosen, state=RequestState.OPEN, question=""
+    )
     if already:
         raise Conflict(
             "request-open",
@@ -117,6 +120,34 @@ def issue_requests(
     for request in made if ask.details != Details() else ():
         keep_details(request, ask.details, by=by, uow=uow, desk=desk)
     return made
+
+
+def issue_question(
+    question: Message, agency: str, asked: str, *, by: str, uow: UnitOfWork, desk: Desk
+) -> AgencyRequest:
+    """Pass a reviewer's question on, beside any other open request to the agency.
+
+    Raises Conflict ``agency-retired``.
+    """
+    if uow.count(Agency, id=agency, active=False):
+        raise Conflict("agency-retired", "This agency is retired. Decline the question.")
+    request = AgencyRequest(
+        id=new_id("req"),
+        case=question.case,
+        agency=agency,
+        batch=new_id("batch"),
+        issued_at=desk.clock.now(),
+        issued_by=by,
+        day0=desk.today(),
+        return_types=(),
+        sealed_asked=desk.seal_text(question.case, ASKED, asked),
+        legal_basis=LEGAL_BASIS_VERSION,
+        question=question.id,
+    )
+    text_checks.submit_text(
+        REQUEST_LETTER, request.case, request.id, asked, by=by, uow=uow, desk=desk
+    )
+    return _issue(request, uow, desk)
 
 
 def read_letter(
@@ -224,11 +255,16 @@ def extend_request(
 
 
 def cancel_request(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
-    """Take back a request made by mistake; an answered one stays. Raises ``request-answered``."""
+    """Take back a request made by mistake; an answered one stays. Raises ``request-answered``.
+
+    A question that it passed on waits for the manager again.
+    """
     request = open_request(request_id, uow)
     facts = {"actor": by, "request": request_id}
     log_made_again(f"cancel-{request_id}", "request-cancelled", request.case, facts, desk.vault)
     uow.save(replace(request, state=RequestState.CANCELLED))
+    for question in uow.find(Message, id=request.question, state=MessageState.FORWARDED):
+        uow.save(replace(question, state=MessageState.OPEN))
     tell_who_was_asked(request.case, uow)
 
 
@@ -255,9 +291,12 @@ def sign_nil_return(
     """Sign that nothing is held, naming the systems searched; stops the return clock.
 
     ``searched_for`` says for whom. Raises Invalid ``nil-unconfirmed``, ``systems-searched`` or
-    ``searched-for``; Conflict ``request-answered``, or ``nil-with-files`` while a file stands.
+    ``searched-for``; Conflict ``request-answered``, or ``nil-with-files`` while a file stands,
+    or ``nil-for-question``.
     """
     request = open_request(request_id, uow)
+    if request.question:
+        raise Conflict("nil-for-question", "Type an answer, even if it is that you do not know.")
     if _standing(request_id, uow):
         raise Conflict("nil-with-files", "You have sent files. Say that this is everything.")
     people = check_text(searched_for, "searched-for", "who you searched for", required=False)

@@ -17,6 +17,7 @@ from services.intake.pages import (
     requests,
     sending,
     statements,
+    typed_answers,
 )
 from services.intake.pages.review import (
     answers,
@@ -87,6 +88,7 @@ ROOMS = (
     issuing,
     requests,
     sending,
+    typed_answers,
     file_passwords,
     agency_forms,
     decision,

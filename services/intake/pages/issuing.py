@@ -165,7 +165,8 @@ def _check_names(front: Front, case: str, typed: dict[str, Any]) -> list[Passage
 
 def _offer_agencies(front: Front, case: str, uow: UnitOfWork) -> dict[str, Any]:
     """The agencies that can be asked, each with who would be told, and those contacts' ids."""
-    asked = {one.agency for one in uow.find(AgencyRequest, case=case, state=RequestState.OPEN)}
+    waiting = uow.find(AgencyRequest, case=case, state=RequestState.OPEN, question="")
+    asked = {one.agency for one in waiting}
     offered = [one for one in directory.agencies(uow=uow) if one.active and one.id not in asked]
     book = address_book.list_contacts([one.id for one in offered], uow, front.people)
     contacts = [one for some in book.values() for one in some if one.needs_link]
@@ -216,7 +217,9 @@ def _first_answers(
     front: Front, case: str, people: Sequence[RegisteredPerson], uow: UnitOfWork
 ) -> dict[str, Any]:
     """At first the usual agencies; the children, every form, and the last contact or the asker."""
-    last = uow.find(AgencyRequest, case=case, order_by="issued_at", descending=True, limit=1)
+    last = uow.find(
+        AgencyRequest, case=case, question="", order_by="issued_at", descending=True, limit=1
+    )
     contact = details_of(last[0], uow, front.desk).contact if last else ""
     return {
         "agencies": [] if last else [one.id for one in directory.agencies(uow=uow) if one.usual],

@@ -9,6 +9,7 @@ from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.cases import Case
 from services.intake.domain.documents import DocumentState
+from services.intake.domain.messages import Message
 from services.intake.domain.requests import (
     LEGAL_BASIS,
     NIL_STATEMENT,
@@ -26,6 +27,7 @@ from services.intake.handlers.request_details import IdentitySheet, open_identit
 from services.intake.pages.documents import REASONS  # noqa: F401 - a name of 0.1.0
 from services.intake.pages.officer_links import describe_recipients
 from services.intake.review.handlers import board
+from services.intake.review.handlers.agency_questions import find_place
 from services.intake.review.handlers.fact_checks import FactCheck, fact_check
 from services.intake.review.kinds.chasing import CHASE, ESCALATION
 from services.intake.review.kinds.questions import QUESTION, waited_for
@@ -113,7 +115,7 @@ def request_page(front: Front, request_id: str, errors: Mapping[str, str]) -> st
         manages = may(Action.REQUEST_ISSUE, Target(case=found.case))
         asked, details = requests.read_letter(found, manages=manages, uow=uow, desk=desk)
         return render_template(
-            "intake/request.html",
+            "intake/question_request.html" if found.question else "intake/request.html",
             **files,
             shown=board.shown_request(found, uow=uow, desk=desk),
             reference=uow.get(Case, found.case).reference,
@@ -124,6 +126,9 @@ def request_page(front: Front, request_id: str, errors: Mapping[str, str]) -> st
             sheet=_sheet(front, found, uow),
             forms=agency_forms.attached_forms(found, uow),
             asked=asked,
+            place=find_place(uow.get(Message, found.question), uow, desk)
+            if found.question
+            else None,
             check=_fact_check(front, found, uow),
             legal_basis=LEGAL_BASIS,
             returns=[ReturnType(kind).called for kind in found.return_types],

@@ -13,11 +13,13 @@ from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState, Threshold
 from services.intake.domain.clocks import INFORMATION_REQUESTS, ClockCode, ClockState
 from services.intake.domain.decisions import DecisionState
+from services.intake.domain.messages import Message
 from services.intake.domain.next_step import CaseNow, Status, tasks
 from services.intake.domain.requests import RequestState
 from services.intake.front import actor
 from services.intake.handlers.case_records import Recording, holding
 from services.intake.review.handlers import fact_checks, learning
+from services.intake.review.handlers.agency_questions import UNDECIDED
 from services.intake.review.handlers.board import ROWS, BoardRow, ShownClock, agency_requests
 from services.intake.review.handlers.cases import PARTNER_VIEW
 from services.intake.review.handlers.decision_page import listed
@@ -129,6 +131,10 @@ def _find_late_packs(cases: CaseList, managed: tuple[str, ...]) -> set[str]:
 
 def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Role]) -> list[Duty]:
     found = list(_list_for_manager(row, now)) if Role.MANAGER in roles else []
+    if Role.MANAGER in roles and now.unanswered and not now.destroyed:
+        questions = _list_questions_to_pass_on(at)
+        has_others = len(questions) < now.unanswered
+        found = [*(one for one in found if has_others or one.task != "messages"), *questions]
     asked = not now.destroyed and any(
         one.code in INFORMATION_REQUESTS and not one.stopped_on for one in now.clocks
     )
@@ -155,6 +161,18 @@ def _list_for_manager(row: BoardRow, now: CaseNow) -> Iterator[Duty]:
             yield Duty(task.words, status=status, task=task.name)
     if now.safety_due and not now.over:
         yield Duty("Follow up the safety actions", due_on=min(now.safety_due), task="safety")
+
+
+def _list_questions_to_pass_on(at: Recording) -> list[Duty]:
+    return [
+        Duty(
+            f"Pass on or decline the reviewer\u2019s question about {one.citation}",
+            f"/questions/{one.id}",
+            Status.URGENT,
+        )
+        for one in at.uow.find(Message, case=at.case, state=UNDECIDED, order_by="sent_at")
+        if one.passage
+    ]
 
 
 def _list_information_requests(at: Recording) -> Iterator[Duty]:
@@ -251,7 +269,10 @@ def _list_requests(cases: CaseList) -> Iterator[CaseDuties]:
     for one in (one for one in shown if one.request.case in live):
         at = Recording(one.request.case, actor(), uow, cases.desk, one.request.id)
         address, is_open = f"/requests/{at.request}", one.request.state is RequestState.OPEN
-        duties = [Duty("Answer the request for records", address)] if is_open else []
+        what = (
+            "a question about your document" if one.request.question else "the request for records"
+        )
+        duties = [Duty(f"Answer {what}", address)] if is_open else []
         if owed.get(at.request) == AGENCY:
             duties.append(Duty("Answer a question", f"{address}/question", Status.URGENT))
         check = fact_checks.fact_check(at) if (at.case,) in checked else None

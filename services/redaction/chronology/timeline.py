@@ -26,7 +26,7 @@ _WORD = re.compile(r"(?:\[[^\[\]]{1,60}\]|\S)+")  # a label is never cut
 
 @dataclass(frozen=True, slots=True)
 class Caption:
-    """Words under the bar of a step, in a ``row``; ``left`` and ``width`` are shares of the lane."""
+    """Words under the bar of a step, in a ``row``; ``left`` and ``width`` are shares of a lane."""
 
     text: str
     step: int

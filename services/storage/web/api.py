@@ -11,7 +11,7 @@ from flask_smorest import Blueprint
 from services.storage.domain.records import Job
 from services.storage.handlers.logbook import Line
 from services.storage.handlers.reading import ReleaseView
-from services.storage.web import reader_api
+from services.storage.web import passages_api, reader_api
 from services.storage.web.desk import Desk
 from services.storage.web.downloads import send
 from services.storage.web.key_desk import JobSchema, KeyDesk, KeysSchema, StartSchema
@@ -41,6 +41,7 @@ def blueprint(desk: Desk, seen: SeenDesk) -> Blueprint:
     api = Blueprint("library_api", __name__, url_prefix="/api/v1")
     _reading_routes(api, desk)
     reader_api.add(api, Reader(desk))
+    passages_api.add(api, Reader(desk))
     _managing_routes(api, desk)
     _log_routes(api, desk)
     _seen_routes(api, seen)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -53,7 +54,7 @@ class Notes:
             return []
         titles = self.desk.read(lambda uow: titles_of({one.document for one in found}, uow))
         sealed = [one.sealed_text for one in found]
-        texts = self.desk.vault.open_values(release.case, _purpose(view), sealed)
+        texts = self.desk.vault.open_values(release.case, name_purpose(view), sealed)
         items = {one.id: one for one in view.items}
         notes = [
             Note(
@@ -78,17 +79,15 @@ class Notes:
         If another window saved meanwhile, both texts are kept, one below the other. Saving again
         what is there changes nothing. Raises Invalid ``note-long``.
         """
-        text = text.replace("\r\n", "\n")
-        if len(text) > LONGEST:
-            raise Invalid("note-long", TOO_LONG)
+        text = check_note(text)
         before = next(iter(self.of(view, item=item.id, page=page)), None)
-        if before and before.version != seen and before.text not in text:
-            text = before.text if text in before.text else f"{before.text}\n\n{text}"
+        if before and before.version != seen:
+            text = join_versions(before.text, text)
         if before and before.text == text:
             return before
         release, now = view.release, self.desk.clock.now()
         sealed = self.desk.vault.seal_value(
-            release.case, _purpose(view), text.encode(errors="replace")
+            release.case, name_purpose(view), text.encode(errors="replace")
         )
         note = ReaderNote(
             f"{item.id}.{page}", release.id, item.id, item.document, page, sealed, now
@@ -107,8 +106,13 @@ class Notes:
         [saved] = self.of(view, item=item.id, page=page)
         return saved
 
-    def export(self, view: ReleaseView) -> bytes:
-        """All notes as CSV, on the record. They outlast the release's last day, but no recall."""
+    def export(
+        self, view: ReleaseView, list_passages: Callable[[], Iterable[tuple[Note, str]]] = tuple
+    ) -> bytes:
+        """All notes as CSV, on the record. They outlast the release's last day, but no recall.
+
+        ``list_passages`` gives the notes on passages, each with its quotation.
+        """
         release = view.release
         if view.paused:
             raise Refused("paused", PAUSED)
@@ -116,12 +120,12 @@ class Notes:
             raise Refused("release-closed", "This bundle can no longer be read.")
         out = io.StringIO()
         writer = csv.writer(out)
-        writer.writerow(("Citation", "Note", "Saved", "Copy"))
-        for note in self.of(view):
-            if note.text.strip():
-                saved = note.saved_at.isoformat(timespec="seconds")
-                copy = "current" if note.current else "taken back"
-                writer.writerow((note.citation, harmless(note.text), saved, copy))
+        writer.writerow(("Citation", "Note", "Saved", "Copy", "Passage"))
+        on_pages = [(note, "") for note in self.of(view) if note.text.strip()]
+        for note, words in (*on_pages, *list_passages()):
+            saved = note.saved_at.isoformat(timespec="seconds")
+            copy = "current" if note.current else "taken back"
+            writer.writerow((note.citation, harmless(note.text), saved, copy, harmless(words)))
         self.desk.write(
             lambda uow: log_release(
                 release, "release.notes-exported", release.person, {}, uow, self.desk.log
@@ -130,5 +134,21 @@ class Notes:
         return out.getvalue().encode("utf-8-sig")  # without the mark Excel misreads accents
 
 
-def _purpose(view: ReleaseView) -> str:
+def check_note(untrusted: str) -> str:
+    """A note as it is kept; raises Invalid ``note-long``."""
+    text = untrusted.replace("\r\n", "\n")
+    if len(text) > LONGEST:
+        raise Invalid("note-long", TOO_LONG)
+    return text
+
+
+def join_versions(saved: str, typed: str) -> str:
+    """A note that loses neither of two texts that were written unaware of each other."""
+    if saved in typed:
+        return typed
+    return saved if typed in saved else f"{saved}\n\n{typed}"
+
+
+def name_purpose(view: ReleaseView) -> str:
+    """What a release's notes are sealed for."""
     return f"reader-note/{view.release.id}"

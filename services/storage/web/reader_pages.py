@@ -5,16 +5,20 @@ from __future__ import annotations
 import hmac
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from flask import Blueprint, Response, current_app, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.storage.domain.passages import Highlighter
 from services.storage.domain.records import ReleaseItem
 from services.storage.domain.search import LONGEST, Query
 from services.storage.handlers.reading import ReleaseView
 from services.storage.web.downloads import download
 from services.storage.web.notes import Notes
+from services.storage.web.passages import Passages
+from services.storage.web.passages_api import NewPassageSchema, PassageNoteSchema
 from services.storage.web.reader import HITS_AT_ONCE, Found, Reader, highlights, open_to
 from services.storage.web.reader_api import BundleSearchSchema, PageNoteSchema
 from shared.domain.errors import Invalid
@@ -60,6 +64,7 @@ def add(pages: Blueprint, reader: Reader) -> None:
     _add_bundle(pages, reader, own)
     _add_document(pages, reader, own)
     _add_notes(pages, reader, own)
+    _add_passages(pages, reader, own)
 
 
 def _render(name: str, view: ReleaseView, **more: Any) -> str:
@@ -125,7 +130,8 @@ def _add_document(pages: Blueprint, reader: Reader, own: Guard) -> None:
     @own
     def read(release: str, item: str) -> Redirect | tuple[str, int]:
         view, typed = desk.readable(release, subject()), request.args.get("page")
-        if newer := reader.successor(view, item):
+        of_document = next((one for one in view.items if one.document == item), None)
+        if newer := of_document or reader.successor(view, item):
             return redirect(
                 url_for("library.read", release=release, item=newer.id, page=typed), 303
             )
@@ -165,12 +171,18 @@ def _sheet(reader: Reader, viewing: Viewing, number: int) -> Mapping[str, Any]:
     view, item, query = viewing.view, viewing.item, Query.of(viewing.words)
     shown = reader.page(view, item, number, words=viewing.pictures)
     notes = Notes(reader.desk).of(view, document=item.document, page=number)
+    passages = Passages(reader)
+    marked = [] if view.for_family else passages.list_on_page(view, item, number)
     return {
+        "passages": marked,
+        "passage_boxes": [box for one in marked for box in one.find_boxes(shown)],
+        "seal_for_question": partial(passages.seal_for_question, view),
+        "answered": passages.list_answered(view, item) if number == 1 else (),
         "viewing": viewing,
         "item": item,
         "page": number,
         "shown": shown,
-        "query": query,
+        "query": Highlighter(query, [one.words for one in marked]) if marked else query,
         "highlights": highlights(shown, query),
         "watermark": reader.watermark(view),
         "note": next((one for one in notes if one.item == item.id), None),
@@ -200,9 +212,51 @@ def _add_notes(pages: Blueprint, reader: Reader, own: Guard) -> None:
     @own
     def own_notes(release: str) -> str:
         view = desk.readable(release, subject())
-        return _render("notes", view, notes=[one for one in notes.of(view) if one.text.strip()])
+        written = [one for one in notes.of(view) if one.text.strip()]
+        passages, watermark = Passages(reader).list_all(view), reader.watermark(view)
+        return _render("notes", view, notes=written, passages=passages, watermark=watermark)
 
     @pages.get("/bundles/<release>/notes.csv")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]), file=True)
     def export_notes(release: str) -> Response:
-        return download([notes.export(desk.own(release, subject()))], "notes.csv")
+        view = desk.own(release, subject())
+        made = notes.export(view, partial(Passages(reader).list_for_export, view))
+        return download([made], "notes.csv")
+
+
+def _add_passages(pages: Blueprint, reader: Reader, own: Guard) -> None:
+    desk, passages = reader.desk, Passages(reader)
+    on_page = "/bundles/<release>/read/<item>/pages/<int:page>/passages"
+
+    @pages.post(on_page)
+    @own
+    def mark_passage(release: str, item: str, page: int) -> Redirect | tuple[str, int]:
+        view, file = open_to(desk, release, item, subject())
+        viewing, form = Viewing.asked(view, file), read_form(NewPassageSchema())
+        words, text = form.typed.get("quotation", ""), form.typed.get("text", "")
+        try:
+            made = passages.mark(view, file, page, words, text, form.values.get("near", 0))
+        except Invalid as error:
+            errors = {f"quotation-{page}" + "-note" * (error.code == "note-long"): error.message}
+            return _document(reader, viewing, page, errors=errors, typed=form.typed), 422
+        return redirect(viewing.address(page, _anchor=made.id), 303)
+
+    @pages.post(f"{on_page}/<passage>")
+    @own
+    def change_passage(
+        release: str, item: str, page: int, passage: str
+    ) -> Redirect | tuple[str, int]:
+        view, file = open_to(desk, release, item, subject())
+        viewing, form = Viewing.asked(view, file), read_form(PassageNoteSchema())
+        if request.form.get("step") == "remove":
+            passages.remove(view, passage)
+            return redirect(viewing.address(page), 303)
+        try:
+            text, seen = form.typed.get("text", ""), form.values.get("version", 0)
+            passages.save_note(view, passage, text, seen)
+        except Invalid as error:
+            if error.code != "note-long":
+                raise
+            errors = {f"note-{passage}": error.message}
+            return _document(reader, viewing, page, errors=errors, typed=form.typed), 422
+        return redirect(viewing.address(page, _anchor=passage), 303)

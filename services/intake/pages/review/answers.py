@@ -9,12 +9,14 @@ from flask import Blueprint, flash, redirect, render_template, request
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.messages import UNANSWERED, Message
 from services.intake.front import Front, actor
+from services.intake.handlers.recipients import find_untold
 from services.intake.pages.review.messages import contact_of
-from services.intake.review.handlers import answers
+from services.intake.review.handlers import agency_questions, answers
 from services.intake.review.handlers.messages import opened
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
 from shared.domain.policy import Action
+from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form
 from shared.web.guard import guarded
 
@@ -50,13 +52,30 @@ def add(pages: Blueprint, front: Front) -> None:
     @pages.post(_HERE)
     @managers
     def answer_question(message: str) -> Any:
-        typed = {"answer": request.form.get("answer", "")}
+        typed = {name: request.form.get(name, "") for name in ("answer", "question")}
         try:
+            if request.form.get("step") == "forward":
+                return redirect(_forward(front, message, typed["question"]), 303)
             _act(front, message, typed["answer"])
         except (WrongFields, Conflict) as error:
             errors = error.errors if isinstance(error, WrongFields) else {"": error.message}
             return _page(front, message, Form({}, typed, errors)), 422
         return redirect(request.path, 303)
+
+
+def _forward(front: Front, message: str, wording: str) -> str:
+    """Returns where to go next: to the request, if nobody at the agency has been told of it."""
+    with front.units() as uow:
+        made = agency_questions.forward_question(
+            message, wording, by=actor(), uow=uow, desk=front.desk
+        )
+        untold = find_untold([made], uow)
+        uow.commit()
+    if untold:
+        flash("Nobody has been told at this agency. Send somebody a link.")
+        return f"/requests/{made.id}"
+    flash("The question was passed on.", "success")
+    return request.path
 
 
 def _act(front: Front, message: str, typed: str) -> None:
@@ -73,19 +92,32 @@ def _act(front: Front, message: str, typed: str) -> None:
         flash("It is on the record that you answered another way.", "success")
 
 
+def _describe_question(front: Front, message: Message, uow: UnitOfWork) -> dict[str, Any]:
+    place = agency_questions.find_place(message, uow, front.desk)
+    return {
+        "place": place,
+        "agency": front.staff.agency_name(place.document.agency, uow),
+        "quotation": agency_questions.quote_passage(message, uow, front.desk),
+        "progress": agency_questions.find_progress([message], uow)[message.id],
+    }
+
+
 def _page(front: Front, message_id: str, form: Form | None = None) -> str:
     with front.units() as uow:
         message = uow.get(Message, message_id)
         shown = opened([message], uow=uow, desk=front.desk, unchecked=True)[0]
         names = front.staff.person_names({message.person, message.answered_by} - {""}, uow)
-    typed = form.typed["answer"] if form else ""
+        for_agency = _describe_question(front, message, uow) if message.passage else {}
+    typed = {"answer": shown.answer, "question": shown.text}
+    typed |= {name: text for name, text in form.typed.items() if text} if form else {}
     errors = form.errors if form else {}
     return render_template(
         "review/question.html",
         shown=shown,
         message=message,
         names=names,
-        form=Form({}, {"answer": typed or shown.answer}, errors),
+        form=Form({}, typed, errors),
+        **for_agency,
         errors=errors,
         back=f"/cases/{message.case}/questions",
     )

@@ -13,6 +13,7 @@ from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import holding, values_of
 from services.intake.people.handlers.directory import members_of
 from services.intake.review.handlers import messages
+from services.intake.review.handlers.agency_questions import find_progress
 from services.intake.review.kinds.contact import CONTACT
 from shared.domain.policy import Action, Role
 from shared.domain.typed_text import FAMILY_TELEPHONE
@@ -24,7 +25,10 @@ _HERE = "/cases/<case>/messages"
 
 
 def add(pages: Blueprint, front: Front) -> None:
-    """The reader's routes. ``?document=…&page=…`` says what a message is about."""
+    """The reader's routes. ``?document=…&page=…`` says what a message is about.
+
+    With ``passage`` in place of ``page``, it is a question for that document's agency.
+    """
     readers = guarded(Action.MESSAGE_SEND, target=front.of_case)
 
     @pages.get("/messages")
@@ -44,11 +48,11 @@ def add(pages: Blueprint, front: Front) -> None:
     @pages.post(_HERE)
     @readers
     def send_message(case: str) -> Any:
-        typed = request.form.get("message", "")
+        typed, passage = request.form.get("message", ""), request.args.get("passage", "")
         try:
             with front.units() as uow:
                 sender = messages.sender_of(case, subject(), uow)
-                messages.send(sender, typed, *_place(), uow=uow, desk=front.desk)
+                messages.send(sender, typed, *_place(), uow=uow, desk=front.desk, passage=passage)
                 uow.commit()
         except WrongFields as error:
             return _page(front, case, Form({}, {"message": typed}, error.errors)), 422
@@ -75,7 +79,11 @@ def _page(front: Front, case: str, form: Form) -> str:
     with front.units() as uow:
         sender = messages.sender_of(case, subject(), uow)
         about = messages.place_called(sender, *_place(), uow)
+        if passage := request.args.get("passage", ""):
+            cited = messages.open_own_passage(sender, _place()[0], passage, uow, front.desk)
+            about = cited.citation
         sent = messages.own_messages(sender, uow=uow, desk=front.desk)
+        progress = find_progress([one.message for one in sent], uow)
         contact, telephone = contact_of(front, case, uow)
         reference = uow.get(Case, case).reference
     return render_template(
@@ -83,6 +91,8 @@ def _page(front: Front, case: str, form: Form) -> str:
         reference=reference,
         about=about,
         sent=sent,
+        for_agency=bool(passage),
+        progress=progress,
         contact=contact,
         telephone=telephone,
         form=form,

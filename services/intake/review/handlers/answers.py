@@ -23,10 +23,13 @@ from shared.ports.vault import Actor, ObjectContext
 def answer(message_id: str, untrusted: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Message:
     """Have an answer checked, in the place of any earlier one.
 
-    Raises WrongFields and Conflict ``case-destroyed``.
+    Raises WrongFields; Conflict ``case-destroyed``, or ``question-forwarded``.
     """
     message = uow.get(Message, message_id)
     open_case_record(message.case, uow)
+    if message.state is MessageState.FORWARDED:
+        said = "This question was passed on. Take the request back before you decline it."
+        raise Conflict("question-forwarded", said)
     text, sealed = clean_text("answer", untrusted), new_id("ans")
     context = ObjectContext(message.case, message.id, 1, "answer")
     desk.vault.seal(sealed, context, [text.encode()], Actor(by, "answer-message"))

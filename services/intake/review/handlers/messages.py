@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.decisions import Decision, DecisionState
-from services.intake.domain.documents import DocumentName, EditionNote
+from services.intake.domain.documents import DocumentName, EditionNote, EditionState
 from services.intake.domain.messages import MOST_A_DAY, Message, MessageState, clean_text
 from services.intake.handlers.deadlines import open_case_record
 from services.intake.handlers.desk import Desk
@@ -20,6 +20,7 @@ from shared.domain.ids import new_id
 from shared.domain.policy import Role, Subject
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
+from shared.web.cited_passages import CitedPassage, open_passage
 
 PURPOSE = "message"
 LAST_PAGE = 99_999
@@ -78,6 +79,22 @@ def place_called(sender: Sender, document: str, page: int, uow: UnitOfWork) -> s
     return _called(next(iter(uow.find(DocumentName, id=document)), None), page)
 
 
+def open_own_passage(
+    sender: Sender, document: str, untrusted: str, uow: UnitOfWork, desk: Desk
+) -> CitedPassage:
+    """The passage that a question is about, if the sender marked it in a copy that stands.
+
+    Raises Invalid ``document-missing``, ``passage-unreadable`` or ``passage-outdated``.
+    """
+    place_called(sender, document, 0, uow)
+    cited = open_passage(untrusted, sender.case, document, desk.vault)
+    if cited.person != sender.person or not uow.count(
+        EditionNote, id=cited.edition, audience=sender.audience, state=EditionState.PROVED
+    ):
+        raise Invalid("passage-outdated", "Your copy has changed. Open the passage and ask again.")
+    return cited
+
+
 def _called(name: DocumentName | None, page: int) -> str:
     called = "A document"
     if name:
@@ -93,17 +110,22 @@ def send(
     *,
     uow: UnitOfWork,
     desk: Desk,
+    passage: str = "",
 ) -> Message:
     """Keep a message and tell the managers. The last one sent again, unanswered, is kept once.
 
-    Raises WrongFields, Invalid ``document-missing`` and Conflict ``case-destroyed``.
+    With a sealed ``passage`` of the document, it is a question for the agency that wrote it.
+    Raises WrongFields, Conflict ``case-destroyed``, and as ``open_own_passage``.
     """
     open_case_record(sender.case, uow)
     place_called(sender, document, page, uow)
     text, now, page = clean_text("message", untrusted), desk.clock.now(), page if document else 0
+    cited = open_own_passage(sender, document, passage, uow, desk) if passage else None
+    page, marked = (cited.page, cited.id) if cited else (page, "")
     earlier = _sent_by(sender, uow)
     for last in earlier[:1]:
         alike = (last.state, last.document, last.page) == (MessageState.OPEN, document, page)
+        alike = alike and last.passage == marked
         if alike and desk.open_text(sender.case, PURPOSE, last.sealed) == text:
             return last
     if sum(now - one.sent_at < timedelta(days=1) for one in earlier) >= MOST_A_DAY:
@@ -114,6 +136,10 @@ def send(
     message = Message(
         new_id("msg"), sender.case, sender.person, sender.audience, document, page, sealed, now
     )
+    if cited:
+        message = replace(message, passage=marked, citation=cited.citation, sealed_passage=passage)
+        body = {"message": message.id, "person": sender.person, "passage": marked}
+        uow.emit("question.asked", case=sender.case, aggregate=message.id, body=body)
     uow.add(message)
     log_step("message-sent", message, sender.person, desk)
     send_notice("message-for-manager", sender.case, message.id, uow, roles=[Role.MANAGER])
@@ -162,7 +188,7 @@ def opened(
     return [
         Opened(
             one,
-            _called(names.get(one.document), one.page) if one.document else "",
+            one.citation or (_called(names.get(one.document), one.page) if one.document else ""),
             text,
             answers.get(one.id, ""),
         )

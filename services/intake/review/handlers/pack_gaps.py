@@ -81,7 +81,9 @@ def describe_for_panel(gaps: PackGaps, today: date) -> dict[str, Any]:
 
 
 def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
-    requests = uow.find(AgencyRequest, case=case, state=tuple(_ANSWERS), order_by="issued_at")
+    requests = uow.find(
+        AgencyRequest, case=case, state=tuple(_ANSWERS), question="", order_by="issued_at"
+    )
     ids = tuple(dict.fromkeys(one.agency for one in requests))
     agencies = {one.id: one for one in uow.find(Agency, id=ids)}
     sectors = {key: sender_of(agencies[key].kind) for key in ids}

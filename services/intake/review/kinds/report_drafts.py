@@ -74,7 +74,7 @@ def _draft_field(number: str) -> Field:
 def _requests(at: Recording) -> list[AgencyRequest]:
     """One for each agency: that which is asked already, else its newest."""
     check = fact_check(at)
-    found = at.uow.find(AgencyRequest, case=at.case, order_by="issued_at")
+    found = at.uow.find(AgencyRequest, case=at.case, question="", order_by="issued_at")
     found.sort(key=lambda one: check is not None and one.id in check.requests)
     return list(
         {one.agency: one for one in found if one.state is not RequestState.CANCELLED}.values()

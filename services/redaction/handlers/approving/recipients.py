@@ -35,7 +35,7 @@ _WRITTEN_FOR = {
 
 
 def list_written_for(title: DocumentTitle) -> tuple[str, ...]:
-    """Whom the partnership wrote a document for; nobody for an agency's."""
+    """Whom a document was written for; for an agency's, only whoever asked what it answers."""
     return _WRITTEN_FOR.get(title.purpose, (title.audience,) if title.audience else ())
 
 
@@ -122,6 +122,8 @@ class CaseRecipients:
             addressee = self._addressees.get(review.id)
             return (addressee,) if addressee else list_written_for(self.get_title(review.id))
         usual = self._on_the_case | (set() if choice.approved else self._last_approved_for)
+        if asker := self.get_title(review.id).audience:
+            usual = {asker}
         for_all = self.find_choice(self.case)
         return usual.union(for_all.given).difference(for_all.not_given)
 
@@ -138,6 +140,8 @@ class CaseRecipients:
         """The professionals of the last approved return; a choice for one document says nothing."""
         last = {}
         for approval in (one for one in self.approvals.values() if one.is_return):
+            if self.get_title(approval.id).audience:
+                continue
             choice = self.find_choice(approval.id)
             for whom in {*PROFESSIONALS} - {*choice.given, *choice.not_given}:
                 last[whom] = whom in choice.approved
@@ -151,6 +155,7 @@ def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
     an agency's document is also for the professionals who are on the case or were given all of
     them and, until it is first approved, for those of the last approved one; the partnership's is
     for whom it was written.
+    An answer to a question is for whoever asked.
     A relative gets an agency's document only by choice.
     """
     return CaseRecipients(review.case, uow).list_chosen(review)

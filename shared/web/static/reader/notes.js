@@ -120,5 +120,5 @@ export function keepNotes() {
     event.returnValue = "";
   });
   resume();
-  return { atRisk, attach: (sheet) => show(sheet.querySelector("form[data-note]").dataset.note) };
+  return { atRisk, attach: (sheet) => sheet.querySelectorAll("form[data-note]").forEach((form) => show(form.dataset.note)) };
 }

@@ -84,7 +84,7 @@ function follow(sheets) {
 function tools(sheets) {
   let zoom = ZOOMS.indexOf(1);
   root.addEventListener("click", async ({ target }) => {
-    const button = target.closest("button.reader-action");
+    const button = target.closest("button.reader-action:not([data-select])");
     if (!button) return;
     if (button.dataset.zoom) {
       const sheet = all(".reader-sheet", sheets).find((one) => one.getBoundingClientRect().bottom > 100);

@@ -344,3 +344,17 @@ def test_intake_is_told_whenever_a_recipient_begins_or_ceases_to_wait(site: Site
     site.hear("membership.revoked", membership="mem-per-r", person="per-r")
     choose(site, "a", MOTHER)
     assert list_told()[3:] == ["not-wanted", "wanted", "not-wanted", "wanted"]
+
+
+def test_an_answer_to_a_question_is_for_the_reviewer_and_sets_no_example(site: Site):
+    """Approving it for the reviewer alone leaves the next return's recipients as they were."""
+    for document in "abc":
+        site.accept(document, write(document))
+    site.hear(
+        "document.named", document="b", reference="P-02", purpose="police", audience="REVIEWER"
+    )
+    site.hear("reading.chosen", names=True, number=1)
+    site.through("a", "PANEL")
+    assert chosen(site, "b") == ("REVIEWER",)
+    site.through("b", "REVIEWER")
+    assert chosen(site, "c") == ("PANEL",)
