@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from services.storage.domain.citations import OF_THE_COPY
 from services.storage.domain.reader_records import ReaderNote
 from services.storage.domain.records import ReleaseItem, ReleaseState
 from services.storage.handlers.logbook import harmless
@@ -63,7 +64,7 @@ class Notes:
                 one.page,
                 view.citation(items[one.item], one.page)
                 if one.item in items
-                else f"{titles[one.document].reference or 'Document'}, page {one.page}",
+                else f"{titles[one.document].reference or 'Document'}, page {one.page}{OF_THE_COPY}",
                 text.decode(),
                 one.revision + 1,
                 one.saved_at,

@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from functools import cache
+from functools import lru_cache
 
 from services.storage.domain.passages import MOST_WORDS, digest_words, find_digest, find_selection
 from services.storage.domain.reader_records import MarkedPassage, QuestionFact, SearchIndex
@@ -238,7 +238,7 @@ class Passages:
         """Gives a page's text from its index, or from the file while that is not indexed yet."""
         desk = self.reader.desk
 
-        @cache
+        @lru_cache(maxsize=16)
         def read_index(item: ReleaseItem) -> list[str]:
             indexes = desk.read(lambda uow: uow.find(SearchIndex, id=item.edition))
             if not indexes or desk.sandbox is None:
@@ -279,11 +279,13 @@ def _quote(
             found = list(re.finditer(r"\S+", read_text(item, page)))
             words = [one[0] for one in found]
             if at := find_digest(words, digest, record.length, record.first):
+                start = found[at.start].start()
                 return replace(
                     passage,
                     item=item,
                     page=page,
-                    citation=view.citation(item, page),
+                    citation=view.citation(item, page, start),
+                    original_page=view.find_original_page(item, page, start),
                     quotation=" ".join(words[at.start : at.stop]),
                     words=at,
                     letters_before=sum(map(len, words[: at.start])),

@@ -66,12 +66,12 @@ class QuestionProgress:
 
 @dataclass(frozen=True, slots=True)
 class AskedPlace:
-    """Where an agency is to look: its file as it named it, and the page; 0 if there is none."""
+    """Where an agency is to look: its file as it named it, and ``where`` in that, if it is known."""
 
     document: Document
     reference: str
     file_name: str
-    page: int
+    where: str
 
 
 def find_progress(messages: Sequence[Message], uow: UnitOfWork) -> dict[str, QuestionProgress]:
@@ -123,7 +123,10 @@ def find_place(message: Message, uow: UnitOfWork, desk: Desk) -> AskedPlace:
     """The place that a question is about, in terms that its agency knows."""
     document = uow.get(Document, message.document)
     reference = uow.get(DocumentName, document.id).reference
-    return AskedPlace(document, reference, file_name(document, desk), message.page)
+    pages = message.citation.rpartition(", ")[2] if message.page else ""
+    is_inside = ", file " in message.citation or document.file_type == "zip"
+    where = " of ".join(filter(None, (pages, "a file inside it" * is_inside)))
+    return AskedPlace(document, reference, file_name(document, desk), where)
 
 
 def forward_question(
@@ -145,8 +148,8 @@ def forward_question(
     if _LABEL.search(wording):
         said = "The agency does not know labels. Put other words for those in square brackets"
         raise WrongFields({"question": said})
-    page = f", page {place.page}" if place.page else ""
-    asked = f"About your document {place.reference}{page}:\n{wording}"
+    where = f", {place.where}" if place.where else ""
+    asked = f"About your document {place.reference}{where}:\n{wording}"
     uow.save(replace(message, state=MessageState.FORWARDED, sealed_answer=b"", marks=()))
     made = requests.issue_question(message, place.document.agency, asked, by=by, uow=uow, desk=desk)
     log_step("question-forwarded", message, by, desk, request=made.id)
