@@ -56,7 +56,7 @@ def test_a_mother_gets_her_own_details_and_no_third_partys(lockgate, browser):
         mother.page.go_back()
     assert [one for one in OWN if one not in " ".join(read)] == []
     assert re.findall(f"(?i){OTHERS}", " ".join(read)) == []
-    assert all("[Withheld]" in one for one in read[1:3])
+    assert all("[Withheld]" in one.partition("other brackets mean")[2] for one in read[1:3])
     assert re.search("E-01.*Part of it.*H-01.*Part of it.*Information Commissioner", read[3]), read[
         3
     ]

@@ -104,7 +104,8 @@ def test_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp_path, mo
                 if reader.api("GET", f"{api}/search", params={"words": one})["total"]
             }
             assert found(file, asked) == {one for one in asked if one in page} == hit == wanted, key
-            assert ("[Withheld]" in page) == ("[Withheld]" in words_of(file)) == (audience == B)
+            paper = page.partition('class="reader-sheets"')[2]
+            assert ("[Withheld]" in paper) == ("[Withheld]" in words_of(file)) == (audience == B)
             assert not found(file, {"disclosure", "informant"})
     finally:
         running.stop()
