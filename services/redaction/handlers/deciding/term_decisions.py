@@ -150,7 +150,7 @@ class Deciding:
 
 def _list_reversed(rows: Iterable[Row], ids: Collection[str], *, take_out: bool) -> list[Term]:
     """These terms. Somebody who was kept is taken out in all their forms."""
-    found = []
+    found: list[Term] = []
     for row in rows:
         named = [one for one in row.terms if one.id in ids]
         whole = named and take_out and row.key.owner is Owner.LABEL
