@@ -32,6 +32,7 @@ class DrawnText(NamedTuple):
     right: float
     baseline: float
     size: float
+    is_italic: bool
 
 
 def read_drawn_text(file: Any) -> Iterator[tuple[int, DrawnText]]:
@@ -42,7 +43,7 @@ def read_drawn_text(file: Any) -> Iterator[tuple[int, DrawnText]]:
             text, first = "".join(letter.get_text() for letter in letters), letters[0]
             text = text[::-1] if _LEFTWARD.search(text) else text
             place = first.x0, letters[-1].x1, first.matrix[5], first.height
-            yield mark, DrawnText(text, index, page.mediabox[2], *place)
+            yield mark, DrawnText(text, index, page.mediabox[2], *place, "Italic" in first.fontname)
 
 
 def _list_strings(page: PDFPage, resources: PDFResourceManager) -> list[tuple[int, list[LTChar]]]:

@@ -18,7 +18,7 @@ import pypdfium2
 from shared.fonts import CHINESE
 from shared.ports.program import ProgramSource
 from shared.reader.drawing_order import DrawnText
-from shared.reader.html_publication import HtmlPublication, Part, walk_parts
+from shared.reader.html_publication import STYLES, HtmlPublication, Part, walk_parts
 from shared.reader.structure_tree import Element, read_structure
 
 _Children = Iterable[Element | DrawnText]
@@ -32,6 +32,7 @@ _WRAPS_ANYWHERE = re.compile(rf"(://|www\.)\S*$|\S{{40}}$|[{CHINESE}]$")
 _FULL_LINE = 0.7  # of the page's width
 _NEXT_LINE, _SPACE = 0.7, 0.15  # ems
 _PARAGRAPH_NUMBER = re.compile(r"(\d{1,3}(?:\.\d{1,3})+\.?|\d{1,3}\.) ")
+_CAPTION = re.compile(r"(Table|Figure|Chart|Diagram|Picture) \d")
 _BULLETS = frozenset("\u2022\u2023\u2013\u25e6\u25aa")
 _CSS_PIXELS = 1.6  # to the point: text of 12 points is 19 pixels on the web page
 _MOST_DPI, _LONGEST_SIDE = 220, 2000
@@ -73,7 +74,8 @@ class _Line:
         self._before = ""
 
     def add(self, drawn: DrawnText) -> list[Part]:
-        last, parts = self._last, [Part("text", drawn.text)]
+        last, text = self._last, Part("text", drawn.text)
+        parts = [Part("em", parts=(text,)) if drawn.is_italic else text]
         size = max(drawn.size, last.size if last else 0)
         if last and (
             last.page != drawn.page or abs(last.baseline - drawn.baseline) > _NEXT_LINE * size
@@ -82,7 +84,7 @@ class _Line:
                 parts.insert(0, Part("break"))
         elif last and max(drawn.left - last.right, last.left - drawn.right) > _SPACE * size:
             is_spaced = self._before.endswith(" ") or drawn.text.startswith(" ")
-            parts.insert(0, Part("text", "" if is_spaced else " "))
+            parts[:0] = [] if is_spaced else [Part("text", " ")]
         self._last = drawn
         self._before = (self._before + "".join(one.words for one in parts))[-200:]
         return parts
@@ -102,16 +104,19 @@ def _join_text(drawn: Iterable[DrawnText]) -> str:
 
 def _merge(parts: Iterable[Part]) -> tuple[Part, ...]:
     merged: list[Part] = []
-    for is_text, group in groupby(parts, lambda one: one.kind == "text"):
-        some = list(group)
-        merged += [Part("text", "".join(one.text for one in some))] if is_text else some
+    for one in parts:
+        if merged and merged[-1].kind == one.kind and one.kind in {"text", *STYLES}:
+            last = merged.pop()
+            merged.append(Part(one.kind, last.text + one.text, _merge(last.parts + one.parts)))
+        else:
+            merged.append(one)
     return tuple(merged)
 
 
 def _find_styles(element: Element) -> list[str]:
     shift = element.attributes.get("BaselineShift", 0)
     styles = (
-        {"Strong": "strong", "Em": "em"}.get(element.tag),
+        "strong" if element.tag == "Strong" else None,
         _DECORATIONS.get(element.attributes.get("TextDecorationType", "")),
         "sup" if shift > 0 else "sub" if shift < 0 else None,
     )
@@ -141,6 +146,24 @@ def _hang_number(paragraph: Part) -> Part:
     return replace(paragraph, text=number[1], parts=(rest, *paragraph.parts[1:]))
 
 
+def _attach_captions(blocks: Iterable[Part]) -> list[Part]:
+    """A paragraph such as "Table 1" goes into the table below, or stays under its picture."""
+    made: list[Part] = []
+    for one in blocks:
+        last = made[-1] if made else Part("text")
+        if one.kind == "table" and _is_caption(last):
+            made[-1] = replace(one, parts=(Part("caption", parts=(last,)), *one.parts))
+        elif last.kind == "picture" and _is_caption(one) and not one.words.startswith("Table"):
+            made.append(Part("caption", parts=(one,)))
+        else:
+            made.append(one)
+    return made
+
+
+def _is_caption(block: Part) -> bool:
+    return block.kind == "paragraph" and bool(_CAPTION.match(block.words))
+
+
 class _Paper:
     """Reads one PDF, and numbers its headings, tables, notes and pictures on the way."""
 
@@ -163,7 +186,7 @@ class _Paper:
         self._top_level = next((level for tag, level in _HEADINGS.items() if whole.holds(tag)), 1)
         sender, words = self._read_blocks(blocks[:at]), self._read_words(title.children, _Line())
         below, named = self._read_blocks(about), self._read_words(heading, _Line())
-        parts = tuple(map(_hang_number, self._read_blocks(body)))
+        parts = tuple(map(_hang_number, _attach_captions(self._read_blocks(body))))
         headings = [one for one in walk_parts(parts) if one.kind == "heading"]
         if len(self._notes) != len(self._note_labels):
             raise _WordsLostError

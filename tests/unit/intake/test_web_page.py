@@ -74,7 +74,7 @@ def test_the_page_has_the_structure_of_the_pdf_and_its_text_stays_text(at, pdf):
         assert list_texts(page, f"//*[@id='{link.get('href')[1:]}']") == [link.text]
     assert list_texts(page, "//nav[@id='contents']//a") == [f"Findings {MARKUP}", "Detail"]
     assert list_texts(page, "//h3") == ["Detail"]
-    (numbered,) = page.find_class("lockgate-paper__numbered")
+    (numbered,) = page.xpath("//p[span]")
     assert [one.tag for one in numbered] == ["span", "strong", "em", "sup", "sup", "br"]
     assert numbered.text_content() == "1.1 It was not seen.1 Again.1A second line."
     assert numbered.xpath(".//a/@href | .//a/@id") == ["#note-1", "reference-1", "#note-1"]
