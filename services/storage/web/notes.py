@@ -64,7 +64,8 @@ class Notes:
                 one.page,
                 view.citation(items[one.item], one.page)
                 if one.item in items
-                else f"{titles[one.document].reference or 'Document'}, page {one.page}{OF_THE_COPY}",
+                else f"{titles[one.document].reference or 'Document'}, page {one.page}"
+                + OF_THE_COPY,
                 text.decode(),
                 one.revision + 1,
                 one.saved_at,

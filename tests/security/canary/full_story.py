@@ -17,7 +17,7 @@ from tests.builders import marked_files
 from tests.security.canary.forms import PHRASE
 from tests.security.canary.pictures import save_picture
 from tests.security.canary.site import Site
-from tests.security.canary.story import FATHER_A, FATHER_B, Story
+from tests.security.canary.story import FATHER_A, FATHER_B, PASTED, Story
 from tests.unit.intake.start_kit import boxes
 
 _FIRST, _LAST = "Next door forwarded this message", "and begged us never to tell him"
@@ -33,10 +33,30 @@ class FullStory(Story):
     def play(self) -> None:
         """Everything up to the moment at which most can be read."""
         super().play()
+        self.ask_about_a_passage()
         self.answer_public_request()
         self.answer_subject_access(self.share_twin_scans())
         self.appoint_deputies()
         self.site.run_timers()
+
+    def ask_about_a_passage(self) -> None:
+        """The reviewer asks the hospital. The manager pastes secrets into the first question."""
+        case, reviewer, release = self.first, self.people["reviewer"], self.releases["reviewer"]
+        text = f"Routine {self.mark('marked passage')} visit."
+        document = self._upload_file(replace(case, tag="scan"), "hospital", "txt", text)
+        self.approve(case, document, "REVIEWER")
+        items = self.manager.call("GET", release)["items"]
+        (item,) = (one["id"] for one in items if one["document"] == document)
+        marked = self.fill(reviewer, f"{release}/files/{item}/pages/1/passages", quotation=text)
+        self.fill(reviewer, f"{release}/passages/{marked['id']}")
+        about = {"document": document, "passage": marked["ask_with"]}
+        for pasted in (f"{self.secrets[PASTED[1]]}. {self.secrets[PASTED[2]]}.", PHRASE):
+            asked = self.fill(reviewer, f"{case.api}/messages", "reviewer", **about)
+            sent = self.fill(
+                self.manager, f"/api/v1/questions/{asked['id']}/forward", question=pasted
+            )
+        answer = self.fill(self.people["hospital"], f"/api/v1/requests/{sent['id']}/answer")
+        self.approve(case, answer["document"], "REVIEWER")
 
     # --- pictures -----------------------------------------------------------------------------
     def share_word_file(self, *audiences: str) -> str:

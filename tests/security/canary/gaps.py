@@ -66,6 +66,7 @@ UNMARKED = {
         notification-pack.circumstances_action,circumstances_other_authorities
         notification-pack.circumstances_attachments
         seats.body-icb,body-la,body-police library/bundles/read/pages/note.text
+        library/bundles/read/pages/passages.quotation,text questions.question
         redaction/chronology/row.note redaction/documents/words.words
         redaction/documents/approval.note redaction/documents/second-reading.answers
         redaction/people.names,role,stranger redaction/register/forecast.register
@@ -81,7 +82,7 @@ UNMARKED = {
 
 NOT_SENT_AGAIN = {
     "The story pastes secrets while the form is open": """
-        decision information-answer notification requests""",
+        decision information-answer notification questions/forward requests""",
     "It can be sent once": "decisions/sign family-advocate",
 }
 

@@ -422,7 +422,9 @@ class Story:
         """Readers make notes and ask questions, which the manager answers."""
         case, reviewer = self.first, self.people["reviewer"]
         for name in ("father-a", "reviewer", "panel"):
-            asked = self.fill(self.people[name], f"{case.api}/messages", name, document=None)
+            asked = self.fill(
+                self.people[name], f"{case.api}/messages", name, document=None, passage=None
+            )
             self.fill(self.manager, f"/api/v1/questions/{asked['id']}/answer", name)
         for name in ("father-a", "father-b", "reviewer"):
             (own,) = self.people[name].call("GET", "/library/api/v1/releases")

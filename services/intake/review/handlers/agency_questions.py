@@ -66,7 +66,7 @@ class QuestionProgress:
 
 @dataclass(frozen=True, slots=True)
 class AskedPlace:
-    """Where an agency is to look: its file as it named it, and ``where`` in that, if it is known."""
+    """Where an agency is to look: its file as it named it, and ``where`` in it, if known."""
 
     document: Document
     reference: str
