@@ -14,6 +14,7 @@ from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
 from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.recipients import RECORDS as RECIPIENTS
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
+from services.redaction.domain.role_records import RECORDS as ROLES
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
 from services.redaction.engine import pipeline
@@ -26,6 +27,7 @@ from services.redaction.handlers.approving import (
     decision_texts,
     outdated_copies,
     requesters,
+    role_lists,
     waiting_work,
 )
 from services.redaction.handlers.approving.title_checker import TitleChecker
@@ -76,6 +78,7 @@ RECORDS = (
     *RECIPIENTS,
     *CHRONOLOGY,
     *FILE_TITLES,
+    *ROLES,
     *projection.RECORDS,
     *titles.RECORDS,
 )
@@ -253,6 +256,7 @@ def _consumers(
             documents=read_again,
             texts=check_texts,
         ),
+        "roles.changed": partial(role_lists.on_roles_changed, checker=title_checker),
         "names.changed": on_names_changed,
         "secrets.changed": on_secrets_changed,
         "edition.approved": partial(editions.on_edition_approved, workshop=workshop),

@@ -56,6 +56,9 @@ FILE_TITLE = TypedText(
     "file-title", "each audience of its file, once approved and checked for them"
 )
 LABEL = TypedText("label", "every audience; one that holds a registered name is refused")
+ROLE = TypedText(
+    "role", "the reviewer, the partners and the Panel, once confirmed and checked for them"
+)
 RECORD = TypedText("record", "those whom its kind of record declares")
 ANSWER = TypedText("answer", "the reader who asked, once it is checked for their audience")
 SIGNED = TypedText("signed", "the Panel", _PANEL)
@@ -181,6 +184,9 @@ _INPUTS = {
         redaction/WordsSchema label
         redaction/_workbench label
         redaction/document box_label label""",
+    ROLE: """
+        redaction/TableChangeSchema role
+        redaction/table role""",
     FILE_TITLE: """
         redaction/titles title-""",
     FOR_STAFF: """
@@ -212,14 +218,12 @@ _INPUTS = {
         redaction/RelabelSchema parted
         redaction/RelabellingSchema names
         redaction/StrangerSchema names role
-        redaction/TableChangeSchema role
         redaction/WordsSchema words
         redaction/_questions note-
         redaction/approval note
         redaction/document words
         redaction/entry addresses emails handles identifiers names phones
         redaction/import register
-        redaction/table role
         redaction/withhold first last""",
     OWN_NOTE: """
         redaction/RowMarkSchema note

@@ -34,7 +34,8 @@ class TermDecision:
 class TermConfirmation:
     """What a second reader said of the term ``id``. It holds while that is as they ``saw`` it.
 
-    ``reason`` is the ``Answer`` with which they agreed to a Keep.
+    ``reason`` is the ``Answer`` with which they agreed to a Keep. ``entry_role`` is the register's
+    role that they were shown, if it is one of the fixed ones.
     """
 
     id: str
@@ -44,6 +45,7 @@ class TermConfirmation:
     reason: str
     said_by: str
     said_at: datetime
+    entry_role: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -99,6 +99,8 @@ READERS = {
     "national-terms.*": f"{_LEADS} national-manager",
     # Within the case. A new field that only its manager and partners read needs no row.
     "facts.*, notification.*": _STAFF,
+    # A confirmed role is in the keys of those who work on the review, and of no relative.
+    "redaction/table/changes.role": f"{_REDACTORS} reviewer ?partner ?panel ?national-manager",
     "redaction/table/changes.*": _REDACTORS,
     "redaction/documents/risks.*": "approver ?officer",
     "*": _LEADS,

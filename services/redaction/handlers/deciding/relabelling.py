@@ -25,6 +25,7 @@ from services.redaction.handlers.approving.outdated import labelled_otherwise, s
 from services.redaction.handlers.approving.withdrawals import withdraw_for_approval
 from services.redaction.handlers.deciding.labels import open_labels, with_labels
 from services.redaction.handlers.deciding.proposals import in_open_reviews, set_state
+from services.redaction.handlers.deciding.role_changes import announce_roles
 from services.redaction.handlers.deciding.strangers import stranger_of
 from services.redaction.handlers.reading.found_names import announce_names
 from services.redaction.handlers.reading.registers import open_register
@@ -125,6 +126,7 @@ def save_labels(
 ) -> None:
     """Put changed labels in force for these documents, and withdraw the outdated editions."""
     uow.save(with_labels(record, labels, vault))
+    announce_roles(record.id, uow)
     for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
         uow.save(review)  # an approval that is under way was given for the old labels
     withdraw_for_approval(outdated, uow)

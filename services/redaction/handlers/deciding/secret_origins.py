@@ -13,6 +13,7 @@ from services.redaction.domain.records import Item, Proposal, Review, ReviewStat
 from services.redaction.domain.secret_records import Secret, SecretKind, SecretsVersion
 from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.workbench_records import CaseDecision
+from services.redaction.handlers.deciding.role_changes import announce_roles
 from shared.domain.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
@@ -93,6 +94,7 @@ def announce_secrets(case: str, uow: UnitOfWork) -> None:
         else:
             uow.add(SecretsVersion(one, version))
         uow.emit("secrets.changed", case=one, aggregate=f"{one}.secrets", body={"version": version})
+        announce_roles(one, uow)
 
 
 def announce_older_secrets(units: UnitOfWorkFactory) -> None:

@@ -24,6 +24,7 @@ from services.redaction.handlers.deciding import labels, renaming, word_list
 from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.deciding.changes import Change, Officer
+from services.redaction.handlers.deciding.role_changes import get_entry_role
 from services.redaction.handlers.deciding.term_decisions import (
     Deciding,
     follow_decisions,
@@ -261,7 +262,7 @@ def _confirm(work: _Work, change: Change) -> None:
         (uow.save if term.id in case.decisions.said else uow.add)(
             TermConfirmation(
                 term.id, case.record.id, row.describe(term), agreed, reason, work.by.person,
-                work.deciding.at,
+                work.deciding.at, get_entry_role(row, work.register),
             )
         )  # fmt: skip
 

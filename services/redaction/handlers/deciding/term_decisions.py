@@ -25,7 +25,7 @@ from services.redaction.domain.records import (
     Spot,
 )
 from services.redaction.domain.spans import BY_HAND
-from services.redaction.domain.term_records import FOR_CASE, TermDecision
+from services.redaction.domain.term_records import FOR_CASE, TermConfirmation, TermDecision
 from services.redaction.domain.terms import MarkKey, Marks, Owner, Term
 from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.handlers.approving.decision_hashes import is_as_approved
@@ -33,6 +33,7 @@ from services.redaction.handlers.approving.outdated_copies import withdraw_showi
 from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
 from services.redaction.handlers.deciding.case_terms import CaseTerms, load_decisions, load_terms
 from services.redaction.handlers.deciding.proposals import set_spot
+from services.redaction.handlers.deciding.role_changes import note_roles
 from services.redaction.handlers.reading.found_names import announce_names
 from shared.domain.audience import AudienceKind
 from shared.ports.clock import Clock
@@ -166,9 +167,10 @@ def _may_spread(term: Term, review: Review, *, take_out: bool) -> bool:
 
 
 def has_decisions(case: str, uow: UnitOfWork) -> bool:
-    """Whether any mark of a case could follow a decision, or does."""
+    """Whether any mark of a case could follow a decision, or does, or any row was confirmed."""
     return bool(
         uow.find(TermDecision, case=case, limit=1)
+        or uow.find(TermConfirmation, case=case, limit=1)
         or uow.find(Proposal, case=case, decided_by=FOR_CASE, limit=1)
         or uow.find(Spot, case=case, decided_by=FOR_CASE, limit=1)
     )
@@ -182,14 +184,16 @@ def follow_decisions(
     In a document that was sent on, nothing is reopened or newly kept, and what may no longer be
     kept is taken out: its copies are withdrawn, as are those of one that was sent back. ``known``
     are the case's terms, if no mark or label changed since they were loaded. Returns how many
-    marks changed.
+    marks changed. Roles that begin or cease to hold are announced.
     """
     if not has_decisions(case, uow):
+        note_roles(case, (), uow)
         return 0
     if known:
         loaded = replace(known, decisions=load_decisions(case, uow))
     else:
         loaded = load_terms(case, uow, vault)
+    note_roles(case, loaded.rows, uow)
     wanted = _plan_following(loaded, uow)
     changed = find_marks(wanted, uow)
     for one, mark in changed:

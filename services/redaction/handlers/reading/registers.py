@@ -28,6 +28,7 @@ from services.redaction.handlers.approving.withdrawals import (
     withdraw_outdated,
 )
 from services.redaction.handlers.deciding import labels
+from services.redaction.handlers.deciding.role_changes import announce_roles
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid, Unavailable
@@ -267,6 +268,7 @@ def _put_in_force(
     uow.save(_making_way(saved, register, actor, uow, vault))
     _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
+    announce_roles(case, uow)
     withdraw_outdated(case, before.register, register, uow)
     vault.log(
         LogEntry(

@@ -15,7 +15,9 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.case_table import KEEP_REASONS, Row, RowState, Section
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.pictures import PICTURE
+from services.redaction.domain.register_rows import ROLES
 from services.redaction.domain.terms import Owner
+from services.redaction.handlers.deciding.role_changes import get_entry_role
 from services.redaction.web.case_table import (
     Table,
     change_table,
@@ -160,6 +162,7 @@ def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str
         forms.setdefault(one["id"], []).append(one["text"])
     return shown | {
         "role": role,
+        "key_role": role or _describe_entry_role(desk, table, row),
         **show_places(desk, table, row),
         "own_label": own_label,
         "is_kind": row.key.owner is Owner.KIND,
@@ -169,6 +172,13 @@ def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str
         "others": sorted(others.values(), key=lambda one: one[1]),
         "may_be": [others[one] for one in table.may_be.get(row.label, ()) if one in others],
     }
+
+
+def _describe_entry_role(desk: Desk, table: Table, row: Row) -> str:
+    """What the key says of a registered person who was given no role."""
+    if row.key.owner is not Owner.ENTRY:
+        return ""
+    return ROLES.get(get_entry_role(row, desk.open_register(table.case.record)), "")
 
 
 def _list_others(rows: Sequence[Row], row: Row) -> dict[str, tuple[str, str]]:
