@@ -73,6 +73,8 @@ READERS = {
     "requests.*": f"manager {_AGENCIES}",
     "extension.*": "manager",
     "nil-return.*": "manager housing-guest",
+    "marked passage, answer.answer": f"{_STAFF} reviewer",  # the hospital is not quoted to itself
+    "questions/forward.*": f"{_STAFF} reviewer hospital",  # a typed answer repeats the question
     "question.*": "manager hospital",
     "recommendations.*": f"{_LEADS} hospital",
     "draft-comment.*, comment-answer.*, recommendation.*": f"{_LEADS} reviewer hospital",
@@ -86,7 +88,7 @@ READERS = {
     "terms-of-reference.*": f"{_STAFF} deputy reviewer",
     "meeting*, action-done.*, reviewer-request.*, reviewer-answer.*": f"{_LEADS} reviewer",
     "reviewer *": "manager reviewer",
-    "library/*/note.*, redaction/chronology/marks.*": "reviewer",
+    "library/*/note.*, library/*/passages.*, redaction/chronology/marks.*": "reviewer",
     # The second case, and the national review of both.
     "second register *, second words *, second passage *, second text *": f"{_SECOND} officer-2 ?police",
     "second notification.reference": f"{_SECOND} officer-2 ?auditor ?panel ?national-manager",
@@ -122,7 +124,7 @@ EXPORTED = "register *, words taken out, passage *, picture *, Word file, text o
 """What the export must hold. It may hold all but ``_NOT_EXPORTED``."""
 _NOT_EXPORTED = (
     "second *, national *, library/*/note.*, redaction/chronology/marks.*, *uploads.media_type, "
-    "idempotency key"
+    "idempotency key, library/*/passages.*"
 )
 
 
