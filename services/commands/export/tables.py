@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 
 _CREDENTIALS = "api_token invitation known_device pack_link session throttle work_account"
-_KEYS = "case_key unmoved_key"
+_KEYS = "case_key index_key unmoved_key"
 _WORKING = """
     applied_change case_fact chronology_copy chronology_file file_findings file_terms holder
     index_segment item_print last_look log_state membership_facts page_copy passage_answer

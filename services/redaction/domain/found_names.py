@@ -50,6 +50,17 @@ class FileFindings:
         return list(zip(flat[::3], flat[1::3], flat[2::3], strict=True))
 
 
+@dataclass(frozen=True, slots=True)
+class IndexKey:
+    """What keys the ``word_index`` of the agencies' files in the case ``id``.
+
+    Pairs of words could be chained into sentences, so it is destroyed with the source documents.
+    """
+
+    id: str
+    sealed: bytes
+
+
 def derive_key(salt: bytes, name: str) -> int:
     """The key of a folded word, or of two."""
     return int.from_bytes(hmac.digest(salt, b"name\0" + name.encode(), "sha256")[:8])
@@ -76,4 +87,7 @@ def unpack_numbers(packed: bytes) -> tuple[int, ...]:
     return struct.unpack(f"<{len(packed) // 8}Q", packed)
 
 
-RECORDS = (Record(FileFindings, "file_findings", indexed=(("case",), ("document",))),)
+RECORDS = (
+    Record(FileFindings, "file_findings", indexed=(("case",), ("document",))),
+    Record(IndexKey, "index_key"),
+)

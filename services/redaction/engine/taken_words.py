@@ -118,7 +118,8 @@ class TakenWords:
 
     def __init__(self, every: Iterable[Taken], salt: bytes) -> None:
         self._by_key: dict[int, list[tuple[Taken, list[int]]]] = defaultdict(list)
-        for one in every:
+        self._every = list(every)
+        for one in self._every:
             pieces = map(" ".join, pairwise(one.parts)) if one.parts[1:] else one.parts
             keys = list(map(partial(_derive_key, salt), pieces))
             for key in keys:
@@ -126,7 +127,10 @@ class TakenWords:
         self._keys = {key + more for key in self._by_key for more in (0, _COVERED)}
 
     def select_for(self, index: bytes) -> list[Taken]:
-        """Those that a file with this index may hold unproposed, the longest first."""
+        """Those that a file with this index may hold unproposed, the longest first.
+
+        One without an index may hold any.
+        """
         there = self._keys.intersection(array("I", index)) if self._keys else set()
         found = {
             one
@@ -134,7 +138,7 @@ class TakenWords:
             for one, keys in self._by_key.get(key, ())
             if all(each in there or each + _COVERED in there for each in keys)
         }
-        return sorted(found, key=lambda one: (-len(one.parts), one.parts))
+        return sorted(found if index else self._every, key=lambda one: (-len(one.parts), one.parts))
 
 
 def find_taken(

@@ -56,8 +56,9 @@ from services.redaction.handlers.deciding.term_decisions import follow_decisions
 from services.redaction.handlers.reading.found_names import CaseNames
 from services.redaction.handlers.reading.registers import SALT
 from services.redaction.handlers.reading.reviews import open_reading
-from services.redaction.handlers.reading.taken_words import load_taken
+from services.redaction.handlers.reading.taken_words import load_taken, open_index_key
 from shared.contracts.envelope import Event
+from shared.domain.document_names import name_key_set
 from shared.domain.errors import Corrupt
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -134,8 +135,14 @@ def _hash_taken(taken: Sequence[Taken], own: Iterable[str], open_salt: Callable[
     return hmac.digest(open_salt(), said.encode(), "sha256").hex()[:32] if taken else ""
 
 
-def describe_findings(item: Item, reading: Reading, found: Findings, salt: bytes) -> FileFindings:
-    """What is kept of the findings of a file that has not been searched for the case's names."""
+def describe_findings(
+    item: Item, reading: Reading, found: Findings, salt: bytes, index_key: bytes
+) -> FileFindings:
+    """What is kept of the findings of a file that has not been searched for the case's names.
+
+    A review's own paper outlasts the ``index_key``, so it gets no index.
+    """
+    is_indexed = index_key and name_key_set(item.case, item.document) != item.case
     named = {derive_key(salt, name): at for name, at in locate_names(reading, found).items()}
     make_key = cache(partial(derive_key, salt))
     listed = ((make_key(word), *place) for word, *place in list_possible_names(reading, found))
@@ -144,7 +151,7 @@ def describe_findings(item: Item, reading: Reading, found: Findings, salt: bytes
         listed=pack_numbers(chain.from_iterable(listed)),
         names=pack_numbers(n for key in sorted(named) for at in named[key] for n in (key, at)),
         words=pack_numbers(sorted(set(map(make_key, list_open_words(reading.text, found))))),
-        word_index=index_words(reading, found, salt),
+        word_index=index_words(reading, found, index_key) if is_indexed else b"",
     )  # fmt: skip
 
 
@@ -167,9 +174,10 @@ def search_new_files(
     vault: Vault,
 ) -> tuple[list[FileFindings], list[Proposal]]:
     """The findings of a new document's files, and the case's names in them beside ``standing``."""
-    rows = [describe_findings(*one, salt) for one in files]
-    if not rows:
+    if not files:
         return [], []
+    index_key = open_index_key(files[0][0].case, units, vault)
+    rows = [describe_findings(*one, salt, index_key) for one in files]
     with units() as uow:
         names = CaseNames(rows[0].case, uow, rows)
     taken = load_taken(rows[0].case, units, vault)
@@ -231,7 +239,8 @@ def describe_older_files(
     open_salt = cache(partial(_open_salt, case, units, vault))
     for item in older:
         with _pass_over(item, document):
-            row = _describe_older(item, open_reading(item, vault, SEARCHER), open_salt(), units)
+            reading = open_reading(item, vault, SEARCHER)
+            row = _describe_older(item, reading, open_salt(), units, vault)
             commit_with_retry(partial(_add_older, row, uow := units()), uow)
 
 
@@ -290,14 +299,13 @@ def _is_derived(detector: str, state: ProposalState, decided_by: str) -> bool:
 
 
 def _describe_older(
-    item: Item, reading: Reading, salt: bytes, units: UnitOfWorkFactory
+    item: Item, reading: Reading, salt: bytes, units: UnitOfWorkFactory, vault: Vault
 ) -> FileFindings:
     with units() as uow:
         marks = uow.find(Proposal, item=item.id, order_by="start")
     spans = [span_of(one) for one in marks if one.detector not in _ADDED]
-    return describe_findings(
-        item, reading, Findings(spans, (), list_names(reading.text, spans)), salt
-    )
+    found = Findings(spans, (), list_names(reading.text, spans))
+    return describe_findings(item, reading, found, salt, open_index_key(item.case, units, vault))
 
 
 def _add_older(row: FileFindings, uow: UnitOfWork) -> None:

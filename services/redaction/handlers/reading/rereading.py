@@ -51,6 +51,7 @@ from services.redaction.handlers.reading.reviews import (
     current_proposals,
     open_reading,
 )
+from services.redaction.handlers.reading.taken_words import open_index_key
 from services.redaction.handlers.reading.verifier_readings import (
     VerifierReadings,
     add_new_spots,
@@ -102,9 +103,10 @@ def read_again(
         ]
         items = {r.id: early.find(Item, document=r.id, version=r.version) for r in stale}
     secrets = open_register(record, vault, READER)
+    index_key = open_index_key(event.case, units, vault) if stale else b""
     failed = False
     for review in stale:
-        found = _search_again(items[review.id], secrets, vault, detect, verifier)
+        found = _search_again(items[review.id], secrets, vault, detect, verifier, index_key)
         changed = [item for item in found.items if item not in items[review.id]]
         left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version
@@ -127,6 +129,7 @@ def _search_again(
     vault: Vault,
     detect: Detect,
     verifier: VerifierReadings | None,
+    index_key: bytes,
 ) -> _Found:
     """The files as they are now, held back or not, and what is proposed in those that are not.
 
@@ -150,7 +153,9 @@ def _search_again(
             spots += places
             texts[item.id] = reading.text
             assert entry.findings is not None
-            findings.append(describe_findings(item, reading, entry.findings, secrets.salt))
+            findings.append(
+                describe_findings(item, reading, entry.findings, secrets.salt, index_key)
+            )
         except (Invalid, Corrupt) as refusal:
             now = replace(item, state="quarantined", reason=refusal.code)
         except Unavailable as failure:

@@ -6,10 +6,11 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
+from secrets import token_bytes
 
 from services.redaction.domain.decisions import is_given, is_unsure
-from services.redaction.domain.found_names import shorten_fingerprint
-from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
+from services.redaction.domain.found_names import IndexKey, shorten_fingerprint
+from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.spans import (
     BY_EVERYDAY,
     BY_HAND,
@@ -25,13 +26,14 @@ from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.engine.taken_words import UNSURE, Taken, TakenWords, split_parts
 from services.redaction.handlers.deciding.case_terms import open_words
 from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
-from services.redaction.handlers.reading.registers import SALT
+from shared.domain.document_names import SOURCE_KEYS
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
 
 _FIRM = 0.7
+_INDEX_KEY = "redaction-index-key"
 _COLUMNS = (*MarkKey._fields[:-1], "reason", "decided_by")
 
 
@@ -41,19 +43,32 @@ def load_taken(case: str, units: UnitOfWorkFactory, vault: Vault) -> TakenWords:
     The register's matches and the case's secrets are not among them: each has its own search.
     """
     with ignore_destroyed_key():
-        return commit_with_retry(partial(_load, case, uow := units(), vault), uow)
+        taken = commit_with_retry(partial(_load, case, uow := units(), vault), uow)
+        return TakenWords(taken, open_index_key(case, units, vault) if taken else b"")
     return TakenWords((), b"")
 
 
-def _load(case: str, uow: UnitOfWork, vault: Vault) -> TakenWords:
+def open_index_key(case: str, units: UnitOfWorkFactory, vault: Vault) -> bytes:
+    """The key of a case's word indexes, made when first needed; empty once it is destroyed."""
+    keys = case + SOURCE_KEYS
+
+    def find_sealed() -> bytes:
+        for known in uow.find(IndexKey, id=case):
+            return known.sealed
+        uow.add(made := IndexKey(case, vault.seal_value(keys, _INDEX_KEY, token_bytes(32))))
+        return made.sealed
+
+    with ignore_destroyed_key():
+        return vault.open_value(keys, _INDEX_KEY, commit_with_retry(find_sealed, uow := units()))
+    return b""
+
+
+def _load(case: str, uow: UnitOfWork, vault: Vault) -> list[Taken]:
     alike = defaultdict(list)
     for one in (*_list_chosen(case, uow, vault), *_list_marked(case, uow, vault)):
         alike[split_parts(one.words)].append(one)
     alike.pop((), None)
-    if not alike:
-        return TakenWords((), b"")
-    salt = vault.open_value(case, SALT, uow.get(CaseRegister, case).sealed_salt)
-    return TakenWords(map(_choose, alike.values()), salt)
+    return list(map(_choose, alike.values()))
 
 
 def _choose(alike: list[Taken]) -> Taken:

@@ -7,9 +7,12 @@ from dataclasses import replace
 import pytest
 from lxml import html
 
-from services.redaction.domain.records import EditionState
+from services.redaction.domain.found_names import FileFindings, IndexKey
+from services.redaction.domain.records import CaseRegister, EditionState
+from services.redaction.engine.taken_words import Taken, TakenWords
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.reading import name_search, reviews
+from services.redaction.handlers.reading.registers import SALT
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
@@ -192,3 +195,17 @@ def test_the_table_leads_to_the_list_which_works_without_javascript(table):
         page = html.fromstring(browser.get(answer.location.removeprefix("/redaction")))
         said.append(page.get_element_by_id("table-chosen").text)
     assert said == ["Saturday", "zorvath", "No word is left"]
+
+
+def test_pairs_of_words_are_keyed_by_what_is_destroyed_with_the_sources(table):
+    """The case's own salt outlasts them, and a review's paper is searched without an index."""
+    table.upload(**{"a": SOURCE, "b": OTHER, "paper-1": OTHER})
+    site, pub = table.site, [Taken(0, PUB, None, frozenset())]
+    with site.units() as uow:
+        index, paper = (uow.get(FileFindings, f"{one}.v1.0").word_index for one in ("b", "paper-1"))
+        salt = site.vault.open_value(CASE, SALT, uow.get(CaseRegister, CASE).sealed_salt)
+        sealed = uow.get(IndexKey, CASE).sealed
+    key = site.vault.open_value(f"{CASE}-sources", "redaction-index-key", sealed)
+    assert [TakenWords(pub, one).select_for(index) for one in (salt, key)] == [[], pub]
+    _select(table, "a", SOURCE, PUB)
+    assert (paper, _list_spread(table, "paper-1")) == (b"", [(PUB, "open")])
