@@ -5,6 +5,8 @@ from __future__ import annotations
 import html
 import re
 
+RETIRED = re.compile(r"(?<![\w./-])(?:approver|bundle)s?(?![\w/@-]|\.\w)", re.IGNORECASE)
+"""Second words for one thing. Pages say "second reader", and "release" or "documents"."""
 _JARGON = re.compile(
     r"\bproved\b|\beditions?\b|residual risk|quarantined|found by rule|regions without words"
     r"|to release read|\b(?:doc|per|case|rel|item)-[0-9a-z]{20,}",
@@ -19,4 +21,5 @@ def said(page: str) -> str:
 
 def jargon_in(page: str) -> list[str]:
     """What no reader of it should meet."""
-    return _JARGON.findall(said(page))
+    words = said(page)
+    return _JARGON.findall(words) + RETIRED.findall(words)

@@ -63,7 +63,7 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Requests", "/requests", frozenset({_R.AGENCY_OFFICER})),
     Item("Refer a case", "/refer", frozenset({_R.AGENCY_OFFICER})),
     Item("Redaction", "/redaction/", frozenset({_R.REDACTION_OFFICER, _R.REDACTION_APPROVER})),
-    Item("Your bundles", "/library/", frozenset({_R.REVIEWER})),
+    Item("Your documents", "/library/", frozenset({_R.REVIEWER})),
     Item("Your reviews", "/reviews", frozenset({_R.REVIEWER})),
     Item("Your documents", "/library/", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),
     Item("Your choices", "/taking-part", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),

@@ -10,7 +10,7 @@ from tests.browser.visitor import Visitor
 
 def read_bundle(reader: Visitor, reference: str, count: int) -> bytes:
     """Wait for the whole bundle, read one document of it, and download everything."""
-    reader.navigate("Your documents" if reader.key.startswith("family-") else "Your bundles")
+    reader.navigate("Your documents")
     reader.reload_until(f"{count} documents.")
     reader.look("bundles")
     reader.follow(f"Case {reference}", "a bundle")
@@ -24,7 +24,7 @@ def read_bundle(reader: Visitor, reference: str, count: int) -> bytes:
 
 def has_nothing_yet(reader: Visitor) -> None:
     """Before approval there is nothing to read."""
-    reader.navigate("Your bundles")
+    reader.navigate("Your documents")
     reader.reads("Nothing has been shared with you yet")
 
 

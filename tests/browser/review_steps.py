@@ -78,7 +78,7 @@ def decide_first(officer: Visitor) -> str:
     assert there == "lockgate-proposal", "the focus stays at what was decided"
     officer.press("Undo")
     officer.reads("1 decision saved")
-    officer.press("Send to the approver")
+    officer.press("Send to the second reader")
     officer.page.locator(".govuk-error-summary").wait_for()
     officer.look("sent too early")
     officer.page.get_by_text("Take out words that were not proposed").click()

@@ -55,7 +55,7 @@ def test_a_case_is_paged_through_and_what_comes_back_is_visited(served):
     assert site.review("doc-1").state is ReviewState.PROPOSED
 
     send_on(page, keyboard=True)
-    officer.reads("Document 1 was sent to the approver. This is Document 2")
+    officer.reads("Document 1 was sent to the second reader. This is Document 2")
     assert (page.url.rsplit("/", 1)[1], page.title()) == ("doc-2", "Document 2 – Lockgate")
     assert page.evaluate("document.activeElement.id") == "workbench-pages"
     assert "pigeons" not in page.content()
@@ -93,7 +93,7 @@ def _visit_what_came_back(officer, site):
     page.locator("#workbench-card h2", has_text="lodger").wait_for()
     officer.look("sent back")
     keys(page, "t", "o")  # the change is still on its way
-    officer.reads("Document 2 was sent to the approver. This is Document 3")
+    officer.reads("Document 2 was sent to the second reader. This is Document 3")
     assert (start, "accepted") in [(one.start, one.state) for one in site.proposals("doc-2")]
     decide_all(page, keyboard=True)
     send_on(page, keyboard=True)

@@ -274,7 +274,7 @@ def test_without_javascript_the_forms_do_the_work(site, opened):
     officer = opened(NOTE, java_script_enabled=False)
     assert not officer.page.locator(".workbench-only:visible").count()
     officer.press("Take out all")
-    officer.press("Send to the approver")
+    officer.press("Send to the second reader")
     assert rows(site, Review)[0].state is ReviewState.SUBMITTED
 
 

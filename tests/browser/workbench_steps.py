@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page
 
 from tests.browser.visitor import Visitor
 
-SENT = "The document was sent to the approver"
+SENT = "The document was sent to the second reader"
 _MOST_STEPS = 400
 _COUNT = """() => {
     window.actions = 0;
@@ -131,8 +131,8 @@ def decide_all(page: Page, *, keyboard: bool = False) -> None:
 
 
 def send_on(page: Page, *, keyboard: bool = False) -> None:
-    """Send the document to the approver; the next that waits, if any, then stands in its place."""
-    sent = f"{page.inner_text('h1')} was sent to the approver"
+    """Send the document on; the next that waits, if any, then stands in its place."""
+    sent = f"{page.inner_text('h1')} was sent to the second reader"
     _use(page, page.locator("#workbench-send"), "o", keyboard=keyboard)
     page.locator("#workbench-said", has_text=sent).wait_for()
     settle(page)

@@ -220,6 +220,6 @@ def _disk_errors() -> Iterator[None]:
 def _content() -> Corrupt:
     return Corrupt(
         "package-content",
-        "The package is authentic, but what is in it is not a bundle that can be opened. Tell "
+        "The package is authentic, but what is in it cannot be opened as documents. Tell "
         "whoever sent it.",
     )

@@ -13,7 +13,7 @@ from shared.ports.unit_of_work import UnitOfWork
 
 _MISSING = {
     Role.REDACTION_OFFICER: "The case needs a redaction officer.",
-    Role.REDACTION_APPROVER: "The case needs an approver who wrote none of it.",
+    Role.REDACTION_APPROVER: "The case needs a second reader who wrote none of it.",
 }
 
 
@@ -57,5 +57,5 @@ def _in_redaction(sent: Sent, reader: str) -> tuple[str, str, str]:
         return "Stopped", "red", "The last check found something. The redaction officer can see it."
     if sent.stage in {WorkStage.WAITING, WorkStage.READING}:
         return "Being read", "blue", "Lockgate is looking for names and other details."
-    steps = f"The redaction officer marks it, then a second person approves it for {reader}."
+    steps = f"The redaction officer marks it, then the second reader approves it for {reader}."
     return "In redaction", "blue", steps

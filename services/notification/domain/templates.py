@@ -541,7 +541,7 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "review-submitted": Words(
         "A document waits for your approval",
-        "A redaction officer has finished a document. A second person must check it before it is "
+        "A redaction officer has finished a document. A second reader must check it before it is "
         "shared.",
         "/redaction/",
     ),

@@ -28,7 +28,7 @@ from shared.ports.records import Record
 class ReviewState(StrEnum):
     """Where a document stands.
 
-    WAITING for its reading, PROPOSED to the redaction officer, SUBMITTED to the approver,
+    WAITING for its reading, PROPOSED to the redaction officer, SUBMITTED to the second reader,
     QUARANTINED with a reason, WITHDRAWN by its agency, SUPERSEDED by a newer version.
     """
 

@@ -497,7 +497,7 @@ def _approving_routes(api: Any, desk: Desk) -> None:
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
     @api.response(204)
     def submit(document: str) -> None:
-        """Hand a fully decided document to the approver."""
+        """Hand a fully decided document to the second reader."""
         desk.submit(document)
 
     @api.delete("/documents/<document>/submission")

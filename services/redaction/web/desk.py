@@ -379,7 +379,7 @@ class Desk:
 
     # --- approving ----------------------------------------------------------------------------
     def submit(self, document: str) -> None:
-        """Hand a decided document to the approver; in a browser, once every page was shown."""
+        """Hand a decided document on; in a browser, once every page was shown."""
         case = self._review(document).case
         name_search.spread_names(case, self.units, self.vault, document)
         follow_if_undecided(case, self.units, self.vault, self.clock, document=document)

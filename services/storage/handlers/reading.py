@@ -182,7 +182,7 @@ def readable_release(
     if view.paused:
         raise Refused("paused", PAUSED)
     if not view.readable:
-        raise Refused("release-closed", "This bundle can no longer be read.")
+        raise Refused("release-closed", "These documents can no longer be read.")
     return view
 
 

@@ -119,7 +119,7 @@ class Notes:
         if view.paused:
             raise Refused("paused", PAUSED)
         if release.state is ReleaseState.RECALLED:
-            raise Refused("release-closed", "This bundle can no longer be read.")
+            raise Refused("release-closed", "These documents can no longer be read.")
         out = io.StringIO()
         writer = csv.writer(out)
         writer.writerow(("Citation", "Note", "Saved", "Copy", "Passage"))

@@ -121,13 +121,13 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
         if not form.ok:
             return _manage(desk, release, form.errors, form.typed), 422
         desk.recall(release, form.values["reason"], identity().actor)
-        return _done(release, "The bundle is recalled. It can no longer be read.")
+        return _done(release, "The release is recalled. It can no longer be read.")
 
     @pages.post("/releases/<release>/recall-now")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
     def recall_now(release: str) -> Redirect:
         desk.recall(release, EMERGENCY, identity().actor)
-        return _done(release, "The bundle is recalled. It can no longer be read.")
+        return _done(release, "The release is recalled. It can no longer be read.")
 
     @pages.post("/releases/<release>/expiry")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
@@ -147,7 +147,7 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
             desk.reopen(release, end_of_day(_last_day(form)), identity().actor)
         except Invalid as error:
             return _manage(desk, release, _day_errors(form, error), form.typed), 422
-        return _done(release, "The bundle is open again.")
+        return _done(release, "The release is open again.")
 
 
 def _download_pages(pages: Blueprint, desk: Desk) -> None:

@@ -149,7 +149,7 @@ def test_asking_says_so_when_there_is_no_second_reader(at):
         [held] = uow.find(CaseMembership, person=APPROVER)
         uow.save(replace(held, revoked_at=at.site.clock.now()))
     asked = at.manager.send(f"{at.page}/ask-second-reader", {}, of=at.page)
-    assert (asked.status_code, "add another redaction approver" in asked.text) == (422, True)
+    assert (asked.status_code, "add another second reader" in asked.text) == (422, True)
 
 
 @pytest.mark.long

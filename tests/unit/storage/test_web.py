@@ -348,7 +348,7 @@ def test_nothing_of_a_destroyed_case_is_offered_to_be_opened_again(site: Site):
     site.vault.destroy_case("case-1", "per-a", "per-b")
     for page in pages:
         text = client.get(page).text
-        assert "The case was destroyed. This bundle cannot be opened again." in text
+        assert "The case was destroyed. This release cannot be opened again." in text
         assert "<form" not in text.partition("<main")[2]
 
 

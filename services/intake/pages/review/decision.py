@@ -142,7 +142,7 @@ def _ask(front: Front, case: str) -> Any:
             uow.commit()
     except Conflict as error:
         return _page(front, case, Form(errors={"": error.message}), 422)
-    flash("The redaction approvers of this case are asked to read the marked words.", "success")
+    flash("The second readers of this case are asked to read the marked words.", "success")
     return redirect(f"/cases/{case}/decision", 303)
 
 

@@ -131,7 +131,7 @@ def ask_second_reader(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Non
     approvers = directory.members_of(case, uow=uow, role=Role.REDACTION_APPROVER)
     if all(one.person == by for one in approvers):
         raise Conflict(
-            "no-approver", "The manager must first add another redaction approver to this case."
+            "no-approver", "The manager must first add another second reader to this case."
         )
     facts = {"actor": by, "decision": decision.id}
     desk.vault.log(LogEntry(new_id("fact"), "second-reader-asked", case, facts))
@@ -155,7 +155,7 @@ def pass_words(case: str, chosen: Collection[str], *, by: str, uow: UnitOfWork, 
     texts = sorted({one.text for one in doubts})
     authors = {one.made_by for one in uow.find(DecisionVersion, case=case)}
     if any(by == dissents[key].person if key in dissents else by in authors for key in texts):
-        raise Refused("own-words", "You wrote this text. Another approver must read it.")
+        raise Refused("own-words", "You wrote this text. Another second reader must read it.")
     for key in texts:
         marks = [str(one.mark) for one in doubts if one.text == key]
         _pass(decision, dissents.get(key), marks, by, uow, desk)

@@ -63,7 +63,7 @@ MOST_PLACES = 200
 
 
 def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None:
-    """Hand a fully decided document to the approver.
+    """Hand a fully decided document to the second reader.
 
     Raises Conflict when something is still to be decided or the main file is held back.
     """

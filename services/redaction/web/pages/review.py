@@ -376,7 +376,7 @@ def _approving(pages: Blueprint, desk: Desk) -> None:
             desk.submit(document)
         except Conflict as error:
             return _page(desk, document, Form(errors={"": error.message})), 409
-        flash("The document was sent to the approver.", "success")
+        flash("The document was sent to the second reader.", "success")
         case = desk.document_target(document).case
         return redirect(url_for("redaction.board_page", case=case), 303)
 

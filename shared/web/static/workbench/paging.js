@@ -68,7 +68,7 @@ export class Paging {
   }
 
   async #goOn() {
-    const said = `${readHeading()} was sent to the approver.`;
+    const said = `${readHeading()} was sent to the second reader.`;
     let left = "Lockgate could not open the next document just now.";
     try {
       const { data } = await call("/next");

@@ -355,7 +355,7 @@ class Room:
         return key
 
     def submit(self, document: str, person: str = OFFICER) -> None:
-        """Hand it to the approver."""
+        """Hand it to the second reader."""
         self.do(approvals.submit, document, person=person, clock=self.clock)
 
     def approve(self, document: str, *audiences: str, person: str = APPROVER) -> list[str]:

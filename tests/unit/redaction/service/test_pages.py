@@ -71,7 +71,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     preview = officer.get(f"{path}/preview")
     assert "Independent reviewer" in preview
     assert "Tilly" not in preview
-    assert "sent to the approver" in officer.post(path, f"{path}/submit")
+    assert "sent to the second reader" in officer.post(path, f"{path}/submit")
     own = officer.get(path)
     assert "somebody else must approve" in own
     approver = site.browser(APPROVER)

@@ -65,7 +65,7 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     site.see_pages("doc-1")
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "2 copies are being built" in done
-    assert "Answers of the approver" in done
+    assert "Answers of the second reader" in done
     assert "Nothing was asked" in done
     assert "Said by Becky" in approver.get(f"{PATH}/release?audience=FAMILY:Mother")
 
@@ -138,7 +138,7 @@ def test_regions_without_words_are_covered_or_left_with_one_click(site: Site):
     assert "Remove the box Logo" not in page, "a cover is undone where it was made"
     with site.units() as uow:
         assert [one.label for one in uow.find(Region)] == ["Logo"]
-    assert "sent to the approver" in officer.post(PATH, f"{PATH}/submit")
+    assert "sent to the second reader" in officer.post(PATH, f"{PATH}/submit")
 
 
 def test_after_a_decision_the_page_is_at_what_was_decided(site: Site):
