@@ -11,6 +11,7 @@ import re
 from datetime import date, timedelta
 from hashlib import sha256
 from pathlib import Path
+from typing import Any
 
 import lxml.html
 import pytest
@@ -24,7 +25,7 @@ from tests.installations import PROJECT, fresh_settings
 from tests.unit.export import kit
 from tests.unit.intake.start_kit import boxes
 from tests.upgrade import test_whole_story_folder as whole
-from tests.upgrade.snapshot import read_answer
+from tests.upgrade.snapshot import find_losses, read_answer
 from tests.upgrade.test_data_folder import extract_release, lockgate, run_site
 
 RELEASE = "c3768a0e"
@@ -109,6 +110,37 @@ def check_export(story: ReviewStory, out: Path) -> None:
         assert sha256((out / name).read_bytes()).hexdigest() in shown
 
 
+def decide_rows(story: ReviewStory) -> None:
+    """The officer takes out every row that holds no Keep, and the second reader confirms one."""
+    officer, table = story.players["redaction-officer"], story._redaction("table")
+    assert parse_page(officer, f"/redaction/cases/{story.case}/people").xpath("//tbody/tr")
+    rows = [one for one in officer.api("GET", table) if not one["kept"]]
+    for row in rows:
+        sent = {"key": row["id"], "op": "take-out", "row": row["id"], "version": row["version"]}
+        officer.api("POST", f"{table}/changes", json=sent)
+    row = officer.api("GET", f"{table}/rows/{rows[0]['id']}")
+    sent = {"key": "confirmed", "op": "agree", "row": row["id"], "version": row["version"]}
+    story.players["approver"].api("POST", f"{table}/confirmations", json=sent)
+
+
+def check_board(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
+    """What was released is finished, with its decisions, its copies and its answers."""
+    approver = story.players["approver"]
+    assert parse_page(approver, f"/redaction/cases/{story.case}/board").xpath("//tbody/tr")
+    released = 0
+    for row in approver.api("GET", story._redaction("board"))["documents"]:
+        path = f"/redaction/api/v1/documents/{row['id']}"
+        was = next(answer for (_, its), answer in before.items() if its == path)
+        whom = sorted({one["audience"] for one in was["editions"] if one["state"] == "proved"})
+        if whom:
+            assert (row["stage"], row["released"], row["waiting"]) == ("finished", whom, [])
+            assert not list(find_losses(was, approver.api("GET", path)))
+            risks = approver.api("GET", f"{path}/risks", params={"audience": whom})["risks"]
+            assert [one for one in risks if one["open_for"]] == []
+            released += 1
+    assert released > 2
+
+
 @pytest.mark.slow
 def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(tmp_path: Path) -> None:
     """Users read what they read, its export verifies, and only the team's doubtful places close."""
@@ -136,6 +168,8 @@ def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(tmp_path: 
     with run_site(PROJECT, settings):
         wait_for("the deputy to be taken off", lambda: not can_read_register(story, WIDENER))
         whole.check_nothing_is_lost(story, before)
+        decide_rows(story)
+        check_board(story, before)
         assert story.public("reviews") == published
         whole.check_pages(story, note, guests)
         check_export(story, export)
