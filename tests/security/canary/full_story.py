@@ -59,6 +59,13 @@ class FullStory(Story):
         self.approve(case, answer["document"], "REVIEWER")
 
     # --- pictures -----------------------------------------------------------------------------
+    def share_report(self, text: str, *audiences: str) -> None:
+        """The report is a Word file, which ends with its marker as a picture too."""
+        picture = save_picture(self.markers.draw("text of the report"))
+        around = "</w:p><w:p>".join([*map(marked_files.run, text.split("\n\n")), "{}"])
+        file = marked_files.docx_showing(picture, (432, 150), around=around)
+        self._approve_pictures(self._hand_in_report("docx", file), *audiences)
+
     def share_word_file(self, *audiences: str) -> str:
         """A passage that is withheld from Father A has a picture in it."""
         case, picture = self.first, self.markers.draw("picture in a passage from Father A")

@@ -405,10 +405,7 @@ class Story:
         self.add_record("meeting-action", meeting=meeting, owner=self.ids["reviewer"])
         text = PHRASE.format(self.mark("text of the report")) + self._quote_secrets(case, PASTED[2])
         text += "\n\nA neighbour said that the garden was tidy."
-        query = urlencode({"purpose": "review-report", "name": f"{self.mark('papers.name')}.txt"})
-        report = self.manager.call("POST", f"{case.api}/papers?{query}", data=text)["id"]
-        self.add_record("draft", stage="final", holds=["improvements", "reasons"], file=report)
-        self.approve(case, report, "PARTNER", FATHER_A, "PUBLIC")
+        self.share_report(text, "PARTNER", FATHER_A, "PUBLIC")
         hospital = self.requests["hospital"].rpartition("/")[2]
         self.add_record("fact-check", draft="1", agencies=[hospital])
         self.add_record("draft-comment", draft="1")
@@ -417,6 +414,17 @@ class Story:
         self.add_record("delay-notice")
         made = self.add_record("recommendation", owner=self.ids["hospital"])
         self.fill(self.people["hospital"], f"/api/v1/recommendations/{made}", state="open")
+
+    def share_report(self, text: str, *audiences: str) -> None:
+        """The final report is a text file."""
+        self.approve(self.first, self._hand_in_report("txt", text), *audiences)
+
+    def _hand_in_report(self, ending: str, file: str | bytes) -> str:
+        name = f"{self.mark('papers.name')}.{ending}"
+        query = urlencode({"purpose": "review-report", "name": name})
+        report = self.manager.call("POST", f"{self.first.api}/papers?{query}", data=file)["id"]
+        self.add_record("draft", stage="final", holds=["improvements", "reasons"], file=report)
+        return report
 
     def read_and_ask(self) -> None:
         """Readers make notes and ask questions, which the manager answers."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import re
 
 import pytest
 
@@ -49,7 +50,10 @@ def test_each_marker_is_read_by_those_in_the_table_and_by_nobody_else(tmp_path, 
         for (marker, who), places in found.items()
         for place in places
     }
+    published = canary.seen["open"]["text of the report", "stranger"]
+    ways = {re.sub(r"^/public/reviews/[\d-]+|\d+$", "", one) for one in published}
     faults = {
+        "ways to the published report that were not read": {"", "/pictures/", "/download"} - ways,
         "leaks": leaks,
         "markers that a reader should see and does not": canary.unseen,
         "addresses that fail": sweep.failed,
