@@ -90,6 +90,7 @@ test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, f
 
 bench: $(VENV)/.bench assets models ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.case_table $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.scans
 	@$(BIN)/python -m benchmarks.name_model $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)

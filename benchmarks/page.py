@@ -13,6 +13,8 @@ PROJECT = Path(__file__).resolve().parents[1]
 PAGE = PROJECT / "docs" / "benchmarks.md"
 SECTIONS = (
     "A whole case",
+    "The table and the board",
+    "Decisions and questions",
     "Scans",
     "A long scan",
     "The name model",

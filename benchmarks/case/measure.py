@@ -18,7 +18,7 @@ from pathlib import Path
 import pypdfium2
 
 from benchmarks.case import server
-from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot, make_scan
+from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot, make_scan, make_text_lot
 from benchmarks.case.review import RECIPIENTS, Review
 from benchmarks.speed.cost import list_descendants, spent
 from benchmarks.speed.limits import draw_grey_pages, run_tesseract
@@ -30,12 +30,13 @@ from shared.cores import count_cores
 from shared.settings import Settings, load_settings
 
 _SAMPLE_SECONDS = 1.0
+_IDLE_SECONDS, _IDLE_SHARE = 4.0, 0.1
 
 
-def make_case(lots: int) -> tuple[Register, list[Paper]]:
+def make_case(lots: int, *, as_text: bool = False) -> tuple[Register, list[Paper]]:
     """The register and the files of a case of so many lots."""
-    family = Family()
-    return family.register, [paper for lot in range(lots) for paper in make_lot(family, lot)]
+    family, make = Family(), make_text_lot if as_text else make_lot
+    return family.register, [paper for lot in range(lots) for paper in make(family, lot)]
 
 
 def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dict[str, float]:
@@ -85,28 +86,50 @@ def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
     return {"whole": time.monotonic() - began, "cpu": spent() - before}
 
 
+def read_case(tree: Path, data: Path, register: Register, papers: Sequence[Paper]) -> None:
+    """Make ``data`` a data folder in which the papers are read and nothing is decided."""
+    with serve_folder(tree, data) as settings:
+        Review.open(settings, register).read(papers)
+        wait_until_idle()
+
+
+def wait_until_idle() -> None:
+    """Return once this process and all that it started have next to nothing to do."""
+    before = -1.0
+    while (now := spent()) - before > _IDLE_SHARE * _IDLE_SECONDS:
+        before = now
+        time.sleep(_IDLE_SECONDS)
+
+
+@contextmanager
+def serve_folder(tree: Path, data: Path, *arguments: str) -> Iterator[Settings]:
+    """Run the source in ``tree`` on a data folder; ``arguments`` are those of ``server``."""
+    port = free_port()
+    settings = replace(load_settings(), data_dir=data, base_url=f"http://127.0.0.1:{port}")
+    environment = {
+        **{name: value for name, value in os.environ.items() if "LOCKGATE_" not in name},
+        "LOCKGATE_DATA_DIR": str(data),
+        "LOCKGATE_PORT": str(port),
+        "PYTHONPATH": str(tree),
+        **choose_rules_alone(tree),
+    }
+    command = [sys.executable, "-P", server.__file__, *arguments]
+    process = subprocess.Popen(command, cwd=tree, env=environment, stdin=subprocess.DEVNULL)
+    try:
+        wait_until_up(settings, process)
+        yield settings
+    finally:
+        process.terminate()
+        process.wait()
+
+
 @contextmanager
 def _serve(tree: Path) -> Iterator[Settings]:
-    with tempfile.TemporaryDirectory(prefix="lockgate-case-") as folder:
-        port = free_port()
-        settings = replace(
-            load_settings(), data_dir=Path(folder), base_url=f"http://127.0.0.1:{port}"
-        )
-        environment = {
-            **{name: value for name, value in os.environ.items() if "LOCKGATE_" not in name},
-            "LOCKGATE_DATA_DIR": folder,
-            "LOCKGATE_PORT": str(port),
-            "PYTHONPATH": str(tree),
-            **choose_rules_alone(tree),
-        }
-        command = [sys.executable, "-P", server.__file__]
-        process = subprocess.Popen(command, cwd=tree, env=environment, stdin=subprocess.DEVNULL)
-        try:
-            wait_until_up(settings, process)
-            yield settings
-        finally:
-            process.terminate()
-            process.wait()
+    with (
+        tempfile.TemporaryDirectory(prefix="lockgate-case-") as folder,
+        serve_folder(tree, Path(folder)) as settings,
+    ):
+        yield settings
 
 
 @contextmanager

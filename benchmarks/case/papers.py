@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from email.message import EmailMessage
 from itertools import islice
@@ -24,15 +24,17 @@ from reportlab.lib.pagesizes import A4
 from reportlab.pdfgen.canvas import Canvas
 
 from benchmarks.speed.material import SEED, prose
-from benchmarks.uk_cases.generate import Teller
+from benchmarks.uk_cases.generate import Teller, cases
 from benchmarks.uk_cases.people import cast, register
-from benchmarks.uk_cases.stock import open_stock
+from benchmarks.uk_cases.stock import more_stock, more_stocks, open_stock
+from services.redaction.domain.register import Register
 
 LOT_PAGES = 200
 SCAN_DPI = 200
 AGENCIES = ("police", "hospital", "school", "housing", "gp", "social-care", "probation", "nursery")
 _PARAGRAPHS = 8  # on a page
 _LINE = 92
+_NOTE_STOCKS = 4
 _PAGE_LINES = 46
 _SHEET_ROWS = 30  # on a page
 _MAIL_PARAGRAPHS = 9  # fill one page of the workbench
@@ -91,8 +93,9 @@ class Family:
         return [[self.write_paragraph() for _ in range(_PARAGRAPHS)] for _ in range(count)]
 
 
-def make_lot(family: Family, number: int) -> Iterator[Paper]:
-    """The files of one lot, each copy after its original."""
+def make_lot(family: Family, number: int, *, scans: bool = True) -> Iterator[Paper]:
+    """The files of one lot, each copy after its original; without ``scans`` those stay typed."""
+    scan = _scan if scans else lambda typed, _rng: typed
     typed = [_type(family.write_pages(size)) for size in (36, 20, 8, 4, 4, 2)]
     yield from typed
     texts = [family.write_pages(size) for size in (20, 10, 4, 2)]
@@ -101,7 +104,7 @@ def make_lot(family: Family, number: int) -> Iterator[Paper]:
     for size in (12, 6):
         yield _write_sheet(family, size)
     on_paper = [_type(family.write_pages(size)) for size in (10, 2, 2)]
-    yield from (_scan(one, Random(f"{number}/{at}")) for at, one in enumerate(on_paper))
+    yield from (scan(one, Random(f"{number}/{at}")) for at, one in enumerate(on_paper))
     for _ in range(2):
         yield from _write_chain(family)
     yield _forward(family, typed[2])
@@ -109,8 +112,29 @@ def make_lot(family: Family, number: int) -> Iterator[Paper]:
     yield _repeat(typed[3])
     yield _repeat(typed[5])
     yield _repeat(_type(texts[0], flow=True))
-    yield _repeat(_scan(typed[4], Random(f"{number}/again")))
-    yield _repeat(_scan(on_paper[1], Random(f"{number}/once more")))
+    yield _repeat(scan(typed[4], Random(f"{number}/again")))
+    yield _repeat(scan(on_paper[1], Random(f"{number}/once more")))
+
+
+def make_text_lot(family: Family, number: int) -> Iterator[Paper]:
+    """The words of each file of a lot as a text file, which costs least to read."""
+    for paper in make_lot(family, number, scans=False):
+        pages = [
+            page.get_textpage().get_text_bounded() for page in pypdfium2.PdfDocument(paper.pdf)
+        ]
+        yield replace(paper, name="notes.txt", content="\n\n".join(pages).encode())
+
+
+def make_notes() -> tuple[Register, list[Paper]]:
+    """A register, and a Word file of every kind in some model-written stocks, about one family."""
+    stocks = {name: more_stock(name) for name in more_stocks()[:_NOTE_STOCKS]}
+    joint = open_stock() | {"documents": {}, "careful_scans": 0}
+    for name, stock in stocks.items():
+        joint["documents"] |= {f"{name} {kind}": one for kind, one in stock["documents"].items()}
+        for part in ("notations", "values", "places", "forms"):
+            joint[part] = stock[part] | joint[part]
+    (case,) = cases(joint, 1, SEED)
+    return case.register, [_write_word([one.text.splitlines()]) for one in case.documents]
 
 
 def make_scan(family: Family, pages: int) -> Paper:

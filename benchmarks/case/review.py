@@ -105,6 +105,13 @@ class Review:
         self.counts.whole = time.monotonic() - began
         return self.counts
 
+    def read(self, papers: Sequence[Paper]) -> None:
+        """Upload the papers, and wait until each is read."""
+        turns = enumerate(zip(papers, cycle(AGENCIES)))
+        sent = [(agency, self._upload(paper, agency, number)) for number, (paper, agency) in turns]
+        for agency, upload in sent:
+            self._await_reading(agency, upload, time.monotonic())
+
     def prepare(self, paper: Paper, number: int) -> str:
         """Upload one file and take it as far as the second reader; the answer is its document."""
         upload = self._upload(paper, AGENCIES[0], number)

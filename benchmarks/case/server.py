@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import sys
+
 from services.commands.demo.people import demo_people, sign_ins
 from services.hosting.composition import Site
 from services.hosting.embedded import serve
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
+from services.redaction import bootstrap
 from shared.domain.policy import Role
 from shared.settings import load_settings
 
@@ -14,6 +17,8 @@ FURTHER = ("gp", "social-care", "probation", "nursery")
 RELATIVE = "family-three"
 LIKE = "police-officer"
 """Whose secrets the further people sign in with."""
+UNBUILT = "--unbuilt"
+"""With this argument, approved editions are never built."""
 
 
 def add_people(site: Site) -> None:
@@ -36,4 +41,6 @@ def add_people(site: Site) -> None:
 
 
 if __name__ == "__main__":
+    if UNBUILT in sys.argv:  # the module has another path in each release
+        vars(bootstrap)["editions"].on_edition_approved = lambda *_given, **_ports: None
     serve(load_settings(), add_people, lambda _site: None)
