@@ -1,0 +1,195 @@
+"""Counts what a case asks of its two readers, beside release 0.3.0, for docs/benchmarks.md.
+
+python -m tests.browser.case_counts FOLDER
+
+The folder keeps each step's data and counts, and a step that is there is not played again.
+"""
+
+from __future__ import annotations
+
+import json
+import shutil
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import TypeVar
+
+from playwright.sync_api import Browser, sync_playwright
+
+from benchmarks.case.measure import make_case, read_case, serve_folder, wait_until_idle
+from benchmarks.case.papers import Paper, make_notes
+from benchmarks.case.review import RECIPIENTS
+from benchmarks.case.server import UNBUILT
+from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.speed import release
+from benchmarks.speed.report import Row, table
+from services.commands.demo.command import players
+from services.redaction.domain.register import Register
+from tests.browser.case_players import Reader, Release, Today
+from tests.browser.conftest import CHROMIUM
+
+COMMIT, NAME = "c3768a0e", "0.3.0"
+CASES: dict[str, Callable[[], tuple[Register, Sequence[Paper]]]] = {
+    "lot": lambda: make_case(1),
+    "notes": make_notes,
+}
+EVERYBODY = tuple(RECIPIENTS.values())
+RELATIVES = tuple(one for one in EVERYBODY if one.startswith("FAMILY:"))
+PROFESSIONALS = tuple(one for one in EVERYBODY if one not in RELATIVES)
+EVERY_TENTH = slice(9, None, 10)
+_SCREEN = {"width": 1280, "height": 1440}
+_MOVES = (("pages shown", "pages shown"), ("presses of Next", "next"), ("page loads", "page loads"))
+_TEXT = """\
+## Decisions and questions
+
+Counted by `python -m tests.browser.case_counts FOLDER` on commit {commit}: {machine}.
+
+An officer and a second reader work a case for five recipients in Chromium, 1,280 by 1,440 pixels,
+by what is on the screen. They take out all that is proposed and give each question its first answer.
+The name model is off and no edition is built. A decision is a press that decides. On 0.3.0 (commit
+c3768a0e) the officer uses **Take out everywhere**, or **Take out all** where that takes other words
+too, and every document is for everybody. Neither officer uses **Take out clear matches**, which
+decides all but the doubtful marks of a document unseen. "A tenth" is the 10th, 20th … document.
+
+The lot of `benchmarks/case`, 200 pages in 28 files, whose relatives' tenth has only 4 pages:
+
+{lot}
+
+Model-written notes about one family, 44 short Word files from the templates of `benchmarks/uk_cases`:
+
+{notes}
+"""
+_R = TypeVar("_R", bound=Reader)
+
+
+@dataclass
+class CaseCounts:
+    """The steps of one of ``CASES``. Each plays on a copy of the data that the one before left."""
+
+    name: str
+    folder: Path
+    browser: Browser
+
+    @cached_property
+    def officer(self) -> Counter[str]:
+        """Today's officer."""
+        return self._play("decided", "read", Today, "redaction-officer", Today.decide_case)
+
+    @cached_property
+    def confirmations(self) -> Counter[str]:
+        """Today's second reader at the table."""
+        assert self.officer
+        return self._play(
+            "confirmed", "decided", Today, "approver", lambda one: one.work_table("c", "rows")
+        )
+
+    @cached_property
+    def everybody(self) -> Counter[str]:
+        """Today's second reader at the documents, each of which is for everybody."""
+        return self._approve("everybody", slice(None))
+
+    @cached_property
+    def tenth(self) -> Counter[str]:
+        """The same, when the relatives get only every tenth document."""
+        return self._approve("tenth", EVERY_TENTH)
+
+    @cached_property
+    def old_officer(self) -> Counter[str]:
+        """The release's officer."""
+        return self._play(
+            "old-decided", "old-read", Release, "redaction-officer", Release.decide_case
+        )
+
+    @cached_property
+    def old_everybody(self) -> Counter[str]:
+        """The release's second reader."""
+        assert self.old_officer
+        return self._play(
+            "old-everybody", "old-decided", Release, "approver",
+            lambda one: one.approve_case(EVERYBODY),
+        )  # fmt: skip
+
+    def _approve(self, step: str, for_relatives: slice) -> Counter[str]:
+        def work(reader: Today) -> None:
+            reader.give_documents(PROFESSIONALS)
+            reader.give_documents(RELATIVES, for_relatives)
+            reader.approve_case()
+
+        assert self.officer
+        return self._play(step, "decided", Today, "approver", work)
+
+    def _play(
+        self, step: str, after: str, kind: type[_R], person: str, work: Callable[[_R], None]
+    ) -> Counter[str]:
+        data, before = (self.folder / f"{self.name}-{one}" for one in (step, after))
+        kept = data.with_suffix(".json")
+        if not kept.exists():
+            tree = Path(release.unpacked(self.folder, COMMIT)) if kind is Release else PROJECT
+            if not before.exists():
+                read_case(tree, before, *CASES[self.name]())
+            shutil.rmtree(data, ignore_errors=True)
+            shutil.copytree(before, data)
+            with self._sign_in(tree, data, kind, person) as reader:
+                work(reader)
+            kept.write_text(json.dumps(reader.counts), encoding="utf-8")
+        return Counter(json.loads(kept.read_text(encoding="utf-8")))
+
+    @contextmanager
+    def _sign_in(self, tree: Path, data: Path, kind: type[_R], person: str) -> Iterator[_R]:
+        with serve_folder(tree, data, UNBUILT) as settings:
+            with self.browser.new_context(base_url=settings.base_url, viewport=_SCREEN) as context:
+                context.set_default_timeout(300_000)
+                context.add_cookies([
+                    {"name": one.name, "value": one.value, "domain": one.domain, "path": one.path}
+                    for one in players(settings)[person].browser().cookies
+                ])  # fmt: skip
+                yield kind(context.new_page())
+            wait_until_idle()
+
+
+def compare(what: str, own: int, old: int, aim: str = "") -> Row:
+    """A count beside the release's."""
+    return Row(what, f"{own:,}", f"{NAME}: {old:,}", f"{own / old:.2f}" if old else "", aim)
+
+
+def count_decisions(officer: Counter[str]) -> int:
+    """The presses that decide something, in the table and on the pages."""
+    return officer["rows"] + officer["decisions"]
+
+
+def list_counts(counts: CaseCounts) -> Iterator[Row]:
+    """Each count of a case, for each reader."""
+    own, old = counts.officer, counts.old_officer
+    yield compare("officer: decisions", count_decisions(own), count_decisions(old), "0.2 or less")
+    yield Row("of them in the table", f"{own['rows']:,}")
+    yield compare("of them doubtful", own["doubtful"], old["doubtful"])
+    yield compare("marks undecided on opening a document", own["open marks"], old["open marks"])
+    yield from (compare(what, own[key], old[key]) for what, key in _MOVES)
+    rows, old = counts.confirmations["rows"], counts.old_everybody
+    for whom, own, aim in (("all", counts.everybody, 0.5), ("a tenth", counts.tenth, 0.1)):
+        asked = f"second reader, {whom} for relatives: questions"
+        yield compare(asked, own["questions"], old["questions"], f"{aim} or less")
+        yield compare(f"with the {rows} rows to confirm", own["questions"] + rows, old["questions"])
+        yield from (compare(what, own[key], old[key]) for what, key in _MOVES)
+        yield compare("documents that could be approved", own["approved"], old["approved"])
+
+
+def main() -> int:
+    """Plays what the folder lacks, and writes the section."""
+    folder = Path(sys.argv[1]).resolve()
+    folder.mkdir(parents=True, exist_ok=True)
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(
+            executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"]
+        )
+        tables = {one: table(list(list_counts(CaseCounts(one, folder, browser)))) for one in CASES}
+    write_section(PAGE, _TEXT.format(**tables, commit=name_commit(), machine=describe_machine()))
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,247 @@
+"""An officer and a second reader who work through a whole case by what is on the screen.
+
+They take out all that is proposed, give each question its first answer, and count as they go.
+``Today`` works the present pages, and ``Release`` those of commit c3768a0e.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from playwright.sync_api import Error, Page
+
+from tests.browser.approval_steps import tick
+from tests.browser.workbench_steps import saved
+
+_MOST_STEPS = 5000
+_WAIT = """async () => {{
+    const one = (what) => document.querySelector(what), all = (what) => [...document.querySelectorAll(what)];
+    const words = (what) => one(what)?.textContent.trim() ?? '';
+    for (const end = Date.now() + 300000; !(document.readyState === 'complete' && ({ready}));) {{
+        if (Date.now() > end) throw new Error(`never ready: ${{one('main').innerText.slice(0, 2000)}}`);
+        await new Promise((go) => setTimeout(go, 20));
+    }}
+    const frame = one('#workbench-pages')?.getBoundingClientRect();
+    const pages = all('#workbench-pages .workbench-page').flatMap((page, at) => {{
+        const {{top, bottom}} = page.getBoundingClientRect();
+        const place = [location.pathname, one('[name=to-item][aria-pressed=true]')?.value, at];
+        return top < frame.bottom && bottom > frame.top ? [place.join()] : [];
+    }});
+    return {{pages, {facts}}};
+}}"""
+_WORKBENCH = _WAIT.format(
+    ready="one('#workbench-sent[open], #workbench-differ[open]')"
+    " || one('#workbench[data-ready] #workbench-pages:not([aria-busy])')",
+    facts="""title: words('#workbench-card h2'), card: words('#workbench-card'),
+        open: !!one('#workbench-card [data-state=open], #workbench-card [data-state=unvisited]'),
+        keys: all('#workbench-card button').map((button) => button.dataset.key),
+        differs: !!one('#workbench-differs button'), dialog: one('dialog[open]')?.id,
+        undecided: parseInt(words('#workbench-progress')) || 0""",
+)
+_TABLE = _WAIT.format(
+    ready="one('#table-work:not([aria-busy])')",
+    facts="""keys: all('#table-card button').map((button) => button.dataset.key),
+        card: words('#table-card'), refused: words('.govuk-error-summary')""",
+)
+_APPROVAL = _WAIT.format(
+    ready="!one('main [aria-busy]')",
+    facts="""asks: !!one('#card:not([hidden])'), left: words('#left'), card: words('#card h2'),
+        compares: words('#card [data-key="1"]').startsWith('Compare'),
+        focus: document.activeElement.id, refused: words('.govuk-error-summary'),
+        atQuestion: document.activeElement.type === 'radio',
+        unanswered: [...new Set(all('#questions [type=radio]').map((radio) => radio.name))]
+            .filter((name) => !one(`[name="${name}"]:checked`))""",
+)
+_UNDECIDED = "Waits for decisions"
+_DOUBTS = ("not sure about this one", "fits more than one person", "Is this ")
+
+
+class Reader:
+    """Somebody at a browser, and what they have had to do."""
+
+    def __init__(self, page: Page) -> None:
+        self.page, self.counts, self._shown = page, Counter[str](), set[str]()
+        page.on("load", lambda _page: self.counts.update(["page loads"]))
+
+    def look(self, script: str) -> dict[str, Any]:
+        """What is on the screen once the page has done what it was asked for."""
+        while True:
+            try:
+                screen: dict[str, Any] = self.page.evaluate(script)
+                break
+            except Error as error:
+                if "context was destroyed" not in error.message:
+                    raise
+        self._shown.update(screen["pages"])
+        self.counts["pages shown"] = len(self._shown)
+        return screen
+
+    def press(self, key: str, *purposes: str) -> None:
+        """Press a key, and count it for each of its purposes."""
+        self.page.keyboard.press(key)
+        self.counts.update(purposes)
+
+    def follow(self, name: str) -> None:
+        """Follow the first link with these words."""
+        with self.page.expect_navigation():
+            self.page.locator("main").get_by_role("link", name=name).first.click()
+
+    def take_steps(self, script: str) -> Iterator[dict[str, Any]]:
+        """The screen before each step; raises AssertionError if the steps never end."""
+        for _ in range(_MOST_STEPS):
+            yield (screen := self.look(script))
+        raise AssertionError(f"no end at {self.page.url}: {screen}")
+
+    def choose_key(self, screen: dict[str, Any]) -> str:
+        """The key that decides most."""
+        return next(key for key in "actk" if key in screen["keys"])
+
+    def decide_document(self) -> None:
+        """Follow the workbench's lead until the document is ready to send."""
+        self.counts["open marks"] += self.look(_WORKBENCH)["undecided"]
+        for screen in self.take_steps(_WORKBENCH):
+            if screen["open"]:
+                doubts = ["doubtful"] * any(words in screen["card"] for words in _DOUBTS)
+                self.press(self.choose_key(screen), "decisions", *doubts)
+            elif screen["differs"]:
+                self.press("d", "decisions", "copies mended")
+            elif screen["title"] == "Ready to send":
+                return
+            else:
+                self.press("n", "next")
+
+    def visit_documents(self, state: str) -> Iterator[str]:
+        """Be at each listed document in this state once, by the page's own lead where it has one."""
+        rows = self.page.locator("main tr", has_text=state).get_by_role("link")
+        left = rows.evaluate_all("links => links.map(link => link.href)")
+        while left:
+            if self.page.url.partition("?")[0] not in left:
+                self.page.goto(left[0])
+            left.remove(here := self.page.url.partition("?")[0])
+            yield here
+
+
+class Today(Reader):
+    """At the present pages: the table first, then the documents."""
+
+    def open_board(self) -> None:
+        """Go to the board of the only case."""
+        self.page.goto("/redaction/")
+        self.follow(": documents")
+
+    def work_table(self, key: str, purpose: str) -> None:
+        """Press this key at each row of the table that waits."""
+        self.open_board()
+        self.follow("People, places and numbers")
+        for screen in self.take_steps(_TABLE):
+            assert not screen["refused"], screen
+            if key not in screen["keys"]:
+                assert "Nothing here waits" in screen["card"], screen
+                return
+            self.press(key, purpose, *["doubtful"] * ("is not sure" in screen["card"]))
+
+    def decide_case(self) -> None:
+        """Take out every row, then send every document on."""
+        self.work_table("t", "rows")
+        self.follow("Go on to the documents")
+        self.follow("Next document")
+        for screen in self.take_steps(_WORKBENCH):
+            if screen.get("dialog") == "workbench-sent":
+                return
+            if screen.get("dialog") == "workbench-differ":
+                self.press("Escape")
+            self.decide_document()
+            self.press("o", "sent on")
+
+    def give_documents(self, recipients: Sequence[str], which: slice = slice(None)) -> None:
+        """On the board, choose recipients for these of its documents, in the order of arrival."""
+        self.open_board()
+        for number in range(1, self.page.locator("[name=document]").count() + 1)[which]:
+            self.page.locator(f"#tick-{number}").check()
+        for recipient in recipients:
+            self.page.locator(f"[name=audience][value='{recipient}']").check()
+        with self.page.expect_navigation():
+            self.page.get_by_role("button", name="Give to them", exact=True).click()
+        assert "chosen for" in self.page.inner_text("main")
+
+    def approve_case(self) -> None:
+        """See and answer what Next leads to, and approve for the recipients who are ticked."""
+        self.open_board()
+        for here in self.visit_documents("Waits for approval"):
+            self._answer_document()
+            self.press("Enter")
+            screen = self.look(_APPROVAL)
+            if not screen["refused"]:
+                self.page.wait_for_url(lambda url, here=here: url != here)
+            self.counts["not approved" if screen["refused"] else "approved"] += 1
+
+    def _answer_document(self) -> None:
+        for screen in self.take_steps(_APPROVAL):
+            if screen["asks"]:
+                self.press("1", "questions", f"asked: {screen['card']}")
+                if screen["compares"]:
+                    self.page.get_by_role("button", name="I have read it").press("Enter")
+                    self.page.locator("#left", has_not_text=screen["left"]).wait_for()
+                assert self.look(_APPROVAL)["left"] != screen["left"], screen
+            elif screen["focus"] == "approve" and screen["left"] == "Nothing is left":
+                return
+            else:
+                self.press("n", "next")
+
+
+class Release(Reader):
+    """At the pages of commit c3768a0e: one document after another."""
+
+    def choose_key(self, screen: dict[str, Any]) -> str:
+        """Take out everywhere, unless "Take out all" would take other words too."""
+        if "e" in screen["keys"] and "also takes" not in screen["card"]:
+            self.counts["everywhere"] += 1
+            return "e"
+        return super().choose_key(screen)
+
+    def decide_case(self) -> None:
+        """Decide each document and send it on, until none has come back."""
+        self.page.goto("/redaction/")
+        while self.page.get_by_text(_UNDECIDED, exact=True).count():
+            for _ in self.visit_documents(_UNDECIDED):
+                self._send_on()
+            self.page.goto("/redaction/")
+
+    def _send_on(self) -> None:
+        while not self.page.locator("#workbench-sent[open]").count():
+            self.decide_document()
+            saved(self.page)
+            if self.look(_WORKBENCH)["title"] == "Ready to send":
+                self.page.locator("#workbench-send").click()
+                self.page.locator("#workbench-sent[open]").wait_for()
+        self.counts["sent on"] += 1
+
+    def approve_case(self, recipients: Sequence[str]) -> None:
+        """See every screen, answer every question, and approve for all recipients."""
+        self.page.goto("/redaction/")
+        for _ in self.visit_documents("Waits for approval"):
+            tick(self.page, recipients)
+            self.page.locator("#workbench-pages").focus()
+            for screen in self.take_steps(_APPROVAL):
+                if screen["atQuestion"] or screen["focus"] == "approve":
+                    break
+                self.press("n", "next")
+            self.counts["approved" if self._answer_and_approve() else "not approved"] += 1
+
+    def _answer_and_approve(self) -> bool:
+        """A long list of questions comes in parts; copies that differ cannot be approved."""
+        answered: set[str] = set()
+        while True:
+            asked = self.look(_APPROVAL)["unanswered"]
+            self.press("d")
+            for _ in asked:
+                self.press("1", "questions")
+            assert not self.look(_APPROVAL)["unanswered"]
+            answered.update(asked)
+            with self.page.expect_navigation():
+                self.page.locator("#approve").click()
+            screen = self.look(_APPROVAL)
+            if not screen["refused"] or answered.issuperset(screen["unanswered"]):
+                return not screen["refused"]
