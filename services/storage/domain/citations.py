@@ -101,15 +101,16 @@ class OriginalPages:
             self._starts.append(start)
             self._end = (0, 0)
 
-    def find(self, page: int, at: int | None = None) -> tuple[int, int]:
-        """The first and last page that a page of the copy, or a character of it, can be from.
+    def find(self, page: int, at: int | None = None, until: int = 0) -> tuple[int, int]:
+        """The first and last page that a page of the copy can be from.
 
+        With ``at``, of that character of its text, and of those up to ``until``.
         Both are 0 if it is from none, or that is not known.
         """
         if not self._marked:
             number = 1 if self._typeset else page
             return (number, number) if number <= (self.count or 0) else (0, 0)
-        start, end = ((page, 0), (page, math.inf)) if at is None else ((page, at), (page, at))
+        start, end = (page, at or 0), (page, math.inf if at is None else max(at, until))
         if not self._starts or page > self._done or (self._end[0] and self._end <= start):
             return 0, 0
         lowest = self._starts[0].number
@@ -118,9 +119,9 @@ class OriginalPages:
             max((one.number for one in self._starts if one.earliest <= end), default=lowest),
         )
 
-    def describe(self, page: int, at: int | None = None) -> str:
+    def describe(self, page: int, at: int | None = None, until: int = 0) -> str:
         """``page 4`` or ``pages 4 to 5`` of the original, else ``page 2 of the copy``."""
-        first, last = self.find(page, at)
+        first, last = self.find(page, at, until)
         if not first:
             return f"page {page}{'' if self.count is None else OF_THE_COPY}"
         return f"page {first}" if first == last else f"pages {first} to {last}"

@@ -111,9 +111,9 @@ class ReleaseView:
         which = files.index(item.id) + 1 if self._title(item).reference else 1
         return f"{self.reference_of(item)}{f', file {which}' if which > 1 else ''}"
 
-    def citation(self, item: ReleaseItem, page: int, at: int | None = None) -> str:
-        """``H-03, page 4``, for a ``page`` of the copy or the character ``at`` of its text."""
-        return f"{self.name_file(item)}, {self.describe_page(item, page, at)}"
+    def citation(self, item: ReleaseItem, page: int, at: int | None = None, until: int = 0) -> str:
+        """``H-03, page 4``, for a ``page`` of the copy, or its text from ``at`` to ``until``."""
+        return f"{self.name_file(item)}, {self.get_original(item).describe(page, at, until)}"
 
     def describe_page(self, item: ReleaseItem, page: int, at: int | None = None) -> str:
         """The same without the file: the original's pages, else ``page 2 of the copy``."""

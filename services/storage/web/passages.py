@@ -284,7 +284,7 @@ def _quote(
                     passage,
                     item=item,
                     page=page,
-                    citation=view.citation(item, page, start),
+                    citation=view.citation(item, page, start, found[at.stop - 1].start()),
                     original_page=view.find_original_page(item, page, start),
                     quotation=" ".join(words[at.start : at.stop]),
                     words=at,

@@ -179,7 +179,8 @@ class Reader:
                 if within in {"", item.id} and skip < total <= skip + HITS_AT_ONCE:
                     pieces = own.snippet(pages[number - 1]) if typed else []
                     spans = own.spans(blank_example(pages[number - 1])) if typed else []
-                    cited = _cite_spans(view, item, number, spans)
+                    between = (spans[0][0], spans[-1][0]) if spans else (None, 0)
+                    cited = view.citation(item, number, *between)
                     hits.append(Hit(item, number, cited, pieces, not typed))
         self._record(view, hits)
         return Found(total, hits, by_item, _unsearched(view, indexes))
@@ -280,14 +281,6 @@ def highlights(page: Page, query: Query) -> list[Box]:
         for word, end in zip(page.words, ends, strict=True)
         if any(left < end - 1 and right > end - 1 - len(word.text) for left, right in spans)
     ]
-
-
-def _cite_spans(
-    view: ReleaseView, item: ReleaseItem, page: int, spans: Sequence[tuple[int, int]]
-) -> str:
-    """The citation that all these places on a page of a copy share, else that of the whole page."""
-    cited = {view.describe_page(item, page, start) for start, _ in spans}
-    return view.citation(item, page, spans[0][0] if len(cited) == 1 else None)
 
 
 def _unsearched(

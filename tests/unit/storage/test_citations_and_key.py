@@ -82,6 +82,7 @@ def test_a_typeset_copy_is_cited_by_the_pages_of_its_original(site: Site):
         return (answer.location or "").partition("?")[2]
 
     assert (find("bruise"), find("closed")) == ([(1, "P-01, page 2")], [(3, "P-01, page 4")])
+    assert find("opened bruise") == [(1, "P-01, pages 1 to 2")]
     assert (
         "P-01 Log, page 2<" in reviewer.browser.get(f"{reviewer.bundle}/search?words=bruise").text
     )

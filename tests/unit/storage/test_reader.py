@@ -230,7 +230,7 @@ def test_each_searches_their_own_edition_through_a_sealed_index(site: Site):
     assert "&lt;b&gt;<mark>quarrel</mark>" in shown
     assert reviewer.browser.get(f"{reviewer.bundle}/search?words=+").status_code == 422
     key = said(reviewer.browser.get(f"{reviewer.bundle}/labels").text)
-    assert re.search(r"Health Visitor 1\s*H-03, page 1\s*; H-03, page 2\s*; H-03, page 3", key)
+    assert re.search(r"Health Visitor 1\s*H-03, page 1\s*H-03, page 2\s*H-03, page 3", key)
     assert re.search(r"Person 12\s*H-03, page 3", key)
     assert b"routine" not in at_rest(site.room)
     with site.room.units() as uow:
