@@ -20,6 +20,7 @@ from tests.security.sequences.exchange import BUILD, READ, RELEASE
 from tests.security.sequences.model import (
     CHILD,
     NEIGHBOURS,
+    PUBLIC,
     RELATIVES,
     Approval,
     Document,
@@ -48,15 +49,20 @@ def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "
     sealed = case.exchange.vault.seal(
         key, place, [papers.write_file(file)], Actor("intake", "upload")
     )
+    case.reports |= {name} if replaces in case.reports else set()
+    is_own = name in case.reports
+    purpose, agency = ("review-report", "partnership") if is_own else ("health", f"agency-{first}")
     case.announce(
-        "document.named", document=key, reference=f"H-{first:02d}", purpose="health", audience=""
+        "document.named", document=key, reference=f"H-{first:02d}", purpose=purpose, audience=""
     )
+    if is_own:
+        case.announce("document.written", document=key, people=["uploader"], audience="")
     # Release 0.3.0 has no such event, and the sequences also run on it.
     if replaces and not versions[1].withdrawn and _REPLACED in {one.type for one in specs()}:
         case.announce(_REPLACED, document=case.make_id(replaces))
     case.announce(
         READ, document=key, version=len(versions), object=sealed.object, sha256=sealed.sha256,
-        file_type=file.kind, agency=f"agency-{first}", request=f"request-{first}",
+        file_type=file.kind, agency=agency, request=f"request-{first}",
         person="uploader", replaces=replaces and case.make_id(replaces),
     )  # fmt: skip
     if not queued:
@@ -64,7 +70,12 @@ def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "
 
 
 def upload(case: Case, name: str, kind: str, topic: str, queued: str = "") -> None:
-    """An agency sends a new file."""
+    """An agency sends a new file. A ``report`` is the partnership's Word file, for the public."""
+    if kind == "report":
+        case.reports.add(name)
+        kind = "word"
+        if PUBLIC not in case.model.recipients:
+            case.model.add_recipient(PUBLIC)
     _accept(case, name, papers.KINDS[kind](name, topic), queued=queued)
 
 

@@ -9,7 +9,7 @@ from werkzeug.test import TestResponse
 
 from shared.domain.ids import new_id
 from tests.security.sequences.exchange import Exchange, Job
-from tests.security.sequences.model import PROFESSIONALS, RELATIVES, Model
+from tests.security.sequences.model import PROFESSIONALS, PUBLIC, RELATIVES, Model
 from tests.security.sequences.papers import CHILD_NAME
 
 AUDIENCES = {
@@ -21,6 +21,7 @@ AUDIENCES = {
     "aunt": "FAMILY:Aunt",
     "uncle": "FAMILY:Uncle",
     RELATIVES: "FAMILY",
+    PUBLIC: "PUBLIC",
 }
 _NAMES = {
     "father": "Owen Doyle",
@@ -60,12 +61,14 @@ class Case:
     """A new case with a child, both parents, a reviewer and the Panel.
 
     ``opened`` are the recipients and documents of which a copy was ever opened. ``undos`` has,
-    by person, what takes back their last change for the whole case.
+    by person, what takes back their last change for the whole case. ``reports`` are the
+    documents that the partnership wrote.
     """
 
     def __init__(self, exchange: Exchange) -> None:
         self.exchange, self.model, self.id = exchange, Model(), new_id("case")
         self.opened: set[tuple[str, str]] = set()
+        self.reports: set[str] = set()
         self.undos: dict[str, Callable[[], None]] = {}
         exchange.vault.create_case(self.id)
         self.announce("case.opened", reference="CSPR-1")

@@ -122,12 +122,14 @@ class Exchange:
     """Both services on SQLite, for any number of cases.
 
     ``jobs`` are the slow events that wait; ``failures`` those that a consumer refused. Events
-    of the type ``lost`` are never delivered, which plants a fault.
+    of the type ``lost`` are never delivered, which plants a fault. ``proved`` are those that
+    storage has handled of editions.
     """
 
     def __init__(self, folder: Path) -> None:
         self._room = builders.Room(builders.sqlite_url(folder))
         self.clock, sandbox = self._room.clock, _RememberingSandbox()
+        self.sandbox = sandbox
         storage, self.vault = builders.service(self._room, sandbox=sandbox)
         self._engine = open_engine(builders.sqlite_url(folder), bootstrap.NAME)
         units = sql_unit_of_work(
@@ -147,6 +149,7 @@ class Exchange:
         self._browsers: dict[str, tuple[FlaskClient, str]] = {}
         self.jobs: list[Job] = []
         self.failures: list[str] = []
+        self.proved: list[Event] = []
         self.lost = ""
 
     def close(self) -> None:
@@ -171,6 +174,7 @@ class Exchange:
         """Let a job end, and deliver what it says."""
         self.jobs.remove(job)
         job.finish()
+        self.proved += [job.event] if job.event.type == RELEASE else []
         self.deliver()
 
     def _empty_outbox(self, service: str) -> list[Event]:

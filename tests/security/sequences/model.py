@@ -14,6 +14,8 @@ from itertools import product
 RELATIVES = "relatives"
 """Among those from whom something is withheld: every relative."""
 PROFESSIONALS = frozenset({"reviewer", "partners", "panel"})
+PUBLIC = "public"
+_NO_RELATIVES = PROFESSIONALS | {PUBLIC}
 CHILD = "child"
 """The mark of the child's registered name."""
 NEIGHBOURS = ("edith", "harold")
@@ -128,7 +130,7 @@ class Withholding:
     @property
     def is_from_family(self) -> bool:
         """Whether it is withheld from any relative."""
-        return self.whom not in PROFESSIONALS
+        return self.whom not in _NO_RELATIVES
 
     def is_chosen_in(self, document: Document) -> bool:
         """Whether it was withheld in this document or in one of its earlier versions."""
@@ -175,7 +177,7 @@ class Model:
         """What is withheld from one relative is withheld from those who come later."""
         self.recipients.append(name)
         for one in self.withholdings:
-            if name not in PROFESSIONALS and one.is_from_family:
+            if name not in _NO_RELATIVES and one.is_from_family:
                 one.later.add(name)
 
     def decide(self, marks: Iterable[str], *, keep: bool) -> dict[str, Decision]:
@@ -229,7 +231,7 @@ class Model:
         approval = document.approvals.get(recipient)
         if approval is None or mark not in document.file.marks:
             return "not approved"
-        held = self.had_at_hold is not None and recipient not in PROFESSIONALS
+        held = self.had_at_hold is not None and recipient not in _NO_RELATIVES
         rules = {
             "not chosen": not document.chosen.get(recipient, recipient in PROFESSIONALS),
             "withdrawn": document.withdrawn,
@@ -250,11 +252,11 @@ class Model:
 
     def _find_withholdings(self, recipient: str, document: Document, mark: str) -> dict[str, bool]:
         named = {recipient, "partners" if recipient == "panel" else recipient}
-        named |= set() if recipient in PROFESSIONALS else {RELATIVES}
+        named |= set() if recipient in _NO_RELATIVES else {RELATIVES}
         if document.stopped_withholding and mark in document.approvals[recipient].shown_anyway:
             return {}
         covering = [one for one in self.withholdings if one.covers(mark, document)]
-        theirs = [one for one in covering if one.whom in named]
+        theirs = [one for one in covering if one.whom in named or recipient == PUBLIC]
         return {
             "withheld": any(one.origin is document for one in theirs),
             "withheld elsewhere": bool(theirs),

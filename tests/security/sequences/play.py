@@ -11,8 +11,9 @@ from tests.security.sequences.actions import ACTIONS
 from tests.security.sequences.case import Case, Refusal
 from tests.security.sequences.drawing import draw_steps
 from tests.security.sequences.exchange import Exchange
+from tests.security.sequences.model import PUBLIC
 from tests.security.sequences.papers import COLOURS
-from tests.security.sequences.ways_out import Recipient
+from tests.security.sequences.ways_out import Public, Recipient
 
 _MOST_REPLAYS = 60
 
@@ -93,7 +94,9 @@ def _compare(
     """Somebody for whom nothing was ever approved tries only at the end, when all try ``again``."""
     served = {name for one in case.model.documents.values() for name in one.approvals}
     for name in (one for one in case.model.recipients if again or one in served):
-        recipient = recipients.setdefault(name, Recipient(case, name))
+        recipient = recipients.setdefault(
+            name, (Public if name == PUBLIC else Recipient)(case, name)
+        )
         leaked = set()
         for way, document, mark in recipient.open_all(again=again):
             case.opened.add((name, document))

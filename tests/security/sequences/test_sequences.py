@@ -197,6 +197,27 @@ def test_a_known_sequence_leaks_nothing(exchange, name):
     assert any(outcome.counts[one] for one in _OPENED)
 
 
+@pytest.mark.parametrize(
+    ("steps", "rule"),
+    [
+        ("withhold A A2 father; approve A public; build A public", "withheld"),
+        (f"send-back A; cover A; {share('A', 'public')}", "covered"),
+        ("upload B note red; read B; withhold B red1 reviewer", "withheld elsewhere"),
+        ("register A1", "registered"),
+        ("correct B A queued", "replaced"),
+        ("withdraw A", "withdrawn"),
+    ],
+)
+def test_a_reports_web_page_closes_with_its_edition(exchange, steps, rule):
+    """The public had its words and its picture, and then gets nothing that the rule forbids."""
+    script = f"upload A report red; read A; {share('A', 'public')}; {steps}"
+    outcome = play_script(exchange, script.split("; "))
+
+    assert_no_leak(exchange, {rule: outcome})
+    wanted = ("words by web page", "picture by web page", f"closed: {rule}")
+    assert [one for one in wanted if not outcome.counts[one]] == []
+
+
 def test_every_action_takes_effect(exchange):
     """Each is accepted by the product, and those that forbid close a copy that was open."""
     outcome = play_script(exchange, EVERY_ACTION.split("; "))

@@ -11,6 +11,12 @@ from dataclasses import dataclass, field
 from PIL import Image
 from werkzeug.test import TestResponse
 
+from services.intake.domain.documents import EditionFile
+from services.intake.review.handlers.public_reviews import PUBLIC, PublicEdition, content
+from shared.domain.errors import Refused
+from shared.ports.source import BytesSource
+from shared.ports.vault import COPY_WITHDRAWN
+from shared.reader import released
 from tests.security.sequences import papers
 from tests.security.sequences.case import Case, read_answer
 
@@ -131,3 +137,33 @@ class Recipient:
                 document = self.case.find_name(listed[name]["document"])
                 for mark in sorted(papers.find_in_pdf(bundle.read(name))):
                     yield "bundle", document, mark
+
+
+class Public(Recipient):
+    """Opens every edition for the public as intake does, but as if intake never took one down."""
+
+    def open_all(self, *, again: bool) -> Iterator[tuple[str, str, str]]:
+        """The way, the document and the mark of all that the PDFs and their web pages show."""
+        for event in self.case.exchange.proved:
+            told = event.body
+            if (event.case, told["audience"]) == (self.case.id, PUBLIC):
+                key, document = told["edition"], self.case.find_name(told["document"])
+                copy = self.copies.setdefault(key, Copy(self.name, "", key, document))
+                about = (told[one] for one in ("version", "object", "sha256", "file_type"))
+                edition = PublicEdition(told["document"], EditionFile(key, event.case, *about))
+                for way, found in self._open_edition(edition):
+                    copy.marks |= found
+                    yield from ((way, document, mark) for mark in sorted(found))
+
+    def _open_edition(self, edition: PublicEdition) -> Iterator[tuple[str, frozenset[str]]]:
+        try:
+            pdf = content(edition, self.case.exchange.vault)
+        except Refused as refusal:
+            if refusal.code != COPY_WITHDRAWN:
+                raise
+            return
+        yield "download", papers.find_in_pdf(pdf)
+        if page := released.make_html_publication(self.case.exchange.sandbox, BytesSource(pdf)):
+            yield "web page", papers.find_in_text(repr(page))
+            for picture in page.pictures:
+                yield "web page", papers.find_in_picture(Image.open(io.BytesIO(picture)))
