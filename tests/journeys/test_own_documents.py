@@ -29,12 +29,14 @@ TYPED = (
     "07700 900313 because Tilly Doyle was crying."
 )
 CONTACT = "01632 960555"
+PARTNERSHIP = "Kirklees Safeguarding Children Partnership"
 
 
 @pytest.fixture(scope="module")
 def story(tmp_path_factory) -> Iterator[Story]:
     """A case with its people and its register, in which Father A may read the child's name."""
-    running = Lockgate(fresh_settings(tmp_path_factory.mktemp("own") / "data"))
+    settings = fresh_settings(tmp_path_factory.mktemp("own") / "data")
+    running = Lockgate(settings, {"LOCKGATE_PARTNERSHIP_NAME": PARTNERSHIP})
     try:
         made = Story(running.players(), lambda _: None)
         made.open_case()
@@ -131,7 +133,7 @@ def sent_letter(story: Story, label: str, letter: str, count: int) -> str:
 
 def letter_to(name: str) -> str:
     """The suggested letter, finished."""
-    head = Letterhead("Kirklees Safeguarding Children Partnership", name, "Helen Whitaker")
+    head = Letterhead(PARTNERSHIP, name, "Helen Whitaker")
     signed = replace(CONTENT, rationale="We want to know why worries about Tilly were missed.")
     return suggested(head, signed).replace(TELEPHONE, CONTACT)
 
@@ -157,8 +159,8 @@ def test_a_letter_reaches_its_relative_and_no_other_and_reads_well(story) -> Non
     assert approve(approver, place, "FAMILY:Father A").ok
     wait_for("the release", lambda: page(manager, here).count("Released to them on") == 1)
     (read,) = read_by(story.players["family-one"])
-    assert read.startswith("A letter for you")
-    assert " ".join(first.split()) in read
+    assert read.startswith(f"{PARTNERSHIP} A letter for you")
+    assert " ".join(first.removeprefix(PARTNERSHIP).split()) in re.sub(r" Page \d of \d", "", read)
     assert "Liam" not in read
     assert read_by(story.players["family-two"]) == []
 

@@ -9,28 +9,32 @@ _SETTINGS = rb"""
 #let d = json(bytes(sys.inputs.content))
 #let (navy, quiet, hang) = (rgb("12355b"), luma(70), 13mm)
 #let rule = 0.4pt + luma(185)
+#let letter = d.part == ""
+#let size = if letter { 11pt } else { 11.5pt }
 #set document(
   title: d.title, author: if d.publisher == "" { "Lockgate" } else { d.publisher },
   date: datetime(year: 2000, month: 1, day: 1),
 )
 #set text(
-  font: ("Libertinus Serif", "DejaVu Sans Mono"), size: 11.5pt, lang: "en", region: "GB",
+  font: ("Libertinus Serif", "DejaVu Sans Mono"), size: size, lang: "en", region: "GB",
   ligatures: false, hyphenate: false,
 )
 #set par(leading: 0.68em, spacing: 1.2em, justify: false)
+#set par(leading: 0.62em, spacing: 1.05em) if letter
 #set super(typographic: false, size: 0.7em)
-#set page(paper: "a4", margin: 24mm, footer: context {
+#set page(paper: "a4", margin: (x: 24mm, y: if letter { 18mm } else { 24mm }), footer: context {
   let (page, pages) = (here().page(), counter(page).final().first())
   if pages > 1 and (page > 1 or not d.has-cover) {
-    let words = if d.part == "" [Page] else [#d.part, page]
+    let words = if letter [Page] else [#d.part, page]
     align(center, text(size: 9pt)[#words #page of #pages])
   }
 })
-#show heading: set text(fill: navy, size: 11.5pt)
+#show heading: set text(fill: navy, size: size)
 #show heading: set block(above: 1.7em, below: 0.9em, sticky: true)
 #show heading.where(level: 1): set text(size: 17pt)
 #show heading.where(level: 2): set text(size: 13.5pt)
-#show heading.where(level: 1): set text(size: 13.5pt) if d.part == ""
+#show heading.where(level: 1): set text(size: 13pt) if letter
+#show heading: set block(above: 1.3em, below: 0.7em) if letter
 #show title: set text(fill: navy, size: if d.has-cover { 30pt } else { 20pt })
 #show title: set par(leading: 0.5em)
 #show title: set block(above: 9mm, below: if d.has-cover { 9mm } else { 5mm })
@@ -51,11 +55,11 @@ _SETTINGS = rb"""
   bold: strong, raised: super, tab: space => space + h(1.2em), note: words => words,
 )
 // A dot that `figures` exchanges for the picture, as large as there is room.
-#let pictured(note) = {
+#let pictured(note, most: 1) = {
   let (at, wide, high, alt) = d.pictures.at(note)
   let dot = bytes((0, calc.quo(at, 256), calc.rem(at, 256)))
   box(layout(room => {
-    let share = calc.min(1, room.width / (wide * 1pt), 0.85 * room.height / (high * 1pt))
+    let share = calc.min(most, room.width / (wide * 1pt), 0.85 * room.height / (high * 1pt))
     image(
       dot, format: (encoding: "rgb8", width: 1, height: 1), alt: alt, fit: "stretch",
       width: share * wide * 1pt, height: share * high * 1pt,
@@ -185,7 +189,7 @@ _PAGES = rb"""
   outline(title: none, depth: d.depth)
 }
 
-#if d.logo != "" { block(below: 6mm, pictured(d.logo)) }
+#if d.logo != "" { block(below: 5mm, pictured(d.logo, most: if letter { 0.75 } else { 1 })) }
 #if d.publisher != "" {
   block(width: 100%, fill: navy, inset: 5mm, par(text(15pt, white, weight: "bold", d.publisher)))
 } else { block(width: 100%, height: 3mm, fill: navy) }
@@ -196,7 +200,11 @@ _PAGES = rb"""
 #contents
 #if d.has-cover { pagebreak(weak: true) }
 #let kinds = ("", ..d.items.map(item => item.k), "")
-#for (at, item) in d.items.enumerate() { draw(item, before: kinds.at(at), after: kinds.at(at + 2)) }
+#for (at, item) in d.items.enumerate() {
+  // The closing lines of a letter do not stand alone on a page.
+  let closes = if letter and at + 5 > d.items.len() { (leads: true) } else { (:) }
+  draw(item + closes, before: kinds.at(at), after: kinds.at(at + 2))
+}
 #for words in d.closing { par(text(size: 9.5pt, fill: quiet, words)) }
 """
 
