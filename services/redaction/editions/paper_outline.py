@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
-from itertools import groupby
+from itertools import groupby, pairwise
 
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.papers import Opening, Paper
@@ -211,8 +211,9 @@ class _Outliner:
         short = [one for one in blocks if one.kind in _TEXTS and one.end - one.start <= _HEADING]
         headings = {one for one in short if self._make_key(one) in listed - {""}}
         if not headings and sum(one.kind is BlockKind.HEADING for one in blocks) <= 1:
-            lines = {one for one in short if (one.start, one.end) in bold}
-            lines = {one for one in lines if not self._read(one).endswith((".", ":", ","))}
+            is_bold = {one: (one.start, one.end) in bold for one in blocks}
+            leading = {one for one, then in pairwise(blocks) if is_bold[one] and not is_bold[then]}
+            lines = {one for one in short if one in leading and self._read(one)[-1].isalnum()}
             headings = lines if len(lines) >= _SEVERAL else headings
         marked = []
         for one in blocks:

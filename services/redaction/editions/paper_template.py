@@ -173,10 +173,8 @@ _PAGES = rb"""
     whole(above: 1.6em, sticky: after == "caption", breakable: false, align(center, drawn))
   }
   else if item.k == "lists" { whole(inset: (left: inner), entries(item.lists)) }
-  else if item.k == "table" {
-    set block(below: 1.8em)
-    tabled(item + (squeezed: true))
-  }
+  else if item.k == "table" and item.sheet > 0 { tabled(item + (squeezed: true)) }
+  else if item.k == "table" { whole(below: 1.8em, grid-of(item + (squeezed: true))) }
   else {
     whole(
       inset: 4mm, stroke: if item.b > 0 { rule }, fill: if item.f != "" { rgb(item.f) },

@@ -10,6 +10,7 @@ import pikepdf
 import pypdfium2
 import pytest
 from docx import Document
+from reportlab.pdfgen.canvas import Canvas
 
 from services.redaction.domain.papers import Opening, Paper, Publisher
 from services.redaction.domain.reading import BlockKind
@@ -269,3 +270,23 @@ def test_the_verifier_finds_a_secret_across_labels_without_brackets():
     view = View("file/pdf-text-1", "she saw Child\nA hide food from Mother at night")
     assert not SecretRuns(secrets).occur_in(view)
     assert SecretRuns(replace(secrets, labels=["Child A", "Mother"])).occur_in(view)
+
+
+def test_a_pdf_of_prose_loses_its_running_lines():
+    """They would stand in the middle of the new pages."""
+    made = BytesIO()
+    pdf = Canvas(made)
+    for number, finding in enumerate(("Tilly was hungry", "Nobody asked", "Plans closed"), 1):
+        pdf.drawString(72, 800, "Official draft")
+        for line in range(2):
+            pdf.drawString(72, 700 - 60 * line, f"{finding} in the {('spring', 'autumn')[line]}.")
+        pdf.drawString(72, 40, f"Sheet {number}")
+        pdf.showPage()
+    pdf.save()
+    reading = read(made.getvalue())
+    text = " ".join(list_pages(build(reading)))
+    assert "Child A was hungry in the spring." in text
+    assert "Plans closed in the autumn." in text
+    assert "Official draft" not in text
+    assert "Sheet" not in text
+    assert list_left_out(reading, [], PAPER) == ["the running header and footer"]
