@@ -121,7 +121,7 @@ def test_a_file_is_never_taken_for_another_of_its_size_and_time(
     refusal = {"status": 422, "content_type": "application/json", "body": '{"detail": "Not now"}'}
     officer.route("**/complete", lambda route: route.fulfill(**refusal), times=1)
     send(officer, request_id, *papers)
-    officer.get_by_text("Not now").wait_for()
+    officer.locator(".govuk-error-summary", has_text="Not now").wait_for()
     officer.get_by_text("It is being checked").wait_for()
     assert len(site.find(Upload)) == 2
 
@@ -139,7 +139,7 @@ def test_a_file_that_was_changed_since_it_was_chosen_is_not_a_lost_connection(
     paper.write_bytes(b"%PDF with one more page")
     os.utime(paper, (START.timestamp(), START.timestamp()))  # browsers look at whole seconds
     officer.get_by_role("button", name="Send", exact=True).click()
-    officer.get_by_text("This file was changed or moved").wait_for()
+    officer.locator(".govuk-error-summary", has_text="This file was changed or moved").wait_for()
 
 
 def test_a_file_that_arrived_is_not_sent_again_for_one_that_failed(site, officer, request_id):
