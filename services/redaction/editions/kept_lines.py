@@ -37,10 +37,11 @@ class KeptLines:
         boxes: Sequence[PixelBox],
         scale: float,
         notes: Sequence[Range] = (),
+        least_label: float = 0,
     ) -> None:
         self.set_anew: set[Word] = set()
         self._page, self._lines, self._stops, self._text = page, lines, stops, text
-        self._boxes, self._scale = boxes, scale
+        self._boxes, self._scale, self._least = boxes, scale, least_label
         self._segments = [segment for line in lines for segment in line]
         self._words = [word for segment in self._segments for word in segment.words]
         self._remarks = {word for word in self._words if notes and is_note(word, notes)}
@@ -82,7 +83,7 @@ class KeptLines:
             if segment.items is not None and (first := segment.words[0]) not in self.set_anew:
                 if first not in self._values:
                     size = self._measure_size(segment)
-                    self._values[first] = list_values(segment, self._remarks, size)
+                    self._values[first] = list_values(segment, self._remarks, size, self._least)
                 touched.append((segment, self._values[first]))
         return touched
 

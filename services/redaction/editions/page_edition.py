@@ -55,13 +55,15 @@ def build_page_edition(
     reviewed: Collection[int] = (),
     notes: Sequence[str] = (),
     on_page: Callable[[PageChanges], None] | None = None,
+    is_figure: bool = False,
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
     ``pages`` gives the pixels of every page of the reading, in order. ``regions`` are boxes a
     person drew; ``reviewed`` are the numbers of pages a person has decided on as a whole. ``notes``
     and the document's comments follow on closing pages. ``on_page`` is told what was changed on
-    each page of the source, and what is written on each closing page.
+    each page of the source, and what is written on each closing page. ``is_figure`` makes labels
+    larger, for a picture that a paper shows smaller than it is.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
@@ -80,7 +82,9 @@ def build_page_edition(
         give_back()  # what detection held: a file that grows is not put into its gaps
     file = PagePdf(out, title=title)
     try:
-        for page, canvas, placed in paint_pages(reading, pages, segmenter, regions):
+        for page, canvas, placed in paint_pages(
+            reading, pages, segmenter, regions, is_figure=is_figure
+        ):
             if on_page is not None:
                 on_page(canvas.list_changes(page.number))
             drawn = page.source is PageSource.TEXT and not _shows_picture(reading, page, regions)

@@ -28,6 +28,7 @@ from services.redaction.imaging.ruled_lines import Rules
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
 
+_IN_FIGURE = 1 / 42  # of its width: a label that can be read when the page is shown in a text
 _TOGETHER, _HELD = 5, 10_000_000  # pages that wait for their chips at most, and bytes of them
 _PALE_COVER, _FRAME = 200, 3.0  # a shade, and points
 _LARGE = 0.03  # of a page: a larger box has only its frame dark, or OCR misreads the rest
@@ -36,7 +37,12 @@ _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
 
 
 def paint_pages(
-    reading: Reading, pages: Iterable[RenderedPage], segmenter: Segmenter, regions: Sequence[Region]
+    reading: Reading,
+    pages: Iterable[RenderedPage],
+    segmenter: Segmenter,
+    regions: Sequence[Region],
+    *,
+    is_figure: bool = False,
 ) -> Iterator[tuple[Page, Canvas, list[list[Placed]]]]:
     """Each page with its finished picture, and its text layer by paragraph.
 
@@ -47,7 +53,7 @@ def paint_pages(
             takes ink that should stay.
     """
     starts = [block.start for block in reading.blocks]
-    for painter in _with_chips(_blanked(reading, pages, segmenter, regions)):
+    for painter in _with_chips(_blanked(reading, pages, segmenter, regions, is_figure=is_figure)):
         own = [region for region in regions if region.page == painter.page.number]
         for paint in (painter.set, painter.set_in_place):
             placed = paint() + _cover_regions(painter, own)
@@ -67,7 +73,12 @@ def paint_pages(
 
 
 def _blanked(
-    reading: Reading, pages: Iterable[RenderedPage], segmenter: Segmenter, regions: Sequence[Region]
+    reading: Reading,
+    pages: Iterable[RenderedPage],
+    segmenter: Segmenter,
+    regions: Sequence[Region],
+    *,
+    is_figure: bool,
 ) -> Iterator[PagePainter]:
     """Every page with its touched lines blanked, still to be set."""
     chips: dict[float, Chips] = {}
@@ -80,7 +91,8 @@ def _blanked(
         image, dpi = as_image(pixels, page), pixels.dpi
         rules = Rules(image, dpi, _AROUND[page.source])
         boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
-        painter = PagePainter(page, image, dpi, chips.setdefault(dpi, Chips(dpi)), rules, boxes)
+        own, least = chips.setdefault(dpi, Chips(dpi)), round(page.width * _IN_FIGURE) * is_figure
+        painter = PagePainter(page, image, dpi, own, rules, boxes, least)
         painter.blank(
             *segmenter.lines(page, rules),
             reading.text,

@@ -89,8 +89,10 @@ class PagePainter:
         chips: Chips,
         rules: Rules,
         boxes: Sequence[PixelBox] = (),
+        least_label: float = 0,
     ) -> None:
         self.page = page
+        self._least_label = least_label
         self.image = image
         self.dpi = dpi
         self.chips = chips
@@ -131,7 +133,9 @@ class PagePainter:
 
         ``notes`` are the reading's, and ``watermarked`` says that it found a drawn watermark.
         """
-        self._kept = KeptLines(self.page, lines, stops, text, self._boxes, self._scale, notes)
+        self._kept = KeptLines(
+            self.page, lines, stops, text, self._boxes, self._scale, notes, self._least_label
+        )
         whole = [segment for line in lines for segment in line if not segment.recognised]
         if self.page.source is PageSource.TEXT and any(one.items is not None for one in whole):
             self._watermarked = watermarked or bool(self._kept.neighbours.watermarks)

@@ -95,10 +95,15 @@ class Value:
             yield Label(tuple((text, chip.scaled(size / self.size)) for text, chip in said))
 
 
-def list_values(segment: Segment, remarks: Collection[Word], size: float) -> list[Value]:
-    """The values of a touched segment from left to right; ``remarks`` are words without ink."""
+def list_values(
+    segment: Segment, remarks: Collection[Word], size: float, least: float = 0
+) -> list[Value]:
+    """The values of a touched segment from left to right; ``remarks`` are words without ink.
+
+    Labels are first tried in ``least`` points or more.
+    """
     set_anew = [item for item in segment.items or () if item.word is None]
-    hidden, size = set(gone(segment)), min(max(round(size), LEGIBLE), _LARGEST)
+    hidden, size = set(gone(segment)), max(min(max(round(size), LEGIBLE), _LARGEST), least)
     groups: list[tuple[list[Word], list[Item]]] = []
     last = None
     for word in (word for word in segment.words if word not in remarks):

@@ -71,7 +71,8 @@ class Wanted:
     ``kept`` are ranges that a person decided to leave; ``withheld`` those that this audience does
     not get, each with the mark that stands for it. ``held_back`` are the numbers of the document's
     parts that could not be read, as in "2.1". ``secrets`` are the case's, for the verifier.
-    ``passed`` are the spots that a person has decided on. With ``paper`` it is a publication.
+    ``passed`` are the spots that a person has decided on. With ``paper`` it is a publication, and
+    with ``is_figure`` a picture in one.
     """
 
     audience: Audience
@@ -86,6 +87,7 @@ class Wanted:
     secrets: Secrets | None = None
     passed: Sequence[Region] = ()
     paper: Paper | None = None
+    is_figure: bool = False
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -165,6 +167,7 @@ def build(
             reviewed=wanted.reviewed,
             notes=[*list_page_remarks(reading), *_notes(wanted)],
             on_page=witness.hear if witness else None,
+            is_figure=wanted.is_figure,
         )
         if out.tell() >= _LARGE:
             give_back()  # what the pages and their chips held

@@ -146,7 +146,6 @@ class _Job:
     linked: Register | None = None
     summary: EditionSummary | None = None
     pictures: Sequence[Edition] = ()
-    is_paper_picture: bool = False
 
     @property
     def file_type(self) -> str:
@@ -359,9 +358,8 @@ def _job(edition: Edition, workshop: Workshop) -> _Job:
         is_clean=is_clean,
     )  # fmt: skip
     summary = summarise_edition(edition, item, reading, wanted, workshop.units)
-    return _Job(
-        edition, review, item, wanted, reading, linked, summary, is_paper_picture=is_picture
-    )
+    wanted = replace(wanted, is_figure=is_picture)
+    return _Job(edition, review, item, wanted, reading, linked, summary)
 
 
 def written_for(
@@ -478,7 +476,7 @@ def _sealed(job: _Job, made: bytes, vault: Vault) -> tuple[SealedObject, bytes]:
     An earlier attempt may have died after sealing; then its bytes are the edition, and if they
     differ they are proved as well. Object ids carry the attempt.
     """
-    edition, suffix = job.edition, PICTURE_SUFFIX * job.is_paper_picture
+    edition, suffix = job.edition, PICTURE_SUFFIX * job.wanted.is_figure
     context = edition_context(edition)
     sealed = vault.seal(f"{edition.id}.{edition.revision}{suffix}", context, [made], _BUILDER)
     if sealed.sha256 == hashlib.sha256(made).hexdigest():
