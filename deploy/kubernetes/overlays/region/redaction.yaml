@@ -7,6 +7,7 @@ data:
   LOCKGATE_BUS_URL: amqps://redaction@broker.example:5671/lockgate
   # LOCKGATE_PDF_CERTIFICATE_FILE: /data/keys/pdf.p12
   # LOCKGATE_PDF_CERTIFICATE_PASSWORD_FILE: /data/keys/pdf.password
+  # LOCKGATE_PARTNERSHIP_LOGO_FILE: /data/keys/logo.png
   # LOCKGATE_PAGE_DPI: "150"
   # LOCKGATE_OCR: "true"
   # LOCKGATE_DETECTORS: MODULE:CALLABLE
