@@ -68,10 +68,12 @@ class _Tree:
         children: list[Element | DrawnText] = []
         pages = []
         for kid in _as_list(element.get("/K")):
-            if isinstance(kid, int) or "/MCID" in kid:
-                own = isinstance(kid, int)
-                pages.append(page if own else self._find_page(kid, page))
-                children += self._marked.pop((pages[-1], kid if own else kid.MCID), ())
+            if isinstance(kid, int):
+                pages.append(page)
+                children += self._marked.pop((page, kid), ())
+            elif "/MCID" in kid:
+                pages.append(self._find_page(kid, page))
+                children += self._marked.pop((pages[-1], kid.MCID), ())
             elif "/S" in kid:
                 children.append(child := self.read(kid, page))
                 pages.append(child.page)
@@ -90,7 +92,9 @@ class _Tree:
 
 
 def _as_list(value: Any) -> list[Any]:
-    return [] if value is None else value.as_list() if isinstance(value, pikepdf.Array) else [value]
+    if isinstance(value, pikepdf.Array):
+        return list(value.as_list())
+    return [] if value is None else [value]
 
 
 def _as_plain(value: Any) -> Any:

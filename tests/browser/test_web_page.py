@@ -5,27 +5,49 @@ import threading
 import pytest
 from werkzeug.serving import make_server
 
+from shared.domain.policy import Role
 from tests.browser.visitor import DESKTOP, PHONE, Visitor
 from tests.builders import word_report
+from tests.unit.intake.room import MANAGER
 from tests.unit.intake.web_page_kit import PAGE, WebPublishing
 from tests.unit.redaction.editions.test_paper_edition import build, read
 
 
 @pytest.fixture
-def base(tmp_path):
-    """The address of a site on which the 30-page report is published."""
+def at(tmp_path):
+    """A site at the address ``base``, on which the 30-page report can be published today."""
     at = WebPublishing(tmp_path)
-    at.published(data=build(read(word_report.build_report(pictures=False))))
+    at.copied(data=build(read(word_report.build_report(pictures=False))))
+    at.on(2027, 4, 7)
     server = make_server("localhost", 0, at.app, threaded=True)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    yield f"http://localhost:{server.server_port}"
+    at.base = f"http://localhost:{server.server_port}"
+    yield at
     server.shutdown()
     at.close()
 
 
-def test_anybody_finds_a_chapter_follows_a_footnote_and_reads_a_table(base, browser):
+def publish_after_preview(at, browser):
+    """The manager comes to the form through the preview."""
+    context = browser.new_context(base_url=at.base)
+    token = at.token(MANAGER, Role.MANAGER)
+    context.add_cookies([{"name": "lockgate-access", "value": token, "url": at.base}])
+    manager = Visitor(context.new_page(), "manager", "", "", [])
+    manager.page.goto(f"/cases/{at.case}/publication")
+    manager.press("Preview")
+    manager.look("preview of the report")
+    with manager.page.expect_navigation():
+        manager.page.get_by_role("button", name="Continue to publish").click()
+    for box in manager.page.get_by_role("checkbox").all():
+        box.check()
+    manager.press("Publish now")
+    assert manager.faults == []
+
+
+def test_anybody_finds_a_chapter_follows_a_footnote_and_reads_a_table(at, browser):
     """With nothing for axe to find, no cookie and no script; print leaves the site's own out."""
-    page = browser.new_context(base_url=base, viewport={"width": DESKTOP, "height": 800}).new_page()
+    publish_after_preview(at, browser)
+    page = browser.new_page(base_url=at.base, viewport={"width": DESKTOP, "height": 800})
     anybody = Visitor(page, "anybody", "", "", [])
     page.goto(PAGE)
     anybody.look("published report")
