@@ -72,7 +72,7 @@ def test_undoing_its_removal_does_not_show_it_to_those_added_meanwhile(site):
 
 
 def test_two_people_lift_it_for_one_relative(site):
-    """The officer once for the case; the second reader with a reason, for each document."""
+    """The officer once for the case; the second reader with a reason, which its copy shares."""
     for document in ("doc-1", "doc-2"):
         site.through(document, AUNT, FATHER)
     passage = _Bench(site).view["withheld"][0]["id"]
@@ -85,7 +85,8 @@ def test_two_people_lift_it_for_one_relative(site):
             site.approve(document, AUNT)
         with pytest.raises(Refused, match="own-work"):
             site.answer(document, AUNT, person=OFFICER)
-        site.answer(document, AUNT)
+    site.answer("doc-1", AUNT)
+    for document in ("doc-1", "doc-2"):
         site.approve(document, AUNT)
         site.work()
         assert [reads_it(site, document, one) for one in (AUNT, FATHER)] == [True, False]
