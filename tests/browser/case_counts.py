@@ -55,7 +55,8 @@ c3768a0e) the officer uses **Take out everywhere**, or **Take out all** where th
 too, and every document is for everybody. Neither officer uses **Take out clear matches**, which
 decides all but the doubtful marks of a document unseen. "A tenth" is the 10th, 20th … document.
 
-The lot of `benchmarks/case`, 200 pages in 28 files, whose relatives' tenth has only 4 pages:
+The lot of `benchmarks/case`, 200 pages in 28 files. Nearly all its questions are about reported
+speech, which its shuffled sentences often resemble. Its tenth is 2 files of only 4 pages in all.
 
 {lot}
 

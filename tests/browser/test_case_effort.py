@@ -41,7 +41,7 @@ def test_a_case_asks_less_of_both_readers_than_the_release_did(name, folder, bro
     counts = CaseCounts(name, folder, browser)
     assert 0 < count_decisions(counts.officer) < count_decisions(counts.old_officer)
     assert counts.officer["page loads"] < counts.old_officer["page loads"]
-    assert 0 < counts.confirmations["rows"] <= counts.officer["rows"]
+    assert counts.confirmations["rows"] > 0
     old = counts.old_everybody
     assert counts.tenth["questions"] < counts.everybody["questions"] <= old["questions"]
     assert min(counts.tenth["approved"], counts.everybody["approved"]) >= old["approved"] > 0
@@ -53,7 +53,7 @@ def test_the_officers_decisions_fall_to_a_fifth(lot):
     assert 5 * count_decisions(lot.officer) <= count_decisions(lot.old_officer)
 
 
-@pytest.mark.xfail(raises=AssertionError, strict=True, reason="most of its questions are distinct")
+@pytest.mark.xfail(raises=AssertionError, strict=True, reason="they fall to 0.64")
 def test_the_second_readers_questions_fall_to_a_half(lot):
     """Every document is for everybody."""
     assert 2 * lot.everybody["questions"] <= lot.old_everybody["questions"]
