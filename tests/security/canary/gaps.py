@@ -14,6 +14,7 @@ UNOPENED = {
     "Every case has a manager by the time of the sweep": "/cases/<case>/take-on",
     "The story uploads no protected file": """
         /uploads/<upload>/password /uploads/<upload>/password-for-agency""",
+    "No picture of the story has a row in the case's table": "/redaction/items/<item>/picture.png",
     "The story uploads no blank form for agencies": "/requests/<request_id>/form",
 }
 
@@ -42,7 +43,7 @@ UNMARKED = {
         redaction/labels.into,names,stranger redaction/documents/case-search.words
         redaction/documents/second-reading.pages,seen
         redaction/documents/places.secrets cases/find.words library/export.recipient
-        redaction/board.words redaction/assignments.documents,person
+        redaction/assignments.documents,person
         redaction/recipients.audiences,documents""",
     "It belongs to the installation's directory, not to a case": """
         agencies/contacts.contact,email,mobile agencies/import.rows
@@ -66,7 +67,7 @@ UNMARKED = {
         notification-pack.circumstances_action,circumstances_other_authorities
         notification-pack.circumstances_attachments
         seats.body-icb,body-la,body-police library/bundles/read/pages/note.text
-        library/bundles/read/pages/passages.quotation,text questions.question
+        library/bundles/read/pages/passages.quotation,text
         redaction/chronology/row.note redaction/documents/words.words
         redaction/documents/approval.note redaction/documents/second-reading.answers
         redaction/people.names,role,stranger redaction/register/forecast.register

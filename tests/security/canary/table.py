@@ -67,7 +67,8 @@ READERS = {
     "subject-access-request information-answer.*": f"{_STAFF} {_FATHER_A}",
     "foi-request information-answer.*": f"{_STAFF} requester",
     # With agencies.
-    "*uploads.media_type, papers.name, idempotency key": "",
+    "*uploads.media_type, idempotency key": "",
+    "papers.name": "manager",  # on the case's board
     "uploads.name": "manager school",
     "scan uploads.name": "manager hospital",
     "requests.*": f"manager {_AGENCIES}",
