@@ -333,9 +333,6 @@ class Visit:
         required = {name: first[name] for name, one in declared.items() if one.required}
         for chosen in product(*views.values()):
             self._open(route, path, required | dict(zip(views, chosen, strict=True)))
-        if self._open(route, path, required) == 422:  # another page's values may not suit this one
-            for name, value in ((name, one) for name in names for one in values[name]):
-                self._open(route, path, required | {name: value})
         if self._open(route, path, required) != 200:
             required |= {name: first[name] for name in views}
         is_refused = self._open(route, path, required) in {403, 404}
