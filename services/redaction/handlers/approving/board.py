@@ -77,8 +77,8 @@ class BoardFilter:
     """
 
     stage: str = ""
-    agency: str = ""
-    person: str = ""
+    sender: str = ""
+    holder: str = ""
     recipient: str = ""
     words: str = ""
 
@@ -96,8 +96,8 @@ class BoardFilter:
         said = (row.called, row.typed, names.get(row.id, ""), names.get(review.agency, ""))
         return (
             self.stage in {"", row.work.stage}
-            and self.agency in {"", review.agency}
-            and self.person in {"", *(row.people or {NOBODY})}
+            and self.sender in {"", review.agency}
+            and self.holder in {"", *(row.people or {NOBODY})}
             and by_recipient.get(how, False)
             and all(word in " ".join(said).casefold() for word in self.words.casefold().split())
         )

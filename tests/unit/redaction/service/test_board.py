@@ -266,9 +266,9 @@ def test_filters_paging_and_choosing_all_that_a_filter_shows(site: Site, monkeyp
     for query, found in {
         f"recipient=not-chosen:{MOTHER}": "de",
         f"recipient=lacking:{MOTHER}&page=2": "c",
-        "stage=second-reader&agency=agy-1&person=nobody": "e",
-        "agency=agy-2": "",
-        f"person={OFFICER}": "",
+        "stage=second-reader&sender=agy-1&holder=nobody": "e",
+        "sender=agy-2": "",
+        f"holder={OFFICER}": "",
         "recipient=%00&page=-1": "",
     }.items():
         assert listed(officer.get(f"{BOARD}?{query}")) == list(found), query
