@@ -220,7 +220,7 @@ function uploadLine(form, file) {
 // The page's title without what an error has put before it.
 const alertsTitle = () => (document.getElementById("file-alerts") || { dataset: {} }).dataset.title || "";
 const plainTitle = document.title.slice(alertsTitle().length).replace(/^Error: /, "");
-const FAILED = "lockgate-failed-files";
+const FAILED = "failed-files";
 
 function retitle() {
   const hasErrors = document.querySelector(".govuk-error-summary");
