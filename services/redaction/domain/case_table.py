@@ -8,7 +8,7 @@ does no I/O.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
@@ -102,6 +102,7 @@ class Row:
     @property
     def section(self) -> Section:
         """Where the table lists it."""
+        kinds: tuple[Container[str], ...]
         kinds = (PEOPLE, _PLACES, NAMED, set(Category) - _DETAILS, _DETAILS, {PICTURE})
         return next(name for name, its in zip(Section, kinds, strict=True) if self.category in its)
 
