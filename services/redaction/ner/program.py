@@ -25,12 +25,12 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Answer questions with the request's ``graph``, if it still has the checksum ``sha256``."""
     if hash_file(Path(request["graph"])) != request["sha256"]:
         raise ProgramRefusal("file-damaged")
-    os.environ.update(OPENBLAS_NUM_THREADS="1", ORT_DISABLE_TELEMETRY="1")
+    os.environ["OPENBLAS_NUM_THREADS"] = "1"
     if sys.modules.get("numpy", sys) is None:
         del sys.modules["numpy"]  # the fork server keeps it from programs that have no use for it
     import numpy as np  # noqa: PLC0415
 
-    session = _open_session(request["graph"])
+    session = open_session(request["graph"])
     kinds = np.array([[one[2:] == kind for kind in KINDS] for one in request["labels"]], np.float32)
     while question := cast("Asking", source).ask(b""):
         chances = (
@@ -40,7 +40,9 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
         emit(b"".join((one @ kinds).tobytes() for one in chances))
 
 
-def _open_session(graph: str) -> Any:
+def open_session(graph: str) -> Any:
+    """The graph in a file as a session of onnxruntime, on one thread and without telemetry."""
+    os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # read when the library is loaded
     import onnxruntime  # noqa: PLC0415
 
     onnxruntime.disable_telemetry_events()
