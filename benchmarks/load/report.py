@@ -18,10 +18,13 @@ Written by `make load`; do not edit. The services run apart, two processes each,
 RabbitMQ of the same machine, and on SeaweedFS where its program `weed` is on the path; whoever
 sends the load runs on the same cores. Arrivals are open-loop (Poisson): a file or page is due when
 it is due, and its time counts from then, also while it waits for a connection. One scenario is
-measured again by `python -m benchmarks.load --only NAME`; its name stands below its heading.
+measured again by `python -m benchmarks.load --only NAME`. Times are in seconds;
+[load.json](load.json) divides the costs by process and by request.
 
 Machine: {cores} cores, Python {python}.
 """
+_DETAILS = ("CPU seconds, ", "of these, ", "requests to ")
+"""How the figures begin that divide a total; the page has only the totals."""
 _AIMS = {
     ("cost", "CPU seconds"): "at most 0.1",
     ("receipts", "sent a second"): "20",
@@ -41,18 +44,17 @@ _CALLED = {
     "cost": "What one file of 500 KB costs, without reading it",
     "receipts": "Files of 500 KB for ten minutes, from due to the signed receipt",
     "uploads": "Files of 500 KB for ten minutes, while each is read for redaction",
-    "board": "People looking at a board of 30 cases, a page every 10 s each, one in five a case",
+    "board": "People looking at a list of 30 cases, a page every 10 s each, one in five a case",
     "growth": "The same, with 2,000 cases and 200,000 documents more in the database",
     "dashboard": "One person opening the dashboard; half of the cases had a local review",
     "backlog": "A backlog of events about documents, worked off",
     "soak": "Memory over time",
 }
 _SOAK = """\
-Growth of each process in half an hour of a file every 2 s and 50 people at the board. After the
-first third its memory is sampled every 10 s, without pages of files, which the system takes back as
-it likes. Shown is the mean change of each minute's lowest sample. A process grows when that is more
-than three standard errors; a slower leak would not be seen. Every minute's lowest sample is in
-[load.json](load.json).
+Growth of each process in half an hour of a file every 2 s and 50 people at the list of cases.
+After the first third its memory is sampled every 10 s, without pages of files, which the system
+takes back as it likes. Shown is the mean change of each minute's lowest sample. A process grows
+when that is more than three standard errors; a slower leak would not be seen.
 Files and pages that failed meanwhile: {failed}.
 
 | process | first minute, MB | last minute, MB | bytes a second | standard error | grows |
@@ -80,7 +82,7 @@ def _section(name: str, found: dict[str, Any]) -> str:
     rows = (
         f"| {what} | {_number(value)} | {_AIMS.get((name, what), '')} |\n"
         for what, value in found.items()
-        if what not in {OBJECTS, COMMIT}
+        if what not in {OBJECTS, COMMIT} and not what.startswith(_DETAILS)
     )
     return head + "| what | figure | aim |\n|---|---|---|\n" + "".join(rows)
 

@@ -11,6 +11,7 @@ import argparse
 import json
 import os
 import platform
+import re
 import shutil
 import sqlite3
 import subprocess
@@ -37,37 +38,23 @@ SIDE_BY_SIDE = ["-n", "4", "--dist", "loadfile", "--no-loadscope-reorder"]
 
 HEAD = """# Faults
 
-Written by `make faults`; do not edit. What was tried is in `tests/faults`; the figures, with seeds
-and versions, are in [faults.json](faults.json).
+Written by `make faults`; do not edit. [faults.json](faults.json) has each fault by itself, with
+seeds and versions. To try some: `python -m tests.faults -- tests/faults/test_events.py`.
 
-After each fault the work goes on to its end, and one checker, which shares no code with what wrote
-the data, accounts for everything: every accepted upload is there and opens to the bytes that were
-sent, each edition is there once, the Panel received each pack once, every fact of the clocks is
-recorded once, and the transparency log verifies. Each record opens to what was typed. The public page
-serves the approved bytes, or nothing after a takedown, and each national body is told once.
+After each fault the work goes on to its end. A checker, which shares no code with what wrote the
+data, then accounts for every upload, record, edition, pack, notice and public page, and verifies
+the log.
 
-- **tried**: how often the fault was put in. **lost**: accepted and no longer there, or not what it
-  was. **doubled**: there twice, or took effect though it should not have. **stuck**: still waiting
-  when patience was over, or given up and parked.
-- A named point stands before and after everything an adapter does that is seen outside its process:
-  a commit, a publication, an acknowledgement, a sealed part, a stored object, an e-mail, a delivery.
-  The points are found in the code (`tests/faults/points.py`); a new one is tried without being
-  listed.
-- Two traces of a death do not count as doubled; the figures give their number. An email that the
-  mail server had just accepted is sent again, with the same Message-ID, words and files. The log is
-  written before the commit, so it can name a record that was never saved.
-- Records, the pack by email, publication and takedown are tried on one machine only.
-- SIGKILL leaves what the system has cached: it shows that things are done in the right order. That
-  they are on the disk is seen in the system calls: an fsync before each acknowledgement. A real loss
-  of power was not tried.
-- Of rights, each cell is tried once: one too many counts as doubled, one too few as stuck. Buckets,
-  keys and the network are tried in running containers (`tests/compose`), and are not in this table.
-  Of an upgrade, each message and row that the release wrote down of itself is tried; no process of
-  that release runs.
-- Which versions took part, and what each row tried in detail, is in the figures.
-
-To try some of it: `python -m tests.faults -- tests/faults/test_events.py`. In an ordinary run of the
-tests each fault is tried a few times only.
+- **Lost** was accepted, and is gone or changed. **Doubled** took effect twice, or though it should
+  not have. **Stuck** was still waiting, or parked. A right too many counts as doubled, and a right
+  too few as stuck.
+- A named point lies before and after each effect outside a process, such as a commit or an email.
+  `tests/faults/points.py` finds them in the code.
+- After a death, an email can be sent again with the same Message-ID, and the log can name a record
+  that was never saved. Neither counts as doubled.
+- A real loss of power was not tried: the system calls show an fsync before each acknowledgement.
+  Records, the pack by email, publication and takedown are tried on one machine only. Upgrades use
+  recorded messages and rows, not an old process.
 """
 CONTROLS = """
 ## Without a protection
@@ -113,23 +100,28 @@ def _list_files() -> list[str]:
 
 
 def _table(rows: list[Row]) -> str:
-    """The faults, and all together."""
+    """The faults by kind, and all together. One that did harm keeps a line of its own."""
     tried = [row for row in rows if not row.removed]
-    lines = [_line("fault", "tried", "lost", "doubled", "stuck"), "|---|--:|--:|--:|--:|"]
+    kinds: dict[str, list[Row]] = {}
     for row in tried:
-        one = row.outcome
-        lines.append(_line(row.fault, f"{one.tried:,}", one.lost, one.doubled, one.stuck))
-    total = [row.outcome for row in tried]
-    lines.append(
-        _line(
-            f"all {len(tried)}",
-            f"{sum(one.tried for one in total):,}",
-            sum(one.lost for one in total),
-            sum(one.doubled for one in total),
-            sum(one.stuck for one in total),
-        )
+        harmed = row.outcome.lost or row.outcome.doubled or row.outcome.stuck
+        kinds.setdefault(row.fault if harmed else re.split("[:,]", row.fault)[0], []).append(row)
+    lines = [_line("fault", "tried", "lost", "doubled", "stuck"), "|---|--:|--:|--:|--:|"]
+    for kind, some in kinds.items():
+        lines.append(_add_up(f"{kind} ({len(some)} kinds)" if some[1:] else some[0].fault, some))
+    return "\n".join([*lines, _add_up(f"all {len(tried)}", tried), ""])
+
+
+def _add_up(name: str, rows: list[Row]) -> str:
+    """One line of the table for these faults together."""
+    total = [row.outcome for row in rows]
+    return _line(
+        name,
+        f"{sum(one.tried for one in total):,}",
+        sum(one.lost for one in total),
+        sum(one.doubled for one in total),
+        sum(one.stuck for one in total),
     )
-    return "\n".join([*lines, ""])
 
 
 def _controls(rows: list[Row]) -> str:

@@ -97,6 +97,7 @@ def test_the_page_shows_every_scenario_with_its_aim():
     level = asdict(slope([(0, 1), (1, 1), (2, 1)], 1))
     found = {
         "uploads": {"sent": 12, "lost": 0, "receipt p99": 0.8125, OBJECTS: "SeaweedFS"},
+        "cost": {"CPU seconds": 0.2, "CPU seconds, proxy": 0.1, OBJECTS: "a folder"},
         "soak": {
             "slopes": {"intake web": level},
             "lows": {"intake web": [8e7, 7e7, 81e6]},
@@ -107,4 +108,6 @@ def test_the_page_shows_every_scenario_with_its_aim():
     written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
     assert "`uploads` on commit 0123abcd, objects in SeaweedFS." in written
     assert "| receipt p99 | 0.812 | below 1 |" in written
+    assert "| CPU seconds | 0.200 |" in written
+    assert "proxy" not in written
     assert "| intake web | 80.0 | 81.0 | 0 | 0 | no |" in written
