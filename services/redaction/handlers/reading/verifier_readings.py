@@ -29,6 +29,7 @@ from services.redaction.engine.shown_pages import (
     extract_readings,
     list_scanned_pages,
     share_shown_pages,
+    show_page,
 )
 from services.redaction.engine.verifier_finds import find_missed
 from services.redaction.handlers.reading.copies import list_printed_files
@@ -65,7 +66,9 @@ class VerifierReadings:
         """
         if not list_scanned_pages(reading):
             return {}
-        if self._is_sealed(item) or (digest and self._copy_from_twin(item, digest, actor)):
+        if self._is_sealed(self._name(item)) or (
+            digest and self._copy_from_twin(item, digest, actor)
+        ):
             return extract_readings(self.vault.open(self._name(item), reading_context(item), actor))
         if reading.edition is EditionKind.TEXT:
             return {}
@@ -78,7 +81,7 @@ class VerifierReadings:
         if not numbers:
             return shown
         with shown.lock:
-            if self._is_sealed(item):
+            if self._is_sealed(self._name(item)):
                 sealed = self.vault.open(self._name(item), reading_context(item), actor)
                 if numbers[0] not in shown:
                     shown.load(sealed)
@@ -88,20 +91,45 @@ class VerifierReadings:
             self.vault.seal(self._name(item), reading_context(item), shown.dump(), actor)
         return shown
 
+    def open_all_pages(self, item: Item, reading: Reading, actor: Actor) -> ShownPages:
+        """``open_pages`` with the typed pages too, which are drawn and sealed when first needed."""
+        shown, name = self.open_pages(item, reading, actor), f"{self._name(item)}.typed"
+        scanned = {page.number for page in list_scanned_pages(reading)}
+        typed = {page.number: page for page in reading.pages if page.number not in scanned}
+        if not typed:
+            return shown
+        with shown.lock:
+            if not self._is_sealed(name):
+                own, source = (
+                    ShownPages(),
+                    self.vault.open(item.object, source_context(item), actor),
+                )
+                for one in render_pages(self.sandbox, source, self.dpi, tuple(typed)):
+                    if one.number in typed:
+                        own.add(show_page(one, typed[one.number], reading))
+                self.vault.seal(name, reading_context(item), own.dump(), actor)
+            sealed = self.vault.open(name, reading_context(item), actor)
+            if min(typed) not in shown:
+                shown.load(sealed)
+        return shown
+
     def _copy_from_twin(self, item: Item, digest: str, actor: Actor) -> bool:
         with self.units() as uow:
             twins = [one for one, _ in list_printed_files(item.case, uow, digest=digest)]
         own = self.vault.describe(item.reading).sha256
         for twin in twins:
-            if self._is_sealed(twin) and self.vault.describe(twin.reading).sha256 == own:
+            if (
+                self._is_sealed(self._name(twin))
+                and self.vault.describe(twin.reading).sha256 == own
+            ):
                 sealed = self.vault.open(self._name(twin), reading_context(twin), actor)
                 self.vault.seal(self._name(item), reading_context(item), sealed.chunks(), actor)
                 return True
         return False
 
-    def _is_sealed(self, item: Item) -> bool:
+    def _is_sealed(self, name: str) -> bool:
         try:
-            self.vault.describe(self._name(item))
+            self.vault.describe(name)
         except Invalid as refusal:
             if refusal.code != "object-missing":
                 raise

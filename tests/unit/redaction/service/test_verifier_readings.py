@@ -227,6 +227,22 @@ def test_a_typed_page_with_a_box_is_proved_by_its_pixels(make_database, clock, w
     assert work == ["render_pages"]
 
 
+def test_typed_pages_are_drawn_once_for_all_who_build_from_them(make_database, clock, work):
+    """The second builder gets the same pixels from the vault, after the first has let go."""
+    site = make_site(make_database, clock)
+    site.open_case()
+    site.accept("doc-1", pdf_text([list(LINES), list(reversed(LINES))]))
+    (item,), actor = site.items("doc-1"), Actor("test", "test")
+    reading = reviews.open_reading(item, site.vault, actor)
+    verifier = verifier_readings.VerifierReadings(site.units, site.vault, SANDBOX, DPI)
+    first, second = (
+        list(map(verifier.open_all_pages(item, reading, actor).unpack, (1, 2))) for _ in range(2)
+    )
+    assert first == second
+    assert first[0].pixels != first[1].pixels
+    assert work == ["render_pages"]
+
+
 def test_a_line_that_nobody_checked_stops_the_copy(site):
     """A reading has a line that was not read, and no decision on it is stored."""
     data, reading = make_scan()
