@@ -61,6 +61,21 @@ def removing(table: Table, key: str) -> Delete:
 
 
 @lru_cache(_SHAPES)
+def removing_and_returning(table: Table, key: str, *columns: str) -> Any:
+    """Delete the row whose key is ``KEY``; answers these of its columns."""
+    return removing(table, key).returning(*(table.c[name] for name in columns))
+
+
+@lru_cache(_SHAPES)
+def renewing(tokens: Table, dialect: str) -> Any:
+    """Insert change tokens, in place of any with the same ids."""
+    new = _insert_for(dialect)(tokens)
+    return new.on_conflict_do_update(
+        index_elements=[tokens.c.id], set_={"token": new.excluded.token}
+    )
+
+
+@lru_cache(_SHAPES)
 def handled(inbox: Table) -> Select[Any]:
     """Whether the event ``event`` took effect on the queue ``on``."""
     return select(inbox.c.id).where(

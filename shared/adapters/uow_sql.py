@@ -9,9 +9,10 @@ the first for ever, so it is refused at once everywhere.
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC
+from secrets import token_hex
 from types import TracebackType
 from typing import Any, Self, TypeVar
 
@@ -29,7 +30,7 @@ from shared.observe.changes import note_change
 from shared.observe.trace import current
 from shared.ports.clock import Clock
 from shared.ports.messaging import AlreadyHandled
-from shared.ports.records import Record
+from shared.ports.records import ChangeToken, Record
 
 T = TypeVar("T")
 _SEEN = text("SELECT CAST(pg_current_snapshot() AS text)")
@@ -101,6 +102,7 @@ class SqlUnitOfWork:
         self._owes_inbox_row = False
         self._emitted = False
         self._changes = False
+        self._stale_tokens: dict[str, str] = {}  # by id, the case
 
     # --- the transaction ----------------------------------------------------------------------
 
@@ -124,6 +126,7 @@ class SqlUnitOfWork:
         if self._connection is None:
             return
         try:
+            self._renew_tokens()
             with database_errors():
                 self._connection.commit()
         finally:
@@ -163,6 +166,7 @@ class SqlUnitOfWork:
 
     def _close(self) -> None:
         connection, self._connection = self._connection, None
+        self._stale_tokens.clear()
         if connection is None:
             return
         self._plan.open_units.one = None
@@ -311,6 +315,7 @@ class SqlUnitOfWork:
         """Insert; raises Conflict ``<table>-exists`` for a key or unique group that is there."""
         table = self._table(type(record))
         row = table.row(record)
+        self._note_written(table, [row])
         with database_errors(f"{_code(table)}-exists"):
             if not _insert_new(self._changing(), table.table, row):
                 raise Conflict(f"{_code(table)}-exists", "Such a record is there already.")
@@ -321,6 +326,7 @@ class SqlUnitOfWork:
             return
         table = self._table(type(records[0]))
         rows = [table.row(record) for record in records]
+        self._note_written(table, rows)
         with database_errors(f"{_code(table)}-exists"):
             self._changing().execute(statements.plain_insert(table.table), rows)
 
@@ -328,6 +334,7 @@ class SqlUnitOfWork:
         """Replace by primary key, over the revision it was read at when it has one."""
         table = self._table(type(record))
         row = table.row(record)
+        self._note_written(table, [row])
         values = row | {statements.KEY: row[table.record.key]}
         if table.versioned:
             values |= {statements.REVISION: row["revision"], "revision": row["revision"] + 1}
@@ -349,11 +356,35 @@ class SqlUnitOfWork:
     def remove(self, kind: type[T], key: str) -> None:
         """Delete by primary key; a missing one is no error."""
         table = self._table(kind)
+        key_name, tracked_by = table.record.key, table.record.tracked_by
+        if tracked_by:
+            statement = statements.removing_and_returning(table.table, key_name, tracked_by, "case")
+        else:
+            statement = statements.removing(table.table, key_name)
         with database_errors():
-            statement = statements.removing(table.table, table.record.key)
-            self._changing().execute(statement, {statements.KEY: key})
+            removed = self._changing().execute(statement, {statements.KEY: key})
+            if tracked_by:
+                self._note_written(table, removed.mappings().all())
+
+    def _note_written(self, table: RecordTable, rows: Iterable[Mapping[Any, Any]]) -> None:
+        if tracked_by := table.record.tracked_by:
+            self._stale_tokens.update((row[tracked_by], row["case"]) for row in rows)
+
+    def _renew_tokens(self) -> None:
+        """Once for many writes: before the commit, and before this unit reads a token."""
+        tokens = self._plan.tables.records.get(ChangeToken)
+        if tokens and self._stale_tokens:
+            rows = [
+                {"id": key, "case": case, "token": token_hex(16)}
+                for key, case in sorted(self._stale_tokens.items())
+            ]
+            with database_errors():
+                self._changing().execute(statements.renewing(tokens.table, self._dialect), rows)
+        self._stale_tokens.clear()
 
     def _table(self, kind: type) -> RecordTable:
+        if kind is ChangeToken:
+            self._renew_tokens()
         try:
             return self._plan.tables.records[kind]
         except KeyError as error:

@@ -88,6 +88,8 @@ def unpack_numbers(packed: bytes) -> tuple[int, ...]:
 
 
 RECORDS = (
-    Record(FileFindings, "file_findings", indexed=(("case",), ("document",))),
+    Record(
+        FileFindings, "file_findings", indexed=(("case",), ("document",)), tracked_by="document"
+    ),
     Record(IndexKey, "index_key"),
 )

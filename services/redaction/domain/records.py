@@ -22,7 +22,7 @@ from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.secret_records import SECRET_RECORDS
 from services.redaction.domain.term_records import RECORDS as TERM_RECORDS
 from services.redaction.domain.workbench_records import WORKBENCH_RECORDS
-from shared.ports.records import Record
+from shared.ports.records import CHANGE_TOKENS, Record
 
 
 class ReviewState(StrEnum):
@@ -340,16 +340,24 @@ RECORDS = (
     Record(Authorship, "authorship", indexed=(("case",),)),
     Record(CaseReading, "case_reading"),
     Record(LinkedRegister, "linked_register", indexed=(("review",), ("case",))),
-    Record(Review, "review", indexed=(("case", "state"),)),
-    Record(Item, "item", unique=(("document", "version", "path"),), indexed=(("case",),)),
+    Record(Review, "review", indexed=(("case", "state"),), tracked_by="id"),
+    Record(
+        Item,
+        "item",
+        unique=(("document", "version", "path"),),
+        indexed=(("case",),),
+        tracked_by="document",
+    ),
     Record(
         Proposal,
         "proposal",
         indexed=(("item", "start"), ("document",), ("case", "fingerprint"), ("case", "detector")),
+        tracked_by="document",
     ),
     Record(Region, "region", indexed=(("item",),)),
     Record(PageCheck, "page_check", indexed=(("document",),)),
-    Record(ItemPrint, "item_print", indexed=(("case",),)),
+    Record(ItemPrint, "item_print", indexed=(("case",),), tracked_by="document"),
+    CHANGE_TOKENS,
     Record(Spot, "spot", indexed=(("item",), ("document",), ("case",))),
     Record(RiskAnswer, "risk_answer", indexed=(("document", "version"),)),
     Record(CheckedText, "checked_text", indexed=(("case",),)),
