@@ -35,6 +35,8 @@ NEAR = 0.4
 """The share of the smaller file's sample that the other holds, from which two files are near."""
 
 _WORD = re.compile(r"\w+")
+_SPACES = re.compile(r"\s+")  # any white space is one space
+_UNTIL_SPARE_SPACE = re.compile(r"(?s)(.*?(?:\s(?=\s)|\Z))\s*")
 _AROUND = 2
 _SOFT = frozenset(
     {Category.DATE, Category.AGE, Category.TRAIT, Category.RELATIONSHIP, Category.EVENT}
@@ -57,12 +59,21 @@ def _hash(key: bytes, run: str) -> int:
 
 def likeness(one: bytes, two: bytes) -> float:
     """How much of the smaller text stands in the other, 0 to 1; 0 where too little is known."""
-    mine, other = _hashes(one), _hashes(two)
-    bound = min(_bound(mine), _bound(other))
-    smaller, larger = sorted((seen[: bisect_right(seen, bound)] for seen in (mine, other)), key=len)
-    if len(smaller) < _FEWEST:
-        return 0.0
-    return len(set(smaller).intersection(larger)) / len(smaller)
+    return Sample(one).compare(Sample(two))
+
+
+class Sample:
+    """A sketch, unpacked once to be compared with many."""
+
+    def __init__(self, packed: bytes) -> None:
+        self._hashes = _hashes(packed)
+        self._set, self._bound = frozenset(self._hashes), _bound(self._hashes)
+
+    def compare(self, other: Sample) -> float:
+        """The ``likeness`` of the two sketches."""
+        bound = min(self._bound, other._bound)  # no hash that both have is beyond it
+        fewest = min(bisect_right(self._hashes, bound), bisect_right(other._hashes, bound))
+        return len(self._set & other._set) / fewest if fewest >= _FEWEST else 0.0
 
 
 def _hashes(packed: bytes) -> tuple[int, ...]:
@@ -226,17 +237,11 @@ class _Searched:
         self._hidden = Covered(
             (p.start, p.end) for p in file.proposals if p.state is ProposalState.ACCEPTED
         )
-        kept: list[str] = []
         self._offsets: list[int] = []
-        for at, character in enumerate(text):
-            if character.isspace():
-                if kept and kept[-1] == " ":
-                    continue
-                character = " "  # noqa: PLW2901 - any white space is one space
-            low = character.lower()
-            kept.append(low if len(low) == 1 else character)
-            self._offsets.append(at)
-        self._text = "".join(kept)
+        for found in _UNTIL_SPARE_SPACE.finditer(text):
+            self._offsets += range(*found.span(1))
+        folded = {ord(one): low for one in set(text) if len(low := one.lower()) == 1}
+        self._text = _SPACES.sub(" ", text).translate(folded)
 
     def visible(self, value: str) -> Iterator[tuple[int, int]]:
         """Where a value stands as whole words and is not taken out, in offsets of the text."""

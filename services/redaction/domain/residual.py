@@ -16,6 +16,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from functools import partial
 
 from services.redaction.domain.dates import parse_date
 from services.redaction.domain.decisions import Covered, span_of
@@ -154,6 +155,24 @@ _ASKED: dict[AudienceKind, frozenset[RiskKind]] = {
 """Which risks are asked about before a document goes to each kind of recipient."""
 
 
+class Wordings:
+    """Searches the copies of one file. Most lines are the same in all, and are searched once."""
+
+    def __init__(self) -> None:
+        self._found: dict[re.Pattern[str], dict[str, list[tuple[int, int]]]] = {}
+
+    def find_places(self, pattern: re.Pattern[str], shown: str) -> list[tuple[int, int]]:
+        """Where a pattern matches. It must match no line break, and nothing that is taken out."""
+        found, places, at = self._found.setdefault(pattern, {}), [], 0
+        for line in shown.replace("\0", "\n").split("\n"):
+            if line:
+                if line not in found:
+                    found[line] = [one.span() for one in pattern.finditer(line)]
+                places += [(at + start, at + end) for start, end in found[line]]
+            at += len(line) + 1
+        return places
+
+
 def asked(audience: Audience) -> bool:
     """Whether anything is asked before a document goes to this audience."""
     return bool(_ASKED[audience.kind])
@@ -171,6 +190,7 @@ def residual_risks(
     registered: Sequence[tuple[int, int]] = (),
     own: Collection[tuple[int, int]] = (),
     agreed: Collection[tuple[int, int]] = (),
+    wordings: Wordings | None = None,
 ) -> list[Risk]:
     """What the approver must answer for one file before this audience may have it, in order.
 
@@ -178,7 +198,8 @@ def residual_risks(
     Nothing is asked about what is ``withheld`` from this audience. ``registered`` are kept
     registered values, which have a question of their own. ``own`` is what a subject access
     requester reads as written: it is asked about only where it gives something else away. So
-    is a Keep that both readers ``agreed`` for the case, unless the public is to read it.
+    is a Keep that both readers ``agreed`` for the case, unless the public is to read it. Calls for
+    one file may share their ``wordings``.
     """
     wanted = _ASKED[audience.kind]
     if not wanted:
@@ -193,7 +214,9 @@ def residual_risks(
     for start, end in withheld:
         shown = shown[:start] + "\0" * len(shown[start:end]) + shown[end:]
     style = date_style(audience, register)
-    siblings, press = _places(_SIBLINGS, shown), _places(_PRESS, shown)
+    find = partial((wordings or Wordings()).find_places, shown=shown)
+    siblings = find(_SIBLINGS) if wanted & {RiskKind.SIBLINGS, RiskKind.COMBINATION} else []
+    press = find(_PRESS) if RiskKind.QUOTE in wanted else []
     apart = Covered([*registered, *own])
     unasked = [one for one in visible if not apart.touches(one.start, one.end)]
     public = audience.kind is AudienceKind.PUBLIC
@@ -201,7 +224,7 @@ def residual_risks(
         *_kept(item, [one for one in unasked if public or (one.start, one.end) not in agreed]),
         *_listed(item, text, unasked),
         *_worded(item, [*siblings, *_numbered(proposals, audience, register)], press),
-        *_birth_dates(item, text, shown, visible, style),
+        *_birth_dates(item, text, find(_BIRTHDAY), visible, style),
         *_combinations(item, siblings, visible, style),
         *(
             replace(make_risk(item, RiskKind.REPORTED, [place]), about=tuple(sorted(speakers)))
@@ -330,10 +353,6 @@ def _exact(text: str, one: Visible) -> bool:
     return bool(read.day and read.month)
 
 
-def _places(pattern: re.Pattern[str], shown: str) -> list[tuple[int, int]]:
-    return [found.span() for found in pattern.finditer(shown)]
-
-
 def _numbered(
     proposals: Sequence[Proposal], audience: Audience, register: Register
 ) -> list[tuple[int, int]]:
@@ -357,7 +376,11 @@ def _worded(
 
 
 def _birth_dates(
-    item: str, text: str, shown: str, visible: Sequence[Visible], style: DateStyle
+    item: str,
+    text: str,
+    birthdays: Sequence[tuple[int, int]],
+    visible: Sequence[Visible],
+    style: DateStyle,
 ) -> Iterator[Risk]:
     """An age in weeks, or a birthday, beside a day: together they are a date of birth."""
     days = [
@@ -372,7 +395,7 @@ def _birth_dates(
         for one in visible
         if one.category is _C.AGE and one.whole and _FINE_AGE.search(text, one.start, one.end)
     ]
-    ages += _places(_BIRTHDAY, shown)
+    ages += birthdays
     for age in ages:
         beside = [day for day in days if _apart(day, age) <= _NEAR]
         if beside:

@@ -16,6 +16,7 @@ import pytest
 
 from services.redaction.domain.case_table import Decisions, Row
 from services.redaction.engine import passage_keys
+from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.deciding import term_decisions
 from tests.security.sequences import model
@@ -29,6 +30,7 @@ from tests.security.sequences.play import (
     play_seed,
     shorten,
 )
+from tests.uncached import look_both_ways
 
 GATE_SEEDS = range(*map(int, os.environ.get("SEEDS", "0:12").split(":")))
 _MOST_SHORTENED = 3
@@ -181,8 +183,9 @@ def test_drawn_sequences_open_only_what_the_model_allows(exchange):
 
 @pytest.mark.long
 @pytest.mark.parametrize("first", range(12, 252, 24))
-def test_more_drawn_sequences(exchange, first):
-    """The same for further seeds."""
+def test_more_drawn_sequences(exchange, monkeypatch, first):
+    """The same for further seeds, in which the second reader is shown nothing stale."""
+    monkeypatch.setattr(clearance, "look", look_both_ways)
     counts = play_seeds(exchange, range(first, first + 24))
 
     assert [one for one in _OPENED if not counts[one]] == []
@@ -218,8 +221,9 @@ def test_a_reports_web_page_closes_with_its_edition(exchange, steps, rule):
     assert [one for one in wanted if not outcome.counts[one]] == []
 
 
-def test_every_action_takes_effect(exchange):
-    """Each is accepted by the product, and those that forbid close a copy that was open."""
+def test_every_action_takes_effect(exchange, monkeypatch):
+    """Each is accepted, those that forbid close a copy that was open, and no question is stale."""
+    monkeypatch.setattr(clearance, "look", look_both_ways)
     outcome = play_script(exchange, EVERY_ACTION.split("; "))
 
     assert_no_leak(exchange, {"every action": outcome})

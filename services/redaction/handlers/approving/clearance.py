@@ -13,14 +13,16 @@ says which state of the review it was made from and is refused when that has cha
 from __future__ import annotations
 
 import hashlib
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cache, partial
-from typing import cast
+from functools import partial
+from itertools import chain
+from typing import Any
 
-from services.redaction.domain.comparison import under_boxes
 from services.redaction.domain.decisions import require_other_person
-from services.redaction.domain.likeness import Seen, visible_elsewhere
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.likeness import Compared, Seen, Visible, visible_elsewhere
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -28,7 +30,6 @@ from services.redaction.domain.records import (
     Item,
     Proposal,
     ProposalState,
-    Region,
     Review,
     ReviewState,
     RiskAnswer,
@@ -40,16 +41,17 @@ from services.redaction.domain.residual import (
     RiskKind,
     answer_of,
     asked,
-    find_unhidden_risks,
-    make_kept_risks,
     require_answered,
-    residual_risks,
 )
 from services.redaction.domain.spans import Replacement
-from services.redaction.engine import pipeline
-from services.redaction.engine.kept_values import find_kept_values
-from services.redaction.engine.passage_keys import FilePassages
-from services.redaction.engine.reported_speech import reported
+from services.redaction.handlers.approving.file_questions import (
+    FileState,
+    Keys,
+    Recipient,
+    list_passage_keys,
+    list_questions,
+    write_copies,
+)
 from services.redaction.handlers.approving.near_copies import (
     CaseFile,
     find_near_copies,
@@ -61,14 +63,14 @@ from services.redaction.handlers.approving.page_questions import (
 )
 from services.redaction.handlers.approving.passage_answers import (
     CaseAnswers,
-    keep_answer,
+    keep_answers,
     name_answer,
 )
 from services.redaction.handlers.approving.requesters import list_requesters
 from services.redaction.handlers.approving.second_views import list_unseen
-from services.redaction.handlers.approving.secret_questions import load_file_secrets
+from services.redaction.handlers.approving.secret_questions import FileSecrets, load_file_secrets
 from services.redaction.handlers.approving.subject_access import load_requesters_copy
-from services.redaction.handlers.building.edition_plans import wanted_for
+from services.redaction.handlers.building.edition_plans import FilePlans, freeze_plan
 from services.redaction.handlers.deciding.labels import reserving
 from services.redaction.handlers.deciding.secret_origins import list_secrets
 from services.redaction.handlers.deciding.secret_search import (
@@ -77,8 +79,10 @@ from services.redaction.handlers.deciding.secret_search import (
 )
 from services.redaction.handlers.deciding.term_decisions import list_kept_marks
 from services.redaction.handlers.deciding.withholding import passages_of, withheld_from
-from services.redaction.handlers.reading.found_names import is_readable, list_late_names
+from services.redaction.handlers.reading.by_document import derive_from_documents, find_proposals
+from services.redaction.handlers.reading.found_names import list_late_names
 from services.redaction.handlers.reading.name_search import spread_names
+from services.redaction.handlers.reading.parsed_readings import compute_once
 from services.redaction.handlers.reading.registers import open_register
 from services.redaction.handlers.reading.reviews import (
     current_items,
@@ -87,7 +91,7 @@ from services.redaction.handlers.reading.reviews import (
     open_reading,
 )
 from shared.contracts.envelope import canonical
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -95,7 +99,6 @@ from shared.ports.vault import Actor, LogEntry, Vault
 
 NOTE = "redaction-risk-note"
 MAX_NOTE = 500
-_AT_ONCE = 500
 _CONFIRM = "Look at this page as the recipient will get it, then answer page-confirmed."
 
 
@@ -220,7 +223,6 @@ def look(
             for one, other in find_near_copies(review, mine, files, uow)
         ]
         opposite = _opposite(mine, files, uow)
-        answers = uow.find(RiskAnswer, document=document, version=review.version)
         record = uow.get(CaseRegister, review.case)
         passages = passages_of(review, uow)
         items = {one.id: one for one in current_items(review, uow)}
@@ -229,6 +231,8 @@ def look(
         has_secrets = bool(list_secrets(case, uow))
         agreed, _ = list_kept_marks(review, uow, vault)
         pages = {file.item: list_pages_to_confirm(file.item, uow) for file in mine if audiences}
+        confirming = (document,) if any(pages.values()) else ()
+        answers = uow.find(RiskAnswer, document=confirming, version=review.version)
     shelf = _Shelf(vault, actor, {})
     risks: list[AskedRisk] = []
     kept = any(one.state is ProposalState.REJECTED for file in mine for one in file.proposals)
@@ -261,7 +265,7 @@ def _files(review: Review, uow: UnitOfWork) -> list[CaseFile]:
 
 def _decided_in(file: CaseFile, uow: UnitOfWork) -> CaseFile:
     """The file with its proposals."""
-    return replace(file, proposals=tuple(uow.find(Proposal, item=file.item.id, order_by="start")))
+    return replace(file, proposals=find_proposals(file.item, uow))
 
 
 # --- residual risks -------------------------------------------------------------------------------
@@ -280,41 +284,25 @@ def _risks(
     def text_of(item: str) -> str:
         return shelf.reading(items[item]).text
 
-    family = any(one.kind is AudienceKind.FAMILY for one in audiences)
     found: dict[str, tuple[Risk, dict[str, tuple[str, ...]]]] = {}
     for file in files:
         item, reading = file.item.id, shelf.reading(file.item)
-        said = reported(reading, file.proposals, register) if family else {}
         secrets = load_file_secrets(file.item, reading.text, register, units, shelf.vault)
-        worded = cache(partial(FilePassages, reading, file.proposals, salt))
-        for audience in audiences:
-            gone = withheld_from(audience, item, passages, register, text_of)
-            about_secrets = {one.id: one for one in secrets.list_risks(audience, gone)}
-            # One question for a sentence: the one that says what is at stake.
-            covered = {one.places for one in about_secrets.values()}
-            withheld = [(one.start, one.end) for one in gone]
-            kept = find_kept_values(reading.text, file.proposals, audience, register, gone)
-            hers = load_requesters_copy(file.item, reading, audience, register, units, shelf.vault)
-            others = residual_risks(
-                item, reading.text, file.proposals, audience, register,
-                reported={place: who for place, who in said.items() if (place,) not in covered},
-                withheld=withheld, registered=kept,
-                own={one[:2] for one in hers.shown} if hers else (),
-                agreed=() if hers else {(p.start, p.end) for p in file.proposals if p.id in agreed},
-            )  # fmt: skip
-            if hers:
-                covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}
-                sentences = hers.list_risks(item, reading.text, withheld)
-                others += [one for one in sentences if one.places not in covered]
-            others += make_kept_risks(item, reading.text, kept)
-            others += find_unhidden_risks(item, file.proposals, audience, withheld)
-            others += [one for one in late if one.item == item and is_readable(one, withheld)]
-            theirs = (*about_secrets.values(), *others)
-            made = _write_copy(file.item, audience, shelf, units) if theirs else []
-            reader = f"{audience} as a requester" if hers else str(audience)
-            for risk in theirs:
-                keys = worded().list_keys(risk, reader, made)
-                found.setdefault(risk.id, (risk, {}))[1][str(audience)] = keys
+        recipients = tuple(
+            _describe_recipient(
+                one, withheld_from(one, item, passages, register, text_of), secrets, shelf, units
+            )
+            for one in audiences
+        )
+        own_late = tuple(one for one in late if one.item == item)
+        state = FileState(item, file.proposals, register, frozenset(agreed), own_late)
+        questions = compute_once(list_questions, reading, state, recipients)
+        theirs = [one for one in zip(recipients, questions, strict=True) if one[1]]
+        every = _list_keys(file, theirs, salt, shelf, units) if theirs else ()
+        for (recipient, risks), its_keys in zip(theirs, every, strict=True):
+            whom = str(recipient.audience)
+            for risk, keys in zip(risks, its_keys, strict=True):
+                found.setdefault(risk.id, (risk, {}))[1][whom] = keys
     order = {file.item.id: at for at, file in enumerate(files)}
     kinds = list(RiskKind)
     return sorted(
@@ -323,16 +311,47 @@ def _risks(
     )
 
 
-def _write_copy(
-    item: Item, audience: Audience, shelf: _Shelf, units: UnitOfWorkFactory
-) -> list[Replacement]:
-    """What an audience reads in place of what, with the words under boxes gone too."""
-    reading = shelf.reading(item)
-    wanted = wanted_for(item, reading, audience, units, shelf.vault, shelf.actor, open_too=True)
-    write = partial(pipeline.written, reading, wanted)
-    made = reserving(item.case, write, units=units, vault=shelf.vault)
-    # A planned box has the page, edges and label of a drawn one.
-    return under_boxes(reading, made, cast("Sequence[Region]", wanted.regions))
+def _describe_recipient(
+    audience: Audience,
+    withheld: Sequence[Replacement],
+    secrets: FileSecrets,
+    shelf: _Shelf,
+    units: UnitOfWorkFactory,
+) -> Recipient:
+    item, reading = secrets.item, shelf.reading(secrets.item)
+    about_secrets = {one.id: one for one in secrets.list_risks(audience, withheld)}
+    recipient = Recipient(audience, tuple(withheld), tuple(about_secrets.values()))
+    hers = load_requesters_copy(item, reading, audience, secrets.register, units, shelf.vault)
+    if hers is None:
+        return recipient
+    sentences = hers.list_risks(item.id, reading.text, [(one.start, one.end) for one in withheld])
+    own = frozenset((one.start, one.end) for one in hers.shown)
+    return replace(recipient, is_requester=True, own=own, sentences=tuple(sentences))
+
+
+def _list_keys(
+    file: CaseFile,
+    questions: Sequence[tuple[Recipient, tuple[Risk, ...]]],
+    salt: bytes,
+    shelf: _Shelf,
+    units: UnitOfWorkFactory,
+) -> tuple[Keys, ...]:
+    """The keys of each recipient's questions, which follow from what their copy will read."""
+    reading = shelf.reading(file.item)
+    planned = FilePlans(file.item, reading, units, shelf.vault, shelf.actor)
+    plans = tuple(freeze_plan(planned.plan(one.audience, open_too=True)) for one, _ in questions)
+
+    def write(labeller: Labeller) -> tuple[tuple[Replacement, ...], ...]:
+        before = tuple(sorted(labeller.assigned.items()))
+        copies, labels = compute_once(write_copies, reading, plans, before)
+        labeller.assigned = dict(labels)
+        return copies
+
+    copies = reserving(file.item.case, write, units=units, vault=shelf.vault)
+    asked = tuple(
+        (one.reader, risks, made) for (one, risks), made in zip(questions, copies, strict=True)
+    )
+    return compute_once(list_passage_keys, reading, file.proposals, salt, asked)
 
 
 def _ask_about_pages(
@@ -407,7 +426,7 @@ def answer_risks(
     review = as_looked_at(clearance, uow)
     require_other_person(document_authors(review, uow), person)
     known = {one.risk.id: one for one in clearance.risks}
-    changed = 0
+    kept = []
     for one in given:
         if one.risk not in known:
             raise Invalid("risk-missing", "There is no such question about this document.")
@@ -444,9 +463,9 @@ def answer_risks(
                 answered_at=clock.now(),
                 passages=keys or None,
             )
-            keep_answer(answer, uow, keys if before else risk.new.intersection(keys))
-            changed += 1
-    return changed
+            kept.append((answer, keys if before else risk.new.intersection(keys)))
+    keep_answers(kept, uow)
+    return len(kept)
 
 
 def _log_confirmation(review: Review, risk: Risk, person: str, vault: Vault) -> None:
@@ -491,8 +510,7 @@ def require_clear(
         answers = [one.answers[audience] for one in risks if audience in one.answers]
         require_answered(clearance.risks_for(audience), [one.risk for one in answers])
         hashes[audience] = answers_hash(answers)
-        for answer in (one for one in answers if one.carried_from):
-            keep_answer(answer, uow)
+        keep_answers([(one, ()) for one in answers if one.carried_from], uow)
     if left := len(clearance.unseen):
         raise Conflict(
             "pages-unseen",
@@ -528,10 +546,16 @@ def _clashes(one: CaseFile, two: CaseFile, shelf: _Shelf) -> list[Clash]:
             words=_words(taken, seen.proposal, shelf),
         )
         for taken, other in ((one, two), (two, one))
-        for seen in visible_elsewhere(
-            *(make_compared(file, shelf.reading(file.item)) for file in (taken, other))
+        for seen in compute_once(
+            _find_visible,
+            shelf.reading(taken.item),
+            *(make_compared(file, shelf.reading(file.item)) for file in (taken, other)),
         )
     ]
+
+
+def _find_visible(_reading: Reading, taken: Compared, other: Compared) -> list[Visible]:
+    return visible_elsewhere(taken, other)
 
 
 def _words(file: CaseFile, proposal: Proposal, shelf: _Shelf) -> str:
@@ -557,18 +581,32 @@ def _opposite(
     own = {file.item.id for file in mine}
     others = {file.item.id: file for file in files if file.item.id not in own}
     found: dict[tuple[str, ProposalState], CaseFile] = {}
-    for here, there in _OPPOSITE.items():
-        values = sorted({p.fingerprint for file in mine for p in file.proposals if p.state is here})
-        for first in range(0, len(values), _AT_ONCE):
-            some = tuple(values[first : first + _AT_ONCE])
-            decided = uow.tally(
-                Proposal, ("fingerprint", "item"), case=mine[0].review.case, fingerprint=some,
-                state=there,
-            )  # fmt: skip
-            for value, item in sorted(decided):
-                if item in others:
-                    found.setdefault((value, there), others[item])
+    decided = _load_decided(mine[0].review.case, uow) if mine else {}
+    marks = {(one.fingerprint, one.state) for file in mine for one in file.proposals}
+    for key in ((value, _OPPOSITE[state]) for value, state in marks if state in _OPPOSITE):
+        if there := next((others[item] for item in decided.get(key, ()) if item in others), None):
+            found[key] = there
     return found
+
+
+def _load_decided(case: str, uow: UnitOfWork) -> Mapping[tuple[str, ProposalState], list[str]]:
+    """By value and way, the files of a case in which it is decided so, in order of id."""
+
+    def load(documents: Sequence[str]) -> dict[str, list[tuple[Any, ...]]]:
+        rows, columns = defaultdict(list), ("document", "item", "fingerprint", "state")
+        for row in uow.tally(Proposal, columns, document=documents, state=tuple(_OPPOSITE)):
+            rows[row[0]].append(row[1:])
+        return rows
+
+    def join(
+        rows: Mapping[str, list[tuple[Any, ...]]],
+    ) -> dict[tuple[str, ProposalState], list[str]]:
+        files: dict[tuple[str, ProposalState], list[str]] = {}
+        for item, value, state in chain.from_iterable(rows.values()):
+            files.setdefault((value, state), []).append(item)
+        return {key: sorted(items) for key, items in files.items()}
+
+    return derive_from_documents(case, uow, "decided", load, join)
 
 
 def _two_ways(

@@ -11,7 +11,6 @@ from services.redaction.domain.records import (
     Edition,
     Item,
     PageCheck,
-    Proposal,
     Region,
     Review,
 )
@@ -20,6 +19,7 @@ from services.redaction.handlers.approving.authorship import addressee_of
 from services.redaction.handlers.approving.requesters import is_requester
 from services.redaction.handlers.approving.withdrawals import LIVE
 from services.redaction.handlers.deciding.withholding import withheld_hash
+from services.redaction.handlers.reading.by_document import find_proposals
 from services.redaction.handlers.reading.reviews import find_typed_titles
 from shared.domain.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
@@ -45,7 +45,7 @@ def hash_decisions(
     titles = [f"title-{one.digest}" for one in find_typed_titles(review, uow)]
     return decisions_hash(
         item,
-        uow.find(Proposal, item=item.id),
+        find_proposals(item, uow),
         uow.find(Region, item=item.id),
         uow.find(PageCheck, document=review.id, item=item.id),
         (f"register-{review.register_version}", f"policy-{policy_version}", *withheld, *titles),

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain.likeness import NEAR, Compared, likeness
+from services.redaction.domain.likeness import NEAR, Compared, Sample
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, ItemPrint, Proposal, Review
 from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -28,7 +29,7 @@ def find_near_copies(
     review: Review, mine: Sequence[CaseFile], files: Sequence[CaseFile], uow: UnitOfWork
 ) -> list[tuple[CaseFile, CaseFile]]:
     """Each file of the document with each other file of the case that shares its text or a page."""
-    prints = {one.id: one for one in uow.find(ItemPrint, case=review.case)}
+    prints = _load_prints(review.case, uow)
     copied = _list_copied(review, uow)
     pairs = []
     for number, one in enumerate(mine):
@@ -43,6 +44,21 @@ def find_near_copies(
     return pairs
 
 
+def _load_prints(case: str, uow: UnitOfWork) -> Mapping[str, Sample]:
+    """By file, the sample of its text."""
+
+    def load(documents: Sequence[str]) -> dict[str, dict[str, Sample]]:
+        found: dict[str, dict[str, Sample]] = {}
+        for one in uow.find(ItemPrint, case=case, document=documents):
+            found.setdefault(one.document, {})[one.id] = Sample(one.shingles)
+        return found
+
+    def join(by_document: Mapping[str, dict[str, Sample]]) -> dict[str, Sample]:
+        return {key: one for its in by_document.values() for key, one in its.items()}
+
+    return derive_from_documents(case, uow, "prints", load, join)
+
+
 def _list_copied(review: Review, uow: UnitOfWork) -> dict[tuple[str, str], list[PageCopy]]:
     """By pair of files, this document's first, the pages that have the same words in both."""
     found: dict[tuple[str, str], list[PageCopy]] = {}
@@ -52,10 +68,10 @@ def _list_copied(review: Review, uow: UnitOfWork) -> dict[tuple[str, str], list[
     return found
 
 
-def _alike(one: str, two: str, prints: Mapping[str, ItemPrint]) -> bool:
+def _alike(one: str, two: str, prints: Mapping[str, Sample]) -> bool:
     if one not in prints or two not in prints:
         return False
-    return likeness(prints[one].shingles, prints[two].shingles) >= NEAR
+    return prints[one].compare(prints[two]) >= NEAR
 
 
 def make_compared(file: CaseFile, reading: Reading) -> Compared:

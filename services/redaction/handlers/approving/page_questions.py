@@ -16,7 +16,8 @@ from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import Item, RiskAnswer, Spot, SpotState
 from services.redaction.domain.residual import Risk, RiskKind
 from services.redaction.engine import pipeline
-from services.redaction.handlers.building.edition_plans import wanted_for
+from services.redaction.handlers.building.edition_plans import FilePlans, freeze_plan
+from services.redaction.handlers.reading.parsed_readings import compute_once
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -47,11 +48,11 @@ def ask_about_pages(
     """The fewest questions about ``pages`` for these audiences, each with those it is for."""
     given = [one for one in answers if one.kind in PAGE_KINDS]
     asked, confirmed = list(map(str, audiences)), {one.risk for one in given}
-    copies = {}
+    copies, plans = {}, FilePlans(item, reading, units, vault, actor)
     for whom in dict.fromkeys([*asked, *sorted(one.audience for one in given)]):
-        wanted = wanted_for(item, reading, Audience.parse(whom), units, vault, actor, open_too=True)
+        wanted = freeze_plan(plans.plan(Audience.parse(whom), open_too=True))
         if not is_everything(wanted.withheld):
-            copies[whom] = _list_hidden(reading, wanted, pages)
+            copies[whom] = compute_once(_list_hidden, reading, wanted, frozenset(pages))
     for page, kind in pages.items():
         hidden = {whom: copy[page] for whom, copy in copies.items()}
         ids = {whom: _derive_id(item, page, one) for whom, one in hidden.items()}

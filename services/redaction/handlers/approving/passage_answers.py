@@ -104,14 +104,20 @@ def _split(values: Iterable[str]) -> list[tuple[str, ...]]:
     return [tuple(ordered[at : at + _AT_ONCE]) for at in range(0, len(ordered), _AT_ONCE)]
 
 
-def keep_answer(answer: RiskAnswer, uow: UnitOfWork, given_for: Iterable[str] = ()) -> None:
-    """Store an answer in place of any before it; it carries to the passages ``given_for``."""
-    if known := uow.find(RiskAnswer, id=answer.id):
-        if known[0] != (answer := replace(answer, revision=known[0].revision)):
-            uow.save(answer)
-    else:
-        uow.add(answer)
-    for key in sorted(set(given_for)):
-        entry = PassageAnswer(f"{key}.{answer.id}", answer.case, key, answer.id)
-        if not (known and uow.count(PassageAnswer, id=entry.id)):
-            uow.add(entry)
+def keep_answers(given: Sequence[tuple[RiskAnswer, Iterable[str]]], uow: UnitOfWork) -> None:
+    """Store answers in place of any before them; each carries to the passages given with it."""
+    answers = {one.id: one for one, _ in given}
+    known = {one.id: one for some in _split(answers) for one in uow.find(RiskAnswer, id=some)}
+    for old in known.values():
+        if old != (new := replace(answers[old.id], revision=old.revision)):
+            uow.save(new)
+    uow.add_all([one for one in answers.values() if one.id not in known])
+    entries = {
+        f"{key}.{one.id}": PassageAnswer(f"{key}.{one.id}", one.case, key, one.id)
+        for one, keys in given
+        for key in keys
+    }
+    for some in _split(key for key, one in entries.items() if one.answer in known):
+        for (key,) in uow.tally(PassageAnswer, ("id",), id=some):
+            del entries[key]
+    uow.add_all([entries[key] for key in sorted(entries)])

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from functools import partial
+from operator import attrgetter
+from typing import Any
 
 from services.redaction.domain.boxes import place_boxes
 from services.redaction.domain.decisions import accepted_spans, span_of
@@ -12,7 +14,6 @@ from services.redaction.domain.records import (
     CaseRegister,
     Item,
     PageCheck,
-    Proposal,
     ProposalState,
     Region,
     Review,
@@ -28,6 +29,7 @@ from services.redaction.handlers.approving.subject_access import open_to_request
 from services.redaction.handlers.building.action_dates import drop_action_dates
 from services.redaction.handlers.deciding.labels import reserving
 from services.redaction.handlers.deciding.withholding import passages_of, withheld_from
+from services.redaction.handlers.reading.by_document import find_proposals
 from services.redaction.handlers.reading.registers import open_register
 from services.redaction.handlers.reading.reviews import current_items, open_reading
 from shared.domain.audience import Audience, AudienceKind
@@ -37,6 +39,82 @@ from shared.ports.vault import Actor, Vault
 from shared.web.titles import titles_of
 
 _TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
+
+
+class FilePlans:
+    """Today's decisions about one file, loaded once for the editions of any number of audiences.
+
+    The opening of the register is logged.
+    """
+
+    def __init__(
+        self, item: Item, reading: Reading, units: UnitOfWorkFactory, vault: Vault, actor: Actor
+    ) -> None:
+        self._item, self._reading = item, reading
+        self._units, self._vault, self._actor = units, vault, actor
+        with units() as uow:
+            self._review = review = uow.get(Review, item.document)
+            record = uow.get(CaseRegister, item.case)
+            self._passages = passages_of(review, uow)
+            self._files = {one.id: one for one in current_items(review, uow)}
+            self._proposals = sorted(find_proposals(item, uow), key=attrgetter("id"))
+            self._regions = uow.find(Region, item=item.id)
+            self._decided = uow.find(Spot, item=item.id, state=(SpotState.COVERED, SpotState.LEFT))
+            self._checks = uow.find(PageCheck, item=item.id)
+            self._title = LETTER_TITLE if addressee_of(review.id, uow) else "Redacted document"
+            named = titles_of([review.id], uow)[review.id]
+        self._purpose = named.purpose
+        if named.purpose in _TITLED:
+            self._title = named.title
+        self._register = open_register(record, vault, actor).register
+        self._accepted = accepted_spans(self._proposals)
+        self._texts = {item.id: reading.text}
+
+    def plan(
+        self, audience: Audience, *, open_too: bool = False, as_relative: bool = False
+    ) -> pipeline.Wanted:
+        """All that decides one audience's edition; see ``wanted_for``."""
+        item, reading, register = self._item, self._reading, self._register
+        units, vault, proposals = self._units, self._vault, self._proposals
+        undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
+        withheld = withheld_from(audience, item.id, self._passages, register, self._open_text)
+        secrets = (
+            None if open_too else load_file_secrets(item, reading.text, register, units, vault)
+        )
+        spans = sorted([*self._accepted, *undecided])
+        if (self._purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
+            spans = drop_action_dates(spans, reading, self._review, register, units, vault)
+        wanted = pipeline.Wanted(
+            audience=audience,
+            register=register,
+            spans=spans,
+            # Its recipients know it by its number in their own bundle; ours would mislead them.
+            title=self._title if item.path == "0" else "Redacted attachment",
+            reviewed=[check.page for check in self._checks],
+            kept=[
+                (p.start, p.end)
+                for p in proposals
+                if p.state is ProposalState.REJECTED and p.detector != BY_SENDER
+            ],
+            withheld=withheld,
+            held_back=[one.path[2:] for one in self._files.values() if one.state == "quarantined"],
+            secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
+            passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in self._decided],
+        )
+        wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
+        if not self._regions:
+            return wanted
+        place = partial(
+            place_boxes, self._regions, proposals, reading, wanted.spans, audience, wanted.register
+        )
+        boxes, spans = reserving(item.case, place, units=units, vault=vault)
+        drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]
+        return replace(wanted, regions=drawn, spans=spans)
+
+    def _open_text(self, file: str) -> str:
+        if file not in self._texts:
+            self._texts[file] = open_reading(self._files[file], self._vault, self._actor).text
+        return self._texts[file]
 
 
 def wanted_for(
@@ -54,52 +132,12 @@ def wanted_for(
 
     With ``as_relative``, a subject access requester reads no more than any relative.
     """
-    with units() as uow:
-        review = uow.get(Review, item.document)
-        record = uow.get(CaseRegister, item.case)
-        passages = passages_of(review, uow)
-        files = {one.id: one for one in current_items(review, uow)}
-        proposals = uow.find(Proposal, item=item.id)
-        regions = uow.find(Region, item=item.id)
-        decided = uow.find(Spot, item=item.id, state=(SpotState.COVERED, SpotState.LEFT))
-        checks = uow.find(PageCheck, item=item.id)
-        title = LETTER_TITLE if addressee_of(review.id, uow) else "Redacted document"
-        if (named := titles_of([review.id], uow)[review.id]).purpose in _TITLED:
-            title = named.title
+    plans = FilePlans(item, reading, units, vault, actor)
+    return plans.plan(audience, open_too=open_too, as_relative=as_relative)
 
-    def text_of(file: str) -> str:
-        return (reading if file == item.id else open_reading(files[file], vault, actor)).text
 
-    register = open_register(record, vault, actor).register
-    undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
-    withheld = withheld_from(audience, item.id, passages, register, text_of)
-    secrets = None if open_too else load_file_secrets(item, reading.text, register, units, vault)
-    spans = sorted([*accepted_spans(proposals), *undecided])
-    if (named.purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
-        spans = drop_action_dates(spans, reading, review, register, units, vault)
-    wanted = pipeline.Wanted(
-        audience=audience,
-        register=register,
-        spans=spans,
-        # Its recipients know it by its number in their own bundle; ours would only mislead them.
-        title=title if item.path == "0" else "Redacted attachment",
-        reviewed=[check.page for check in checks],
-        kept=[
-            (p.start, p.end)
-            for p in proposals
-            if p.state is ProposalState.REJECTED and p.detector != BY_SENDER
-        ],
-        withheld=withheld,
-        held_back=[one.path[2:] for one in files.values() if one.state == "quarantined"],
-        secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
-        passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in decided],
-    )
-    wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
-    if not regions:
-        return wanted
-    place = partial(
-        place_boxes, regions, proposals, reading, wanted.spans, audience, wanted.register
-    )
-    boxes, spans = reserving(item.case, place, units=units, vault=vault)
-    drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]
-    return replace(wanted, regions=drawn, spans=spans)
+def freeze_plan(wanted: pipeline.Wanted) -> pipeline.Wanted:
+    """The same with tuples for lists: hashable, if it has no secrets and is no paper."""
+    values = ((one.name, getattr(wanted, one.name)) for one in fields(wanted))
+    lists: dict[str, Any] = {name: tuple(its) for name, its in values if isinstance(its, list)}
+    return replace(wanted, **lists)

@@ -51,6 +51,7 @@ from services.redaction.handlers.deciding import case_secrets
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
 from services.redaction.handlers.deciding.secret_files import WHOLE_FILE, SecretFiles
 from services.redaction.handlers.deciding.secret_origins import list_secrets
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from services.redaction.handlers.reading.registers import CaseSecrets, open_register
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience
@@ -95,14 +96,22 @@ def list_files(case: str, uow: UnitOfWork) -> list[Item]:
 
 def list_files_with_reviews(case: str, uow: UnitOfWork) -> list[tuple[Review, Item]]:
     """Each document under review with each of its readable files, in the documents' order."""
-    reviews = uow.find(Review, case=case, state=UNDER_REVIEW)
-    current = {(one.id, one.version): one for one in reviews}
-    files = [
-        (review, item)
-        for item in uow.find(Item, case=case, state="read")
-        if (review := current.get((item.document, item.version)))
-    ]
-    return sorted(files, key=lambda file: (file[0].number, file[1].path))
+
+    def join(by_document: Mapping[str, list[tuple[Review, Item]]]) -> list[tuple[Review, Item]]:
+        files = (file for its in by_document.values() for file in its)
+        return sorted(files, key=lambda file: (file[0].number, file[1].path, file[1].id))
+
+    return list(derive_from_documents(case, uow, "files", partial(find_files, uow=uow), join))
+
+
+def find_files(documents: Sequence[str], uow: UnitOfWork) -> dict[str, list[tuple[Review, Item]]]:
+    """For each of these documents that is under review, its readable files in order."""
+    reviews = {one.id: one for one in uow.find(Review, id=documents, state=UNDER_REVIEW)}
+    files: dict[str, list[tuple[Review, Item]]] = {key: [] for key in reviews}
+    for item in uow.find(Item, document=tuple(reviews), state="read", order_by="path"):
+        if item.version == reviews[item.document].version:
+            files[item.document].append((reviews[item.document], item))
+    return files
 
 
 def apply_secrets(

@@ -6,9 +6,10 @@ A file gives a name until an officer has kept all its proposals of it.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
+from itertools import chain
 from typing import Any
 
 from services.redaction.domain.decisions import Covered, list_covering
@@ -34,36 +35,27 @@ from services.redaction.domain.spans import BY_SENDER, SPREAD
 from services.redaction.domain.term_records import WordDecision
 from services.redaction.domain.terms import SOUGHT
 from services.redaction.handlers.approving.withdrawals import LIVE
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 
 _ELSEWHERE = "another document"
 NameDocuments = Callable[[], Mapping[str, str]]
 """Gives what the documents of a case are called, by id."""
+_Giver = tuple[int, str, str, set[int]]
+"""A document's number and id, one of its files, and the keys of the names that this gives."""
 
 
 class CaseNames:
     """The keys of a case's names, as they are now. ``new`` are findings that are not stored yet."""
 
     def __init__(self, case: str, uow: UnitOfWork, new: Iterable[FileFindings] = ()) -> None:
-        reviews = uow.tally(Review, ("number", "id", "version"), case=case, state=UNDER_REVIEW)
-        order = {(document, version): number for number, document, version in reviews}
-        kept = defaultdict(set)
-        for item, start in uow.tally(
-            Proposal, ("item", "start"), case=case, state=ProposalState.REJECTED,
-            category=tuple(PEOPLE),
-        ):  # fmt: skip
-            kept[item].add(start)
-        rows = uow.tally(FileFindings, ("document", "version", "id", "names"), case=case)
-        current = sorted((order[row[:2]], *row) for row in rows if row[:2] in order)
-        files = [(document, item, names) for _, document, _, item, names in current]
-        self._given: dict[str, tuple[str, set[int]]] = {}
-        self._files: Counter[int] = Counter()
-        for document, item, names in (*files, *((one.document, one.id, one.names) for one in new)):
-            flat, gone = unpack_numbers(names), kept[item]
-            keys = {key for key, at in zip(flat[::2], flat[1::2], strict=True) if at not in gone}
-            self._given[item] = document, keys
-            self._files.update(keys)
+        load = partial(_load_givers, uow)
+        self._given, self._files = derive_from_documents(case, uow, "names", load, _join_givers)
+        for one in new:
+            keys = _list_given(one.names, ())
+            self._given = self._given | {one.id: (one.document, keys)}
+            self._files = self._files + Counter(keys)
 
     def select_for(self, item: str, keys: Iterable[int]) -> set[int]:
         """Those of the keys that another file than ``item`` gives."""
@@ -76,6 +68,36 @@ class CaseNames:
             doc for other, (doc, keys) in self._given.items() if other != item and key in keys
         )
         return next(givers, "")
+
+
+def _load_givers(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_Giver]]:
+    reviews = uow.tally(Review, ("number", "id", "version"), id=documents, state=UNDER_REVIEW)
+    order = {(document, version): number for number, document, version in reviews}
+    kept, found = defaultdict(set), defaultdict(list)
+    for item, start in uow.tally(
+        Proposal, ("item", "start"), document=documents, state=ProposalState.REJECTED,
+        category=tuple(PEOPLE),
+    ):  # fmt: skip
+        kept[item].add(start)
+    columns = ("document", "version", "id", "names")
+    for document, version, item, names in uow.tally(FileFindings, columns, document=documents):
+        if (number := order.get((document, version))) is not None:
+            found[document].append((number, document, item, _list_given(names, kept[item])))
+    return found
+
+
+def _list_given(names: bytes, kept: Collection[int]) -> set[int]:
+    flat = unpack_numbers(names)
+    return {key for key, at in zip(flat[::2], flat[1::2], strict=True) if at not in kept}
+
+
+def _join_givers(
+    by_document: Mapping[str, list[_Giver]],
+) -> tuple[dict[str, tuple[str, set[int]]], Counter[int]]:
+    """By file its document and its names, and by name how many files give it."""
+    files = sorted(chain.from_iterable(by_document.values()))
+    given = {item: (document, keys) for _, document, item, keys in files}
+    return given, Counter(chain.from_iterable(keys for *_, keys in files))
 
 
 def list_found_by_rules(items: Sequence[Item], uow: UnitOfWork) -> list[Item]:
@@ -117,12 +139,21 @@ def describe_origins(
 def _list_takers(case: str, uow: UnitOfWork) -> dict[int, str]:
     """By their key, a document in which words are taken out; empty for those of the last list."""
     chosen = uow.tally(WordDecision, ("fingerprint",), case=case, take_out=True)
-    marks = uow.tally(
-        Proposal, ("detector", "document", "fingerprint"), case=case, state=ProposalState.ACCEPTED,
-        category=SOUGHT,
-    )  # fmt: skip
-    last_wins = sorted(marks, key=lambda one: (one[0] in SPREAD, one[1]), reverse=True)
-    takers = {shorten_fingerprint(value): document for _, document, value in last_wins}
+
+    def load(documents: Sequence[str]) -> dict[str, list[tuple[bool, str, int]]]:
+        found = defaultdict(list)
+        for detector, document, value in uow.tally(
+            Proposal, ("detector", "document", "fingerprint"), document=documents,
+            state=ProposalState.ACCEPTED, category=SOUGHT,
+        ):  # fmt: skip
+            found[document].append((detector in SPREAD, document, shorten_fingerprint(value)))
+        return found
+
+    def join(by_document: Mapping[str, list[tuple[bool, str, int]]]) -> dict[int, str]:
+        last_wins = sorted(chain.from_iterable(by_document.values()), reverse=True)
+        return {key: document for _, document, key in last_wins}
+
+    takers = derive_from_documents(case, uow, "takers", load, join)
     return takers | {shorten_fingerprint(value): "" for (value,) in chosen}
 
 

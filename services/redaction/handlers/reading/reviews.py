@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from operator import attrgetter
 
 from services.redaction.domain.decisions import authors
 from services.redaction.domain.file_titles import FileTitle
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.reading_json import from_bytes
 from services.redaction.domain.records import (
     Item,
     PageCheck,
@@ -22,7 +22,9 @@ from services.redaction.domain.records import (
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.approving.withdrawals import withdraw_editions
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
+from services.redaction.handlers.reading.by_document import find_proposals
 from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.parsed_readings import parse_reading
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext, Vault
@@ -43,7 +45,7 @@ def source_context(item: Item) -> ObjectContext:
 
 def open_reading(item: Item, vault: Vault, actor: Actor) -> Reading:
     """The reading of an item; the opening is logged."""
-    return from_bytes(vault.read(item.reading, reading_context(item), actor))
+    return parse_reading(item.case, vault.read(item.reading, reading_context(item), actor))
 
 
 def current_items(review: Review, uow: UnitOfWork) -> list[Item]:
@@ -58,7 +60,9 @@ def find_typed_titles(review: Review, uow: UnitOfWork) -> list[FileTitle]:
 
 def name_documents(case: str, uow: UnitOfWork) -> dict[str, str]:
     """By id, ``H-03 Health return``; ``Document 3`` until intake has told its name."""
-    numbered = {one.id: f"Document {one.number}" for one in uow.find(Review, case=case)}
+    numbered = {
+        key: f"Document {n}" for key, n in sorted(uow.tally(Review, ("id", "number"), case=case))
+    }
     return numbered | {one.id: one.called for one in uow.find(DocumentTitle, case=case)}
 
 
@@ -75,8 +79,9 @@ def current_spots(review: Review, uow: UnitOfWork) -> list[Spot]:
 
 def current_proposals(review: Review, uow: UnitOfWork) -> list[Proposal]:
     """The proposals in those files, in order; those of earlier versions are history."""
-    items = _readable(review, uow)
-    return uow.find(Proposal, item=items, order_by="start") if items else []
+    items = (item for item in current_items(review, uow) if item.state == "read")
+    found = (one for item in items for one in find_proposals(item, uow))
+    return sorted(found, key=attrgetter("start", "id"))
 
 
 def document_authors(review: Review, uow: UnitOfWork) -> set[str]:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import chain
+from operator import itemgetter
 from secrets import token_bytes
 
 from services.redaction.domain.decisions import is_given, is_unsure
 from services.redaction.domain.found_names import IndexKey, shorten_fingerprint
-from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.domain.records import Proposal, ProposalState, Review
 from services.redaction.domain.spans import (
     BY_EVERYDAY,
     BY_HAND,
@@ -21,11 +23,12 @@ from services.redaction.domain.spans import (
     Span,
 )
 from services.redaction.domain.term_records import FOR_CASE, WORD_PURPOSE, WordDecision
-from services.redaction.domain.terms import IN_PLACE, SOUGHT, MarkKey
+from services.redaction.domain.terms import IN_PLACE, SOUGHT, FileWords, MarkKey
 from services.redaction.domain.workbench_records import CaseDecision
-from services.redaction.engine.taken_words import UNSURE, Taken, TakenWords, split_parts
+from services.redaction.engine.taken_words import UNSURE, Taken, TakenWords
 from services.redaction.handlers.deciding.case_terms import open_words
-from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
+from services.redaction.handlers.deciding.secret_search import find_files
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from shared.domain.document_names import SOURCE_KEYS
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -35,6 +38,8 @@ from shared.sealed_text import ignore_destroyed_key
 _FIRM = 0.7
 _INDEX_KEY = "redaction-index-key"
 _COLUMNS = (*MarkKey._fields[:-1], "reason", "decided_by")
+_Merged = dict[tuple[str, ...], Taken]
+"""By their parts, words that were taken out."""
 
 
 def load_taken(case: str, units: UnitOfWorkFactory, vault: Vault) -> TakenWords:
@@ -43,8 +48,8 @@ def load_taken(case: str, units: UnitOfWorkFactory, vault: Vault) -> TakenWords:
     The register's matches and the case's secrets are not among them: each has its own search.
     """
     with ignore_destroyed_key():
-        taken = commit_with_retry(partial(_load, case, uow := units(), vault), uow)
-        return TakenWords(taken, open_index_key(case, units, vault) if taken else b"")
+        index_key = open_index_key(case, units, vault)
+        return commit_with_retry(partial(_load, case, index_key, uow := units(), vault), uow)
     return TakenWords((), b"")
 
 
@@ -63,12 +68,29 @@ def open_index_key(case: str, units: UnitOfWorkFactory, vault: Vault) -> bytes:
     return b""
 
 
-def _load(case: str, uow: UnitOfWork, vault: Vault) -> list[Taken]:
+def _load(case: str, index_key: bytes, uow: UnitOfWork, vault: Vault) -> TakenWords:
+    """What is cached is found by the ``index_key``, so not once the vault has destroyed that."""
+    chosen = tuple(uow.find(WordDecision, case=case, take_out=True))
+    decided = uow.tally(CaseDecision, ("fingerprint",), case=case, take_out=True)
+    secrets = frozenset(value for (value,) in decided)
+
+    def join(by_document: Mapping[str, tuple[int, _Merged]]) -> TakenWords:
+        listed = ((one.parts, one) for one in _list_chosen(case, chosen, vault))
+        marked = (merged.items() for _, merged in sorted(by_document.values(), key=itemgetter(0)))
+        taken = _merge(chain(listed, *marked))
+        return TakenWords(taken.values(), index_key if taken else b"")
+
+    load = partial(_load_marked, case, secrets, uow, vault)
+    if not index_key:
+        return join(load([key for (key,) in sorted(uow.tally(Review, ("id",), case=case))]))
+    return derive_from_documents(case, uow, ("taken", index_key, chosen, secrets), load, join)
+
+
+def _merge(every: Iterable[tuple[tuple[str, ...], Taken]]) -> _Merged:
     alike = defaultdict(list)
-    for one in (*_list_chosen(case, uow, vault), *_list_marked(case, uow, vault)):
-        alike[split_parts(one.words)].append(one)
-    alike.pop((), None)
-    return list(map(_choose, alike.values()))
+    for parts, one in every:
+        alike[parts].append(one)
+    return {parts: _choose(its) for parts, its in alike.items() if parts}
 
 
 def _choose(alike: list[Taken]) -> Taken:
@@ -76,11 +98,11 @@ def _choose(alike: list[Taken]) -> Taken:
     best = max(
         alike, key=lambda one: (bool(one.written), bool(one.like.entry), one.like.confidence)
     )
-    return replace(best, written=frozenset().union(*(one.written for one in alike)))
+    written = best.written.union(*(one.written for one in alike))
+    return best if written == best.written else replace(best, written=written)
 
 
-def _list_chosen(case: str, uow: UnitOfWork, vault: Vault) -> Iterator[Taken]:
-    chosen = uow.find(WordDecision, case=case, take_out=True)
+def _list_chosen(case: str, chosen: Sequence[WordDecision], vault: Vault) -> Iterator[Taken]:
     sealed = [one.sealed_word for one in chosen]
     opened = vault.open_values(case, WORD_PURPOSE, sealed) if sealed else []
     for one, word in zip(chosen, map(bytes.decode, opened), strict=True):
@@ -89,31 +111,38 @@ def _list_chosen(case: str, uow: UnitOfWork, vault: Vault) -> Iterator[Taken]:
         yield Taken(key, word, like, frozenset([word]), from_list=True)
 
 
-def _list_marked(case: str, uow: UnitOfWork, vault: Vault) -> Iterator[Taken]:
-    secrets = uow.tally(CaseDecision, ("fingerprint",), case=case, take_out=True)
-    marks = defaultdict(list)
-    for *row, reason, by in sorted(
-        uow.tally(Proposal, _COLUMNS, case=case, state=ProposalState.ACCEPTED, category=SOUGHT)
-    ):
-        key = MarkKey._make((*row, -1))
-        if _is_source(key, by) and (key.fingerprint,) not in secrets:
-            marks[key.item].append((key, Reason(reason)))
-    files = (
-        [one for _, one in list_files_with_reviews(case, uow) if one.id in marks] if marks else []
+def _load_marked(
+    case: str, secrets: Collection[str], uow: UnitOfWork, vault: Vault, documents: Sequence[str]
+) -> dict[str, tuple[int, _Merged]]:
+    """By document, its number and the words that people took out in it."""
+    files, marks = find_files(documents, uow), defaultdict(list)
+    rows = uow.tally(
+        Proposal, _COLUMNS, document=tuple(files), state=ProposalState.ACCEPTED, category=SOUGHT
     )
-    wanted = {item: [key for key, _ in marks[item.id]] for item in files}
-    noted = open_words(case, wanted, uow, vault)
-    for item in (one.id for one in files if one.id in noted):
-        for key, reason in marks[item]:
-            words, everyday = noted[item].get_words(key), key.detector == BY_EVERYDAY
-            like = Span(
-                0, 0, Category(key.category), key.label, reason,
-                BY_EVERYDAY if everyday else BY_TAKEN,
-                UNSURE if is_unsure(key.detector, key.confidence) else _FIRM,
-                key.label if is_given(key.detector, key.entry) else "",
-            )  # fmt: skip
-            written = frozenset(() if everyday else [words])
-            yield Taken(shorten_fingerprint(key.fingerprint), words, like, written)
+    for *row, reason, by in sorted(rows):
+        key = MarkKey._make((*row, -1))
+        if _is_source(key, by) and key.fingerprint not in secrets:
+            marks[key.item].append((key, Reason(reason)))
+    items = [item for its in files.values() for _, item in its if item.id in marks]
+    noted = open_words(case, {one: [key for key, _ in marks[one.id]] for one in items}, uow, vault)
+    found = {}
+    for document, its in files.items():
+        if read := [item.id for _, item in its if item.id in noted]:
+            taken = (_describe(*mark, noted[item]) for item in read for mark in marks[item])
+            found[document] = its[0][0].number, _merge((one.parts, one) for one in taken)
+    return found
+
+
+def _describe(key: MarkKey, reason: Reason, noted: FileWords) -> Taken:
+    words, everyday = noted.get_words(key), key.detector == BY_EVERYDAY
+    like = Span(
+        0, 0, Category(key.category), key.label, reason,
+        BY_EVERYDAY if everyday else BY_TAKEN,
+        UNSURE if is_unsure(key.detector, key.confidence) else _FIRM,
+        key.label if is_given(key.detector, key.entry) else "",
+    )  # fmt: skip
+    written = frozenset(() if everyday else [words])
+    return Taken(shorten_fingerprint(key.fingerprint), words, like, written)
 
 
 def _is_source(key: MarkKey, decided_by: str) -> bool:

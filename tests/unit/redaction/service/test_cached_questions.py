@@ -1,0 +1,186 @@
+"""The second reader's questions are computed once for each state, and are never stale."""
+
+from __future__ import annotations
+
+import gc
+import weakref
+from dataclasses import replace
+
+import pytest
+
+from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.handlers.approving import clearance, file_questions
+from services.redaction.handlers.deciding import withholding
+from services.redaction.handlers.reading import by_document, parsed_readings
+from services.redaction.handlers.reading.caches import MINUTE, Cache
+from services.redaction.handlers.reading.taken_words import load_taken
+from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.domain.errors import Refused
+from tests.uncached import look_both_ways
+from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER, REGISTER
+from tests.unit.redaction.service.test_case_table import table
+from tests.unit.redaction.service.test_workbench_api import _Bench
+
+__all__ = ["table"]
+MOTHER = "FAMILY:Mother"
+TOLD = "Amelia told Harold Finch that the zorvath was cold in the Golden Anchor."
+PRESS = "A journalist asked whether she is the youngest of four children."
+SECRET = "A neighbour said that the father had been drinking heavily on every night of that week."
+MORE = " ".join(f"There was a {a}{b} note." for a in "bcdfghjk" for b in ("ib", "ob", "ub"))
+"""Enough runs of words that a copy is known as one, whatever the case's salt."""
+TEXT = f"{TOLD}\n{PRESS}\n{SECRET}\nBecky said that she lives in Dewsbury.\n{MORE}"
+
+
+def _set_state(site, document, words, state):
+    """Write the row itself, as a handler would that knows nothing of any cache."""
+    with site.units() as uow:
+        marks = uow.find(Proposal, document=document, start=TEXT.index(words))
+        uow.save(replace(marks[0], state=state, decided_by=OFFICER))
+        uow.commit()
+
+
+def _withhold(site, document, start, words, person=OFFICER):
+    site.do(
+        withholding.withhold, f"passage-{document}", document, item=f"{document}.v1.0", start=start,
+        end=start + len(words), audiences=[MOTHER], reason="third-party", person=person,
+        clock=site.clock, at_approval=person == APPROVER,
+    )  # fmt: skip
+
+
+def _relabel(table):
+    table.do("label", "Harold Finch", label="Lodger 1")
+
+
+def _take_out_elsewhere(table):
+    table.upload(other="He went to the Golden Anchor.")
+    table.site.add_words("other", "Golden Anchor")
+
+
+def _withhold_elsewhere(table):
+    table.upload(source=SECRET)
+    _withhold(table.site, "source", 0, SECRET)
+
+
+def _add_near_copy(table):
+    table.upload(copy=f"{TEXT} Copied.")
+    _set_state(table.site, "copy", "Amelia", ProposalState.REJECTED)
+
+
+def _make_professional(table):
+    entries = [{**one, "role": "professional"} for one in REGISTER["entries"][:1]]
+    table.site.register({**REGISTER, "entries": [*entries, *REGISTER["entries"][1:]]})
+
+
+CHANGES = {
+    "a mark is kept": lambda t: _set_state(t.site, "asked", "Dewsbury", ProposalState.REJECTED),
+    "the Keep is agreed": lambda t: t.keep("Dewsbury"),
+    "a label changes": _relabel,
+    "words are taken out elsewhere": _take_out_elsewhere,
+    "a passage is withheld": lambda t: _withhold(
+        t.site, "asked", TEXT.index(PRESS), PRESS, APPROVER
+    ),
+    "a passage is withheld elsewhere": _withhold_elsewhere,
+    "a near copy keeps a name": _add_near_copy,
+    "it keeps another": lambda t: _set_state(t.site, "copy", "Becky", ProposalState.REJECTED),
+    "the copy is withdrawn": lambda t: t.site.withdraw("copy"),
+    "she asks for her records": lambda t: t.site.hear(
+        "requester.changed", request="ask-1", audience=MOTHER, open=True
+    ),
+    "the register changes": _make_professional,
+    "a new version is read": lambda t: t.site.accept("asked", f"New. {TEXT}".encode(), version=2),
+}
+
+
+@pytest.fixture
+def site(table):
+    """A case in which the document ``asked`` has been submitted."""
+    table.upload(asked=TEXT)
+    _Bench(table.site, "asked").ask("POST", "/decisions/rest")
+    table.site.submit("asked")
+    return table.site
+
+
+def _play_changes(table, monkeypatch) -> list[str]:
+    """The changes after which the second reader is shown the same as before."""
+    monkeypatch.setattr(clearance, "look", look_both_ways)
+    seen, idle = table.site.look("asked", MOTHER, "PUBLIC"), []
+    for name, change in CHANGES.items():
+        change(table)
+        before, seen = seen, table.site.look("asked", MOTHER, "PUBLIC")
+        idle += [name] * (replace(before, revision=seen.revision) == seen)
+    return idle
+
+
+@pytest.mark.usefixtures("site")
+def test_after_each_kind_of_change_the_questions_are_as_computed_afresh(table, monkeypatch):
+    """And each of these changes makes a difference to them."""
+    assert _play_changes(table, monkeypatch) == []
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize("fault", ["arguments", "tokens"])
+def test_control_a_wrong_key_is_seen(table, monkeypatch, fault):
+    """A key without the file's state, or tokens that are never renewed."""
+    make = parsed_readings._Call.__init__
+
+    def leave_out_state(call, compute, arguments):
+        make(call, compute, arguments[compute is file_questions.list_questions :])
+
+    if fault == "arguments":
+        monkeypatch.setattr(parsed_readings._Call, "__init__", leave_out_state)
+    else:
+        monkeypatch.setattr(SqlUnitOfWork, "_note_written", lambda *_: None)
+    with pytest.raises(AssertionError, match="stale"):
+        _play_changes(table, monkeypatch)
+
+
+def test_showing_answering_and_approving_compute_once_and_are_each_logged(site, monkeypatch):
+    """The reading and the register are opened on the log each time."""
+    computed, reported = [], file_questions.reported
+    monkeypatch.setattr(file_questions, "reported", lambda *a: computed.append(1) or reported(*a))
+    for step in (site.look, site.answer, site.approve):
+        before = len(site.vault.entries)
+        step("asked", MOTHER)
+        logged = " ".join(str(one.entry.facts) for one in site.vault.entries[before:])
+        assert site.items("asked")[0].reading in logged
+        assert f"register.{CASE}" in logged
+    assert computed == [1]
+
+
+def test_only_a_changed_document_is_loaded_again(site):
+    """Each of them the first time, and none while nothing changes."""
+    loaded = []
+
+    def derive():
+        with site.units() as uow:
+            by_document.derive_from_documents(
+                CASE, uow, site.units, lambda some: loaded.append(some) or {}, dict
+            )
+
+    derive()
+    derive()
+    site.decide_all("two")
+    derive()
+    assert loaded == [("asked", "one", "two"), ("two",)]
+
+
+def test_nothing_cached_is_used_once_the_keys_are_destroyed(site):
+    """Neither a reading's questions nor the words that were taken out in the case."""
+    assert site.look("asked", MOTHER).risks
+    assert load_taken(CASE, site.units, site.vault).select_for(b"")
+    site.vault.destroy_case(CASE)
+    assert load_taken(CASE, site.units, site.vault).select_for(b"") == []
+    with pytest.raises(Refused, match="case-key-destroyed"):
+        site.look("asked", MOTHER)
+
+
+def test_a_cache_lets_go_of_what_is_too_much_or_too_old(clock):
+    """The least recently used first, and the expired without anybody asking for them."""
+    cache, held = Cache(clock, MINUTE, 2), {}
+    for key in "abac":
+        held[key] = weakref.ref(cache.get(key, set))
+    assert [key for key, value in held.items() if value() is not None] == ["a", "c"]
+    clock.forward(61)
+    cache.sweep()
+    gc.collect(0)
+    assert [value() for value in held.values()] == [None] * 3
