@@ -15,7 +15,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from services.redaction.readers.recognition.ppocr import files
+from services.redaction.readers.recognition.ppocr import files, onnx_messages
 
 Grey = NDArray[np.uint8]
 Floats = NDArray[np.float32]
@@ -103,9 +103,7 @@ def _open_session(model: bytes) -> Any:
 
 def _build_recognition(height: int) -> bytes:
     """The recognition model for lines of a height, with its backbone's features as an output."""
-    import onnx  # noqa: PLC0415
-
-    model = onnx.load_from_string(files.read_model(files.RECOGNITION))
+    model = onnx_messages.parse_model(files.read_model(files.RECOGNITION))
     graph = model.graph
     graph.input[0].type.tensor_type.shape.dim[2].dim_value = height
     del graph.value_info[:]
@@ -113,20 +111,20 @@ def _build_recognition(height: int) -> bytes:
     for attribute in pool.attribute:
         if attribute.name in {"kernel_shape", "strides"}:
             attribute.ints[0] = height // _ROW
-    graph.output.append(onnx.helper.make_empty_tensor_value_info(pool.output[0]))
+    graph.output.add(name=pool.output[0])
     if height == QUICK:
-        _quantise(onnx, graph)
-        model.opset_import.append(onnx.helper.make_opsetid(_OWN, 1))
+        _quantise(graph)
+        model.opset_import.add(domain=_OWN, version=1)
     return bytes(model.SerializeToString())
 
 
-def _quantise(onnx: Any, graph: Any) -> None:
+def _quantise(graph: Any) -> None:
     """Replace each wide 1 by 1 convolution or product, and its bias, by one product in int8."""
-    stored = {one.name: onnx.numpy_helper.to_array(one) for one in graph.initializer}
+    stored = onnx_messages.read_weights(graph)
     for node in graph.node:
         if node.op_type == "Identity" and node.input[0] in stored:
             stored[node.output[0]] = stored[node.input[0]]
-    make, nodes, waiting = onnx.helper.make_node, [], list(graph.node)[::-1]
+    make, nodes, waiting = onnx_messages.make_node, [], list(graph.node)[::-1]
     while waiting:
         node = waiting.pop()
         weights = stored.get(node.input[1]) if node.op_type in {"Conv", "MatMul"} else None
@@ -142,7 +140,7 @@ def _quantise(onnx: Any, graph: Any) -> None:
         whole = np.round(weights / scale).astype(np.int8)
         made = {"int8": whole, "scale": scale, "bias": bias.ravel()}
         graph.initializer.extend(
-            onnx.numpy_helper.from_array(values, f"{name}.{part}") for part, values in made.items()
+            onnx_messages.make_tensor(f"{name}.{part}", values) for part, values in made.items()
         )
         last = node.op_type == "Conv"  # a product wants the channels last
         source, target = (f"{name}.in", f"{name}.out") if last else (node.input[0], name)
