@@ -13,7 +13,7 @@ import sys
 
 import click
 
-from shared.contracts.events import QUEUES
+from shared.contracts.queues import QUEUES
 from shared.ports.bus import Bus, DeadLetter, DiscardingBus
 
 _ACTOR = "command-line"

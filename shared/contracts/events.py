@@ -15,17 +15,16 @@ from typing import Any
 
 from marshmallow import RAISE, Schema, ValidationError, fields, validate
 
+from shared.contracts.queues import QUEUES as QUEUES  # noqa: PLC0414
+from shared.contracts.queues import QUICK_LANE
+from shared.contracts.queues import SERVICES as SERVICES  # noqa: PLC0414
 from shared.domain.audience import RELATIVE_LABEL
 from shared.domain.errors import Invalid
-
-SERVICES = ("intake", "redaction", "storage", "notification")
-_QUICK = "facts"
-QUEUES = tuple(f"{service}.{lane}" for service in SERVICES for lane in (_QUICK, "work"))
 
 
 def is_quick(queue: str) -> bool:
     """Whether a queue holds quick projections only: they change the service's own records."""
-    return queue.endswith(f".{_QUICK}")
+    return queue.endswith(f".{QUICK_LANE}")
 
 
 UNORDERED = frozenset({"document.accepted", "reading.requested", "edition.approved"})

@@ -9,14 +9,14 @@ from __future__ import annotations
 import io
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-
-import pikepdf
-from pikepdf import Name, Stream
+from typing import TYPE_CHECKING
 
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.encode import EncodedImage
-from services.redaction.editions.pdf_copy import Copy
 from services.redaction.editions.pdf_objects import PdfObjects
+
+if TYPE_CHECKING:
+    import pikepdf
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,9 +39,13 @@ def insert_figures(
     """A file of the typesetter's with the pictures in place of their dots, after any ``change``."""
     if not figures and not change:
         return typeset
+    from pikepdf import Name, Pdf, Stream  # noqa: PLC0415 - slow to load, and seldom needed
+
+    from services.redaction.editions.pdf_copy import Copy  # noqa: PLC0415
+
     out = io.BytesIO()
     file = PdfObjects(out)
-    with pikepdf.open(io.BytesIO(typeset)) as pdf:
+    with Pdf.open(io.BytesIO(typeset)) as pdf:
         if change:
             change(pdf)
         for dot in pdf.objects:

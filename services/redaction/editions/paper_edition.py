@@ -25,7 +25,6 @@ from services.redaction.editions.paper_content import (
     find_captions,
 )
 from services.redaction.editions.paper_outline import ORNAMENT, Role, make_outline
-from services.redaction.editions.paper_tags import remove_links
 from services.redaction.editions.paper_template import PAPER_TEMPLATE
 from services.redaction.editions.text_edition import STANDARDS, describe_scripts, list_losses
 from shared.glyphs import drawable
@@ -103,6 +102,8 @@ def build_paper(
     data = json.dumps(layout, ensure_ascii=False)
     data = json.dumps(layout | describe_scripts([data]), ensure_ascii=False)
     made = typeset_pdf(PAPER_TEMPLATE, data, STANDARDS)
+    from services.redaction.editions.paper_tags import remove_links  # noqa: PLC0415 - loads qpdf
+
     return insert_figures(made, figures, remove_links)
 
 

@@ -23,7 +23,6 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import apply_replacements, check_replacements
 from services.redaction.editions.content import Content, weigh_text
 from services.redaction.editions.figures import Figure, describe_figures, insert_figures
-from services.redaction.editions.joining import joined, page_count
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
 from services.redaction.editions.tabbed_lines import with_columns
 from services.redaction.editions.text_template import TEXT_TEMPLATE
@@ -113,6 +112,10 @@ def build_text_edition(
         "pictures": describe_figures(figures),
     }
     made = [insert_figures(section, figures) for section in _typeset(head, sections)]
+    if len(made) == 1:
+        return made[0]
+    from services.redaction.editions.joining import joined  # noqa: PLC0415 - loads qpdf
+
     return joined(made)  # in turns, typesetting and joining would tear the heap apart
 
 
@@ -130,7 +133,10 @@ def _typeset(head: dict[str, object], sections: list[str]) -> Iterator[bytes]:
     while sections:
         whole = _as_json({**head, "page": page})[:-1] + f',"items":{sections.pop(0)}}}'
         made = typeset_pdf(TEXT_TEMPLATE, whole, STANDARDS if page == 1 else _LATER)
-        page += page_count(made) if sections else 0
+        if sections:
+            from services.redaction.editions.joining import page_count  # noqa: PLC0415
+
+            page += page_count(made)
         yield made
 
 

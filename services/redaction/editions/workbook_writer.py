@@ -13,7 +13,7 @@ import zipfile
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
-from xml.sax.saxutils import escape
+from html import escape
 
 Row = Sequence[str]
 
@@ -97,7 +97,7 @@ def _frame(sheets: Sequence[Sheet]) -> list[tuple[str, str]]:
         for n in numbers
     )
     named = "".join(
-        f'<sheet name="{escape(sheet.name)}" sheetId="{n}" r:id="rId{n}"/>'
+        f'<sheet name="{escape(sheet.name, quote=False)}" sheetId="{n}" r:id="rId{n}"/>'
         for n, sheet in enumerate(sheets, 1)
     )
     kinds = (
@@ -163,7 +163,7 @@ def _count_days(iso: str) -> int:
 
 def _text(text: str) -> str:
     """Text as the format wants it; what looks like its own escapes stays what it is."""
-    return escape(_ESCAPED.sub("_x005F_", _NOT_XML.sub("", text)))
+    return escape(_ESCAPED.sub("_x005F_", _NOT_XML.sub("", text)), quote=False)
 
 
 def column(at: int) -> str:

@@ -20,7 +20,7 @@ from services.redaction.editions.pixels import Region
 from services.redaction.editions.withheld import with_covers
 from services.redaction.engine.pipeline import Wanted, is_paged, written
 from services.redaction.proof.certificate import Lines
-from services.redaction.proof.ocr import TESSERACT
+from services.redaction.proof.report import TESSERACT
 
 _BY_HAND = frozenset((SpotKind.HANDWRITING, SpotKind.SIGNATURE))
 _WRITING = _BY_HAND | {SpotKind.UNREAD, SpotKind.TEXT}

@@ -18,15 +18,12 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-import structlog
-
 from services.redaction.detectors.plugged import KINDS, Kind
 from services.redaction.detectors.scoring.uncased import uncased_stretches
 from services.redaction.domain.overlap import DROP_BELOW, moved
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.domain.errors import Invalid
-from shared.observe.log import logger
 
 SETTING = "LOCKGATE_NER_MODEL"
 NAME = "ner-model"
@@ -130,9 +127,17 @@ def load_ner_model(source: str) -> NerModel:
             "model in safetensors."
         )
         raise Invalid("ner-model-unavailable", said, error=type(error).__name__) from None
+    _log_revision(commit)
+    return tried(NerModel(pipeline, f"{NAME}@{commit}" if pinned else NAME, revision=commit))
+
+
+def _log_revision(commit: str) -> None:
+    import structlog  # noqa: PLC0415 - slow to load, and a command logs nothing else
+
+    from shared.observe.log import logger  # noqa: PLC0415
+
     if structlog.is_configured():  # otherwise the line would go into a command's own output
         logger().info("ner-model-loaded", revision=commit)
-    return tried(NerModel(pipeline, f"{NAME}@{commit}" if pinned else NAME, revision=commit))
 
 
 def _resolve_commit(name: str, revision: str) -> str:

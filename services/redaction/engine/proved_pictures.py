@@ -9,7 +9,6 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any, Self
 
-import pikepdf
 from PIL import Image
 
 from services.redaction.domain.decisions import Covered
@@ -106,6 +105,8 @@ class ProvedPictures:
 
 
 def _open_first_page(copy: bytes) -> Image.Image | None:
+    import pikepdf  # noqa: PLC0415 - slow to load, and few files hold pictures
+
     with pikepdf.open(io.BytesIO(copy)) as pdf:
         stream = pdf.pages[0].Resources.get("/XObject", pikepdf.Dictionary()).get("/I")
         if not isinstance(stream, pikepdf.Stream):

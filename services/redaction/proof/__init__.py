@@ -5,7 +5,19 @@ cannot hide itself here. ``verify_files`` is the way in; ``python -m services.re
 runs it as a process of its own.
 """
 
+from importlib import import_module
+from typing import TYPE_CHECKING, Any
+
 from services.redaction.proof.report import FileReport, Finding, Report
-from services.redaction.proof.verify import VERIFIER, verify_files
+
+if TYPE_CHECKING:
+    from services.redaction.proof.verify import VERIFIER, verify_files
 
 __all__ = ["VERIFIER", "FileReport", "Finding", "Report", "verify_files"]
+
+
+def __getattr__(name: str) -> Any:
+    """Load the verifier at first use: those who ask its process need only its small modules."""
+    if name not in __all__:
+        raise AttributeError(name)
+    return getattr(import_module(f"{__name__}.verify"), name)

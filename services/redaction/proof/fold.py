@@ -17,6 +17,8 @@ _LOOKALIKES = str.maketrans(
     "АВЕЅІЈКМНОРСТУХавеѕіјкмнорстухԁһԛԝΑΒΕΖΗΙΚΜΝΟΡΤΥΧαεικνορτυχØøĐđŁłĦħŦŧıȷŊŋƏəÐð’‘ʿʾʼ＇`´‛ʹ‐‑‒–—−“”„«»•",
     "ABESIJKMHOPCTYXabesijkmhopctyxdhqwABEZHIKMNOPTYXaeiknoptuxOoDdLlHhTtijNnEeDd''''''''''------\"\"\"\"\"*",
 )
+_CONFUSED = {"0": "o", "1": "l", "5": "s", "8": "b", "|": "l", "$": "s"}
+_MISREAD = re.compile(r"(?<=[A-Za-z])[0158|$]|[0158|$](?=[A-Za-z])")
 _WIDER = {"ß": "ss", "Æ": "Ae", "æ": "ae", "Œ": "Oe", "œ": "oe", "Þ": "Th", "þ": "th"}
 # Calibri's ligatures, as the numbers of their glyphs; the first is also a capital of real names.
 _FT = re.compile("\u014c(?:(?<=[a-z].)|(?<=[A-Z].)(?=[a-z]))")
@@ -176,3 +178,8 @@ def word_set(listed: str) -> frozenset[str]:
 def camel_parts(chunk: str) -> list[str]:
     """``AmeliaOkafor2`` as its parts."""
     return [part.lower() for part in _CAMEL.findall(chunk)]
+
+
+def unconfused(text: str) -> str:
+    """Digits beside letters as the letters they are often misread for; numbers stay numbers."""
+    return _MISREAD.sub(lambda hit: _CONFUSED[hit.group()], text)

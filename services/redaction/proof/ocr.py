@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import io
 import os
-import re
 import shutil
 import signal
 import subprocess
@@ -31,10 +30,13 @@ import pypdfium2
 from PIL import Image, ImageOps
 
 from services.redaction.proof import model_client
+from services.redaction.proof.fold import unconfused
 from services.redaction.proof.pdf_bytes import PdfBytes, pdf_bytes
 from services.redaction.proof.pdf_pages import own_reader
 from services.redaction.proof.pdf_raw import names
 from services.redaction.proof.placed_words import LEVEL, UNKNOWN, Cut, Word
+from services.redaction.proof.report import MODELS as MODELS  # noqa: PLC0414
+from services.redaction.proof.report import TESSERACT
 from services.redaction.proof.rotated_and_faint import find_astray
 from services.redaction.proof.search import View
 from services.redaction.proof.signature import signature_of
@@ -59,14 +61,10 @@ _TOO_FEW = 20  # letters: a word or two may be read upside down beyond any doubt
 _AS_GOOD, _LEAST_ASTRAY = 5.0, 3  # less sure than the other way up; letters of the shortest word
 _AS_PAGE, _AS_LINES = "3", "6"  # looking for columns first, the engine drops a word by itself
 _FROM_OUTSIDE = frozenset({-signal.SIGKILL, -signal.SIGTERM})
-_CONFUSED = {"0": "o", "1": "l", "5": "s", "8": "b", "|": "l", "$": "s"}
-_MISREAD = re.compile(r"(?<=[A-Za-z])[0158|$]|[0158|$](?=[A-Za-z])")
 _OTHER_INK = frozenset({b"Type3", b"Pattern", b"Shading", b"Annots", b"AcroForm"})
 
 DONE, BY_SPECIMEN, SHARED = "done", "by-specimen", "shared"
 SPECIMEN, READ = "file/ocr-specimen", "file/ocr"
-MODELS, TESSERACT = "pp-ocr", "tesseract"
-"""The engines' names. The first also stands in place of an engine's path."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -242,11 +240,6 @@ def specimen_views(
         yield from ocr_views(data, "pdf", engine, proved)
         return
     yield from _views(iter(found), SPECIMEN)
-
-
-def unconfused(text: str) -> str:
-    """Digits beside letters as the letters they are often misread for; numbers stay numbers."""
-    return _MISREAD.sub(lambda hit: _CONFUSED[hit.group()], text)
 
 
 def _views(found: Iterator[list[Read] | None], place: str = "file/ocr") -> Iterator[Found]:

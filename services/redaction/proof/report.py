@@ -7,6 +7,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
+MODELS, TESSERACT = "pp-ocr", "tesseract"
+"""The engines' names. The first also stands in place of an engine's path."""
+
 
 @dataclass(frozen=True, slots=True, order=True)
 class Finding:

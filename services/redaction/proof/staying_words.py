@@ -12,11 +12,10 @@ from itertools import accumulate, groupby, pairwise
 
 from PIL import Image
 
-from services.redaction.proof.fold import plain, tight
+from services.redaction.proof.fold import plain, tight, unconfused
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.needles import Needle
-from services.redaction.proof.ocr import unconfused
 from services.redaction.proof.placed_words import Word
 from services.redaction.proof.search import View, search
 

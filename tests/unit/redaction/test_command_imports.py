@@ -1,0 +1,62 @@
+"""``lockgate redact`` loads no large library that its file has no use for."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.builders.files import pdf_text
+from tests.unit.redaction.service.room import REGISTER
+
+pytestmark = pytest.mark.slow
+
+LINE = "The nurse saw Amelia at home today, and then spoke to Becky about the plan."
+OF_THE_SERVICES = {
+    "flask",
+    "prometheus_client",
+    "shared.contracts.events",
+    "sqlalchemy",
+    "structlog",
+}
+OF_OTHER_PROCESSES = {
+    "cv2", "numpy", "onnxruntime", "openpyxl", "pikepdf", "pypdfium2",
+    "services.redaction.proof.verify",
+}  # fmt: skip
+
+
+def list_loaded(code: str, *arguments: str | Path) -> set[str]:
+    """The modules that a new interpreter holds when it has run some code without an error."""
+    report = "import atexit, sys; atexit.register(lambda: print(*sys.modules))"
+    done = subprocess.run(
+        [sys.executable, "-c", f"{report}\n{code}", *arguments],
+        cwd=Path(__file__).parents[3], env={**os.environ, "LOCKGATE_NER": "false"},
+        capture_output=True, text=True, check=True,
+    )  # fmt: skip
+    return set(done.stdout.splitlines()[-1].split())
+
+
+def test_the_command_leaves_unloaded_what_a_note_and_a_typed_letter_do_not_need(tmp_path):
+    """Both are released; parsers, engines and the verifier stay in their own processes."""
+    files = {"register.json": json.dumps(REGISTER).encode(), "a.txt": LINE.encode()}
+    for name, content in (files | {"b.pdf": pdf_text([[LINE]])}).items():
+        (tmp_path / name).write_bytes(content)
+    loaded = list_loaded(
+        "from services.cli import main; main()", "redact", "--audience", "REVIEWER",
+        "--register", tmp_path / "register.json", "--out", tmp_path / "out",
+        tmp_path / "a.txt", tmp_path / "b.pdf",
+    )  # fmt: skip
+    assert len(list((tmp_path / "out").glob("*.pdf"))) == 2
+    assert loaded & (OF_THE_SERVICES | OF_OTHER_PROCESSES) == set()
+
+
+def test_recognition_loads_its_models_without_the_onnx_package():
+    """That package brings ``ml_dtypes``, which is slower to load than all the models."""
+    loaded = list_loaded(
+        "from services.redaction.readers.recognition.ppocr import models; models.list_signs()"
+    )
+    assert loaded & {"onnxruntime", "onnx", "ml_dtypes"} == {"onnxruntime"}
