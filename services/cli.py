@@ -61,7 +61,7 @@ def main() -> int:
 @cli.command()
 @click.option("--no-demo-people", is_flag=True, help="Add nobody; there must be people already.")
 def run(*, no_demo_people: bool) -> None:
-    """Start Lockgate: all four services, their workers and pages, in this process."""
+    """Start Lockgate: all four services, their workers and pages, on this machine."""
     from urllib.parse import urlsplit
 
     from services.commands.demo.free_port import free_port

@@ -110,10 +110,11 @@ class Ground:
     bus: Bus
     clock: Clock
 
-    def units(self, name: str) -> SqlUnits:
-        """A service's own database, brought up to date."""
+    def units(self, name: str, *, migrated: bool = False) -> SqlUnits:
+        """A service's own database, brought up to date unless it is ``migrated`` already."""
         engine = compose.open_database(self.settings, name)
-        migrate(name, engine)
+        if not migrated:
+            migrate(name, engine)
         sign = self.identity.private[name].sign
         return sql_unit_of_work(name, engine, RECORDS[name], sign, self.clock, trace.current)
 
@@ -153,14 +154,21 @@ class Site:
         root = mounted.pop("")
         return DispatcherMiddleware(root, mounted)
 
-    def start(self, stop: threading.Event) -> list[Running]:
-        """Start every relay, consumer and timer; they end when ``stop`` is set."""
+    def start(self, stop: threading.Event, of_redaction: Lanes | None = None) -> list[Running]:
+        """Start every relay, consumer and timer; they end when ``stop`` is set.
+
+        ``of_redaction`` says which of redaction's queues this process works on; by default all.
+        """
         self.ground.bus.declare()
         verify, clock = self.ground.identity.verify, self.ground.clock
-        # One more than there are cores, so that long work on every core leaves a letter its turn.
-        lanes = {redaction.NAME: Lanes(consumers=min(count_cores() + 1, _MOST_CONSUMERS))}
+        lanes = {redaction.NAME: of_redaction or Lanes(consumers=count_consumers())}
         run = partial(run_service, bus=self.ground.bus, verify=verify, clock=clock, stop=stop)
         return [run(service, lanes=lanes.get(service.name)) for service in self.services]
+
+
+def count_consumers() -> int:
+    """One more than there are cores, so that long work on every core leaves a letter its turn."""
+    return min(count_cores() + 1, _MOST_CONSUMERS)
 
 
 def open_sandbox(settings: Settings) -> Sandbox:

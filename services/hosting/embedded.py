@@ -1,8 +1,9 @@
-"""``lockgate run``: all of Lockgate in one process, and a receiver where no Panel is set.
+"""``lockgate run``: the services, a worker for slow work, and a receiver where no Panel is set.
 
-The receiver is a real separate program with keys and a folder of its own; it ends when this process
-ends, however that happens. Stopping (Ctrl-C, SIGTERM) lets work in hand finish; kill -9 loses
-nothing, because every step is durable before the next. SIGHUP ends nothing but a terminal's run.
+The receiver is a real separate program with keys and a folder of its own. It and the worker end
+when this process ends, however that happens. Stopping (Ctrl-C, SIGTERM) lets work in hand finish;
+kill -9 loses nothing, because every step is durable before the next. SIGHUP ends nothing but a
+terminal's run.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ import subprocess
 import sys
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -31,6 +32,7 @@ from services.hosting.composition import (
 )
 from services.hosting.monitoring import loops_ready, of_worker, watched
 from services.hosting.restore_marker import check_ready
+from services.hosting.worker import Worker, open_worker
 from shared.domain.errors import Conflict, Unavailable
 from shared.durable import data_folder
 from shared.heap import stand
@@ -88,10 +90,13 @@ def panel_receiver(settings: Settings) -> Iterator[Settings]:
 
 
 @contextmanager
-def running(settings: Settings, prepare: Callable[[Site], None]) -> Iterator[tuple[Site, Server]]:
+def running(
+    settings: Settings, prepare: Callable[[Site], None], worker: Worker | None = None
+) -> Iterator[tuple[Site, Server]]:
     """A site at work and its web server, bound but not yet serving; stopped in order at the end.
 
-    ``prepare`` is called before anything runs, for example to add the first people.
+    ``prepare`` is called before anything runs, for example to add the first people. Without a
+    ``worker``, slow work is done in this process.
     """
     with data_folder():
         settings.data_dir.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -101,7 +106,7 @@ def running(settings: Settings, prepare: Callable[[Site], None]) -> Iterator[tup
         prepare(site)
         server = make_server(known.host, known.port, site.wsgi(), known.web_threads)
         stop = threading.Event()
-        loops = site.start(stop)
+        loops = worker.start_site(site, stop) if worker else site.start(stop)
         try:
             with _watched(site, loops):
                 yield site, server
@@ -143,7 +148,10 @@ def alone(settings: Settings) -> Iterator[None]:
 def serve(
     settings: Settings, prepare: Callable[[Site], None], ready: Callable[[Site], None]
 ) -> None:
-    """Run until told to stop. ``ready`` is called once the site answers."""
+    """Run until told to stop. ``ready`` is called once the site answers.
+
+    Raises Unavailable ``worker-lost`` when the worker is dead and cannot be started again.
+    """
     outlive_rotation()
     logs = settings.under_data("logs")
     with data_folder():
@@ -151,7 +159,7 @@ def serve(
         file = LogFile(logs / "lockgate.log")
     configure("lockgate", json=settings.log_json, file=file)
     warn_without_landlock(settings)
-    with running(settings, prepare) as (site, server):
+    with _open_worker(settings) as worker, running(settings, prepare, worker) as (site, server):
         ending = threading.Event()
 
         def end(_number: int, _frame: FrameType | None) -> None:
@@ -167,3 +175,13 @@ def serve(
             if not web.is_alive():
                 logger().error("web-server-ended")
                 break
+            if worker and worker.lost:
+                raise Unavailable("worker-lost", "The worker is gone. Start Lockgate again.")
+
+
+def _open_worker(settings: Settings) -> AbstractContextManager[Worker | None]:
+    """No worker for a program that has started threads: its fork could find a lock held."""
+    if threading.active_count() > 1:
+        logger().warning("worker-not-started", reason="threads-running")
+        return nullcontext()
+    return open_worker(settings)

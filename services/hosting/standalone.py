@@ -9,7 +9,6 @@ database.
 
 from __future__ import annotations
 
-import os
 import signal
 import threading
 from collections.abc import Callable, Sequence
@@ -41,6 +40,8 @@ from shared.heap import stand
 from shared.observe.log import configure, logger
 from shared.observe.log_file import outlive_rotation
 from shared.ports.vault import Vault
+from shared.priority import GIVES_WAY as GIVES_WAY  # noqa: PLC0414 - a released name
+from shared.priority import lower_priority
 from shared.runtime import compose
 from shared.runtime.manage import Part
 from shared.runtime.runner import Lanes, queues_of, run_service
@@ -52,8 +53,6 @@ from shared.web.tokens import service_token
 THREADS = WEB_THREADS
 """Unless LOCKGATE_WEB_THREADS says otherwise."""
 PATIENCE = 30.0
-GIVES_WAY = 5
-"""How far reading documents stands back (``nice``) where somebody waits for an answer."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -207,7 +206,7 @@ def work(name: str, settings: Settings, lanes: Lanes, ready: Callable[[], None])
     """
     outlive_rotation()
     if name == redaction.NAME:
-        os.nice(GIVES_WAY)
+        lower_priority()
     _begin_log(name, "work", settings)
     apart = compose_apart(name, settings)
     apart.ground.bus.declare()

@@ -78,6 +78,7 @@ RECORDS = (
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
 KEY_JOBS_SECONDS = 5.0
+INDEXING = "storage.index"
 INDEXING_SECONDS = 5.0
 PUBLISHING_SECONDS = 10.0
 
@@ -171,14 +172,15 @@ def build(
             Tick("storage.key-jobs", KEY_JOBS_SECONDS, key_jobs.work),
             *((Tick("storage.scrub", SCRUB_SECONDS, scrubber.tick),) if scrub_rate else ()),
             *publishing_ticks(publisher),
-            *(
-                (Tick("storage.index", INDEXING_SECONDS, Indexer(units, vault, sandbox).tick),)
-                if sandbox
-                else ()
-            ),
+            *((make_indexing_tick(units, vault, sandbox),) if sandbox else ()),
         ),
     )
     return service, vault
+
+
+def make_indexing_tick(units: UnitOfWorkFactory, vault: StorageVault, sandbox: Sandbox) -> Tick:
+    """The timer that reads released editions into the search index."""
+    return Tick(INDEXING, INDEXING_SECONDS, Indexer(units, vault, sandbox).tick)
 
 
 def publishing_ticks(publisher: Publisher | None) -> tuple[Tick, ...]:

@@ -12,7 +12,7 @@ A message whose consumers keep dying is claimed only when it is alone (``crash_i
 from __future__ import annotations
 
 import threading
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -184,6 +184,7 @@ class SqlBus:
         self._poll = poll_seconds
         self._news = threading.Condition()
         self._changes = 0
+        self._watchers: dict[str, Callable[[], None]] = {}
 
     # --- sending ------------------------------------------------------------------------------
 
@@ -232,7 +233,13 @@ class SqlBus:
         insert = sqlite.insert if self._engine.dialect.name == "sqlite" else postgresql.insert
         with writing(self._engine) as connection:
             connection.execute(insert(MESSAGES).on_conflict_do_nothing(), rows)
-        self._announce()
+        self.announce()
+        for queue in self._watchers.keys() & {row["queue"] for row in rows}:
+            self._watchers[queue]()
+
+    def watch(self, queue: str, wake: Callable[[], None]) -> None:
+        """Call ``wake`` after each publication to a queue, for consumers in another process."""
+        self._watchers[queue] = wake
 
     def _queues(self, message: Message) -> tuple[str, ...]:
         queues = self._routes.get(message.type)
@@ -306,7 +313,8 @@ class SqlBus:
                 if connection.scalar(_ANYTHING, {"which": queue}):
                     return
 
-    def _announce(self) -> None:
+    def announce(self) -> None:
+        """Wake this process's consumers: there may be a message for them."""
         with self._news:
             self._changes += 1
             self._news.notify_all()
@@ -380,7 +388,7 @@ class SqlBus:
                 self._bury(connection, claim.position, "delivery-limit", claim.token)
             else:
                 self._free(connection, claim, 0.0, claim.failures)
-        self._announce()
+        self.announce()
 
     def _free(self, connection: Connection, claim: _Claim, delay: float, failures: int) -> None:
         connection.execute(
@@ -448,7 +456,7 @@ class SqlBus:
                 .where(MESSAGES.c.died_at.is_not(None))
                 .values(attempts=0, failures=0, reason="", died_at=None, available_at=_AT_ONCE)
             ).rowcount
-        self._announce()
+        self.announce()
         return found == 1
 
     def discard(self, letter: DeadLetter) -> bool:

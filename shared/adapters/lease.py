@@ -27,8 +27,9 @@ def holder_is_gone(token: str) -> bool:
 
 
 def _started(pid: int) -> str:
-    """When a process started, in the kernel's ticks; empty when there is no such process."""
+    """When a process started, in the kernel's ticks; empty when it has ended, reaped or not."""
     try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[19]
-    except FileNotFoundError:
+        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    except (FileNotFoundError, ProcessLookupError):
         return ""
+    return "" if fields[0] == "Z" else fields[19]

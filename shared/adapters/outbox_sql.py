@@ -7,7 +7,7 @@ has lost its disk (``send_again``).
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
 
@@ -44,6 +44,7 @@ class SqlOutbox:
         self._news = threading.Condition()
         self._committed = 0
         self._seen = 0
+        self._watchers: list[Callable[[], None]] = []
 
     def put(self, connection: Connection, event: Event, now: datetime) -> None:
         """Add a signed event to the transaction of ``connection``."""
@@ -64,6 +65,12 @@ class SqlOutbox:
         with self._news:
             self._committed += 1
             self._news.notify_all()
+        for wake in self._watchers:
+            wake()
+
+    def watch(self, wake: Callable[[], None]) -> None:
+        """Call ``wake`` after each commit of events, for a relay in another process."""
+        self._watchers.append(wake)
 
     def wait(self, seconds: float) -> None:
         """Return when something was committed since the last wait, or after ``seconds``."""

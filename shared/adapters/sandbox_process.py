@@ -34,6 +34,7 @@ from shared.domain.refusals import refusal_message
 from shared.ports.program import is_machine_fault
 from shared.ports.sandbox import Answering, Frame, Limits
 from shared.ports.source import BytesSource, Source
+from shared.priority import pass_on_priority
 
 _ROOT = str(Path(__file__).resolve().parents[2])
 _START = (
@@ -174,6 +175,7 @@ class _ForkServer:
                 start_new_session=True,
             )
         weakref.finalize(self, _put_down, self.process, self._control, self._caller)
+        pass_on_priority(self.process.pid)
 
     @property
     def usable(self) -> bool:

@@ -7,7 +7,7 @@ people or cases. Every figure has its row in docs/metrics.md, which a test compa
 from __future__ import annotations
 
 import threading
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any, TypeVar, cast
 
 from prometheus_client import Counter, Gauge, Histogram, Metric, generate_latest
@@ -22,6 +22,8 @@ LABELS = frozenset(
 SECONDS = (0.005, 0.01, 0.05, 0.1, 0.3, 0.5, 1.0, 5.0, 30.0, 120.0)
 
 _Kind = TypeVar("_Kind", bound=MetricWrapperBase)
+Record = Callable[[str, str, str, float, dict[str, str]], None]
+"""Takes one figure: its kind, name, description, value and labels."""
 
 
 class Metrics:
@@ -30,18 +32,32 @@ class Metrics:
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._declared: dict[tuple[str, ...], MetricWrapperBase] = {}
+        self._record: Record = self.record
 
     def count(self, name: str, text: str, amount: float = 1.0, **labels: str) -> None:
         """Add to a counter; its name ends in ``_total``."""
-        self._series(Counter, name, text, labels).inc(amount)
+        self._record("counter", name, text, amount, labels)
 
     def gauge(self, name: str, text: str, value: float, **labels: str) -> None:
         """Set a gauge."""
-        self._series(Gauge, name, text, labels).set(value)
+        self._record("gauge", name, text, value, labels)
 
     def observe(self, name: str, text: str, seconds: float, **labels: str) -> None:
         """Add a duration to a histogram; its name ends in ``_seconds``."""
-        self._series(Histogram, name, text, labels, buckets=SECONDS).observe(seconds)
+        self._record("histogram", name, text, seconds, labels)
+
+    def record(self, kind: str, name: str, text: str, value: float, labels: dict[str, str]) -> None:
+        """Keep a figure of this process, or one that another has forwarded."""
+        if kind == "counter":
+            self._series(Counter, name, text, labels).inc(value)
+        elif kind == "gauge":
+            self._series(Gauge, name, text, labels).set(value)
+        else:
+            self._series(Histogram, name, text, labels, buckets=SECONDS).observe(value)
+
+    def forward_to(self, record: Record) -> None:
+        """Hand every later figure over instead of keeping it; for a process that serves none."""
+        self._record = record
 
     def render(self) -> str:
         """Everything, in the text format."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from shared.contracts.envelope import Verify
@@ -20,14 +20,18 @@ from shared.service import Service
 
 @dataclass(frozen=True, slots=True)
 class Running:
-    """A service at work. Setting the stop event ends it; ``join`` waits for the end."""
+    """A service at work. Setting the stop event ends it; ``join`` waits for the end.
+
+    ``elsewhere`` tells of the service's loops in a child process.
+    """
 
     service: Service
     supervisor: Supervisor
+    elsewhere: Callable[[], tuple[Health, ...]] = tuple
 
     def health(self) -> tuple[Health, ...]:
         """Every loop of the service, as it is now."""
-        return self.supervisor.health()
+        return (*self.supervisor.health(), *self.elsewhere())
 
     def healthy(self) -> bool:
         """Whether every loop is running."""
@@ -40,11 +44,15 @@ class Running:
 
 @dataclass(frozen=True, slots=True)
 class Lanes:
-    """Which queues to work on, and how many consumers each of slow work gets; others get one."""
+    """Which queues to work on, and how many consumers each of slow work gets; others get one.
+
+    Without ``relay``, another process sends the service's events.
+    """
 
     queues: Sequence[str] = ()
     consumers: int = 1
     patience: Patience = field(default_factory=Patience)
+    relay: bool = True
 
 
 def run_service(
@@ -59,8 +67,9 @@ def run_service(
     """Start the relay, the consumers of the service's queues and its timers; returns at once."""
     chosen = lanes or Lanes()
     supervisor = Supervisor(stop, clock)
-    relay = Relay(units_of(service).outbox, bus, producer=service.name)
-    supervisor.start(f"{service.name}.relay", relay.run)
+    if chosen.relay:
+        relay = Relay(units_of(service).outbox, bus, producer=service.name)
+        supervisor.start(f"{service.name}.relay", relay.run)
     for queue in chosen.queues or queues_of(service.name):
         for number in range(1 if is_quick(queue) else chosen.consumers):
             loop = ConsumerLoop(service, queue, bus, verify, chosen.patience)

@@ -61,15 +61,20 @@ class Armed:
     def __init__(self, folder: Path, name: str) -> None:
         self._folder = folder
         self._name = name
+        self._begin()
+
+    def _begin(self) -> None:
+        """Also in each fork: a worker that comes back must know where those before it died."""
         self._lock = threading.Lock()
         self._met: dict[str, int] = {}
-        self._killed = set(_lines(folder / "killed"))
+        self._killed = set(_lines(self._folder / "killed"))
         self._spared: set[tuple[str, str]] = set()
         self._spared_until = 0.0
 
     def install(self) -> None:
         """Put everything in place; called once, in the process that is to be killed."""
         points.install(self.reach)
+        os.register_at_fork(after_in_child=self._begin)
         removed.remove(_lines(self._folder / "removed"))
         self._wrong_clock()
         self._lost_names()

@@ -26,6 +26,7 @@ from services.redaction.proof.fork_wire import (
     NUMBER,
     REQUEST,
 )
+from shared.priority import pass_on_priority
 
 _ENDING_SECONDS = 5.0
 _ENVIRONMENT = {
@@ -56,6 +57,7 @@ class _ForkServer:
                 self._control.close()
                 raise
         weakref.finalize(self, _put_down, self.process, self._control, os.getpid())
+        pass_on_priority(self.process.pid)
 
     def ask(self, order: bytes, handles: Sequence[int], seconds: float) -> int | None:
         """The server's answer; None, and the server is gone, when it gives none."""
