@@ -15,7 +15,7 @@ import ctypes
 import hashlib
 import io
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any
 
@@ -25,6 +25,7 @@ import pypdfium2.raw as pdfium
 from shared.fonts import ARABIC
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 from shared.reader.merged_cells import Cell, align_rows, read_cell
+from shared.reader.page_content import list_drawn, read_runs
 from shared.reader.screens import PAGES_AT_ONCE, Passage, Screen, Section, screen_of
 from shared.reader.watermark import watermarked
 
@@ -32,6 +33,7 @@ _ROWS_AT_ONCE = 200
 _ROWS_TO_A_PAGE = 40
 _LONGEST_SIDE = 1400  # pixels
 _HYPHEN_AT_THE_END = {"\x02": "-", "\ufffe": "-"}  # as pdfium gives one that ends a line
+_HYPHENS = str.maketrans(_HYPHEN_AT_THE_END)
 _WRAPS_AFTER = (" ", "-", "/", "\u2013", "\u2014")
 _KINDS = {"P": "paragraph", **{f"H{level}": "heading" for level in range(1, 7)}}
 _RAISED = str.maketrans("0123456789", "\u2070\xb9\xb2\xb3\u2074\u2075\u2076\u2077\u2078\u2079")
@@ -87,14 +89,15 @@ def _pages(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> Non
     document = pypdfium2.PdfDocument(source.file())
     for number in numbers(len(document)):
         page = document[number - 1]
-        section = asdict(_section(page, number, source))
+        drawn = list(list_drawn(page))
+        section = asdict(_section(page, number, source, drawn))
         words = list(_words(page)) if request["words"] else []
-        about = {"count": len(document), "size": page.get_size(), "pixels": _hash_pictures(page)}
+        about = {"count": len(document), "size": page.get_size(), "pixels": _hash_pictures(drawn)}
         emit({**about, "section": section, "words": words})
         page.close()
 
 
-def _hash_pictures(page: Any) -> str:
+def _hash_pictures(drawn: Sequence[Any]) -> str:
     """A digest of the page's pictures as they are stored, and of its highlights and other fills.
 
     It is empty if the page has none.
@@ -103,7 +106,7 @@ def _hash_pictures(page: Any) -> str:
         hashlib.sha256(one.get_data()).digest()
         if one.type == pdfium.FPDF_PAGEOBJ_IMAGE
         else _describe_fill(one)
-        for one in page.get_objects(filter=[pdfium.FPDF_PAGEOBJ_IMAGE, pdfium.FPDF_PAGEOBJ_PATH])
+        for one in drawn
     )
     return hashlib.sha256(digests).hexdigest() if digests else ""
 
@@ -133,11 +136,13 @@ def _words(page: Any) -> Iterator[tuple[str, float, float, float, float]]:
 def _of_pdf(source: ProgramSource, asked: int) -> Screen:
     document = pypdfium2.PdfDocument(source.file())
     number, count, pages = screen_of(asked, len(document), PAGES_AT_ONCE)
-    return Screen(number, count, tuple(_section(document[at], at + 1, source) for at in pages))
+    shown = ((document[at], at + 1) for at in pages)
+    sections = (_section(page, at, source, list(list_drawn(page))) for page, at in shown)
+    return Screen(number, count, tuple(sections))
 
 
-def _section(page: Any, number: int, source: ProgramSource) -> Section:
-    corners = [one.get_bounds()[:2] for one in page.get_objects([pdfium.FPDF_PAGEOBJ_IMAGE])]
+def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]) -> Section:
+    corners = [one.get_bounds()[:2] for one in drawn if one.type == pdfium.FPDF_PAGEOBJ_IMAGE]
     typeset = (0, 0) not in corners  # a page edition's picture fills its page
     marked = _marked_text(page, keep_breaks=typeset)
     if re.search(f"[{ARABIC}]", "".join(marked.values())):
@@ -158,20 +163,19 @@ def _section(page: Any, number: int, source: ProgramSource) -> Section:
 
 def _marked_text(page: Any, *, keep_breaks: bool) -> dict[int, str]:
     """The page's text by its marks. A typeset line that wraps ends in a space; a break does not."""
-    text = page.get_textpage()
     marked: dict[int, list[str]] = {}
-    letters: list[str] = []
-    for at in range(text.count_chars()):
-        letter = chr(pdfium.FPDFText_GetUnicode(text, at))
-        if not pdfium.FPDFText_IsGenerated(text, at):
-            mark = pdfium.FPDFPageObj_GetMarkedContentID(pdfium.FPDFText_GetTextObject(text, at))
-            letters = marked.setdefault(mark, [])
-            letters.append(_HYPHEN_AT_THE_END.get(letter, letter))
-        elif letter == "\n" and keep_breaks:
-            letters.append("" if letters and letters[-1] in _WRAPS_AFTER else "\n")
-        elif letter != "\r":
-            letters.append(" ")
-    return {mark: _whole("".join(letters)) for mark, letters in marked.items()}
+    runs: list[str] = []
+    for mark, run in read_runs(page):
+        if mark is not None:
+            runs = marked.setdefault(mark, [])
+            runs.append(run.translate(_HYPHENS))
+            continue
+        for letter in run.replace("\r", ""):
+            if letter == "\n" and keep_breaks:
+                runs.append("" if runs and runs[-1].endswith(_WRAPS_AFTER) else "\n")
+            else:
+                runs.append(" ")
+    return {mark: _whole("".join(runs)) for mark, runs in marked.items()}
 
 
 def _whole(text: str) -> str:
