@@ -78,7 +78,8 @@ def on_edition_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock) 
                 proved_at=event.occurred_at,
             )
         )
-    settle(event.case, uow=uow, log=log, clock=clock)
+    document = known[0].document if known else body["document"]
+    settle(event.case, uow=uow, log=log, clock=clock, document=document)
 
 
 def on_edition_proved(
@@ -117,7 +118,7 @@ def on_edition_proved(
         uow.save(fact)
     else:
         uow.add(fact)
-    settle(event.case, uow=uow, log=log, clock=clock, only=fact.audience)
+    settle(event.case, uow=uow, log=log, clock=clock, only=fact.audience, document=fact.document)
     corrections.end(event, uow, clock)
 
 

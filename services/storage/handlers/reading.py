@@ -31,6 +31,9 @@ from shared.ports.vault import ObjectContext
 from shared.restore_holds import PAUSED, is_person_held
 from shared.web.titles import DocumentTitle, titles_of
 
+Only = tuple[str, ...] | None
+"""The ids of the only files that a view is to have, so that checking one does not load them all."""
+
 
 @dataclass(frozen=True, slots=True)
 class ReleaseView:
@@ -164,13 +167,15 @@ def releases_of_case(case: str, *, uow: UnitOfWork, clock: Clock) -> list[Releas
     return [_view(release, uow, clock.now()) for release in found]
 
 
-def release_view(release_id: str, *, uow: UnitOfWork, clock: Clock) -> ReleaseView:
+def release_view(
+    release_id: str, *, uow: UnitOfWork, clock: Clock, only: Only = None
+) -> ReleaseView:
     """One release; raises Invalid ``release-missing``."""
-    return _view(uow.get(Release, release_id), uow, clock.now())
+    return _view(uow.get(Release, release_id), uow, clock.now(), only)
 
 
 def readable_release(
-    release_id: str, subject: Subject, *, uow: UnitOfWork, clock: Clock
+    release_id: str, subject: Subject, *, uow: UnitOfWork, clock: Clock, only: Only = None
 ) -> ReleaseView:
     """A release that its recipient may read now.
 
@@ -178,7 +183,7 @@ def readable_release(
     for anybody but the recipient or without the membership that it was opened for.
     Raises Refused ``paused`` while it is held after a restore.
     """
-    view = own_release(release_id, subject, uow=uow, clock=clock)
+    view = own_release(release_id, subject, uow=uow, clock=clock, only=only)
     if view.paused:
         raise Refused("paused", PAUSED)
     if not view.readable:
@@ -186,9 +191,11 @@ def readable_release(
     return view
 
 
-def own_release(release_id: str, subject: Subject, *, uow: UnitOfWork, clock: Clock) -> ReleaseView:
+def own_release(
+    release_id: str, subject: Subject, *, uow: UnitOfWork, clock: Clock, only: Only = None
+) -> ReleaseView:
     """A release for its recipient, readable or not; raises Refused ``not-found`` (hidden)."""
-    view = release_view(release_id, uow=uow, clock=clock)
+    view = release_view(release_id, uow=uow, clock=clock, only=only)
     release = view.release
     holds = any(
         held.case == release.case and audience_of(held.role, held.audience) == release.audience
@@ -206,7 +213,7 @@ def readable_item(
 
     Raises as ``readable_release``; Refused ``not-found`` (hidden) for a file that is not in it.
     """
-    view = readable_release(release_id, subject, uow=uow, clock=clock)
+    view = readable_release(release_id, subject, uow=uow, clock=clock, only=(item_id,))
     item = view.item(item_id)
     return item, edition_context(view.release, item)
 
@@ -216,8 +223,12 @@ def edition_context(release: Release, item: ReleaseItem) -> ObjectContext:
     return ObjectContext(release.case, item.document, item.version, "edition", release.audience)
 
 
-def _view(release: Release, uow: UnitOfWork, now: datetime) -> ReleaseView:
-    items = uow.find(ReleaseItem, release=release.id, state=ItemState.ACTIVE, order_by="number")
+def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -> ReleaseView:
+    if only is None:
+        items = uow.find(ReleaseItem, release=release.id, state=ItemState.ACTIVE, order_by="number")
+    else:
+        named = uow.find(ReleaseItem, id=only, state=ItemState.ACTIVE, order_by="number")
+        items = [one for one in named if one.release == release.id]
     downloads = download_rules.allowed(release, uow)
     recalled = release.state is ReleaseState.RECALLED
     paused = not recalled and is_person_held(release.case, release.person, uow)

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import cache, partial
 
 from services.storage.domain.reader_records import FamilyHold, PackFact
 from services.storage.domain.records import (
@@ -47,11 +48,13 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.web.projection import MembershipFact
 
 
-def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock, only: str = "") -> None:
+def settle(
+    case: str, *, uow: UnitOfWork, log: Log, clock: Clock, only: str = "", document: str = ""
+) -> None:
     """Open, extend, cut down or recall every release of a case as the facts demand.
 
-    ``only`` names the one audience whose editions changed. The releases of a destroyed case were
-    recalled with it, and stay so.
+    ``only`` names the one audience whose editions changed, and ``document`` the one document. The
+    releases of a destroyed case were recalled with it, and stay so.
     """
     if not uow.find(CaseKey, id=case, state=KeyState.ACTIVE):
         return
@@ -65,11 +68,21 @@ def settle(case: str, *, uow: UnitOfWork, log: Log, clock: Clock, only: str = ""
         if key not in recipients and release.state is not ReleaseState.RECALLED:
             recall_one(release, MEMBERSHIP_REVOKED, STORAGE, uow, log)
     recipients = {(person, one) for person, one in recipients if only in {"", one}}
-    wanted = {one: _wanted(case, one, uow) for one in {audience for _, audience in recipients}}
+    list_wanted = cache(partial(_wanted, case, uow=uow))
     for person, audience in sorted(recipients):
         own = releases.get((person, audience))
-        allowed = _unless_held(case, audience, own, wanted[audience], uow, clock.now())
-        _settle_one(case, person, audience, own, allowed, uow, log, clock)
+        # One that is opened, or opened again, gets all that there is.
+        about = document if own and own.state is not ReleaseState.RECALLED else ""
+        wanted = list_wanted(audience, document=about)
+        allowed = _unless_held(case, audience, own, wanted, uow, clock.now(), about)
+        _settle_one(case, person, audience, own, allowed, uow, log, clock, about)
+
+
+def _find_items(release: Release, document: str, uow: UnitOfWork) -> list[ReleaseItem]:
+    """A release's items in any state; only those of one ``document``, if that is named."""
+    if not document:
+        return uow.find(ReleaseItem, release=release.id)
+    return [one for one in uow.find(ReleaseItem, document=document) if one.release == release.id]
 
 
 def is_family(audience: str) -> bool:
@@ -84,11 +97,13 @@ def _unless_held(
     wanted: list[EditionFact],
     uow: UnitOfWork,
     now: datetime,
+    document: str = "",
 ) -> list[EditionFact]:
     """What no hold keeps from a relative. Under a hold on the family, they keep what they have."""
     if not is_family(audience):
         return wanted
-    items = uow.find(ReleaseItem, release=release.id, state=ItemState.ACTIVE) if release else []
+    every = _find_items(release, document, uow) if release else []
+    items = [one for one in every if one.state is ItemState.ACTIVE]
     wanted = leave_out_health_records(case, audience, wanted, items, uow, now)
     if not uow.count(FamilyHold, id=case, held=True):
         return wanted
@@ -96,10 +111,16 @@ def _unless_held(
     return [one for one in wanted if one.id in had]
 
 
-def _wanted(case: str, audience: str, uow: UnitOfWork) -> list[EditionFact]:
-    """What a release for this audience holds now."""
-    withdrawn = frozenset(fact.id for fact in uow.find(DocumentFact, case=case))
-    editions = releasable(uow.find(EditionFact, case=case, audience=audience), withdrawn)
+def _wanted(case: str, audience: str, uow: UnitOfWork, document: str = "") -> list[EditionFact]:
+    """What a release for this audience holds now, in all or of one ``document``."""
+    if document:  # asked by the document alone, so that its index is used
+        its = uow.find(EditionFact, document=document)
+        found = [one for one in its if (one.case, one.audience) == (case, audience)]
+        gone = uow.find(DocumentFact, id=document, case=case)
+    else:
+        found = uow.find(EditionFact, case=case, audience=audience)
+        gone = uow.find(DocumentFact, case=case)
+    editions = releasable(found, frozenset(fact.id for fact in gone))
     if audience != AudienceKind.PANEL:
         return editions
     packed = {document for pack in uow.find(PackFact, case=case) for document in pack.documents}
@@ -115,6 +136,7 @@ def _settle_one(
     uow: UnitOfWork,
     log: Log,
     clock: Clock,
+    document: str,
 ) -> None:
     now = clock.now()
     if release is None:
@@ -126,7 +148,7 @@ def _settle_one(
         uow.add(release)
         _open(release, wanted, STORAGE, uow, log, clock)
     elif release.state is not ReleaseState.RECALLED:
-        if _set_items(release, wanted, uow, log, now) and not is_readable(release, now):
+        if _set_items(release, wanted, uow, log, now, document) and not is_readable(release, now):
             _say_late(release, uow)
     elif release.recall_reason == MEMBERSHIP_REVOKED and wanted:
         _open(_again(release, default_expiry(now), uow), wanted, STORAGE, uow, log, clock)
@@ -185,10 +207,15 @@ def _say_late(release: Release, uow: UnitOfWork) -> None:
 
 
 def _set_items(
-    release: Release, wanted: Sequence[EditionFact], uow: UnitOfWork, log: Log, now: datetime
+    release: Release,
+    wanted: Sequence[EditionFact],
+    uow: UnitOfWork,
+    log: Log,
+    now: datetime,
+    document: str = "",
 ) -> bool:
-    """Give a release these editions and no others; whether any joined."""
-    items = uow.find(ReleaseItem, release=release.id)
+    """Give a release these editions and no others (of a ``document``); whether any joined."""
+    items = _find_items(release, document, uow)
     kept = {edition.id for edition in wanted}
     # What left with one pack may be in the next, and a hold on a health record can be lifted.
     may_return = release.audience == AudienceKind.PANEL or is_family(release.audience)
@@ -203,7 +230,8 @@ def _set_items(
             search_index.queue(item.edition, item.case, uow)
     known = {item.edition for item in items}
     joining = [edition for edition in wanted if edition.id not in known]
-    last = max((item.number for item in items), default=0)
+    latest = partial(uow.find, ReleaseItem, order_by="number", descending=True, limit=1)
+    last = sum(item.number for item in latest(release=release.id)) if joining else 0
     for number, edition in enumerate(joining, start=last + 1):
         item = _item(release, edition, number, now)
         uow.add(item)

@@ -151,10 +151,12 @@ class Desk:
 
     # --- reading --------------------------------------------------------------------------------
 
-    def readable(self, release_id: str, subject: Subject) -> ReleaseView:
+    def readable(self, release_id: str, subject: Subject, only: reading.Only = None) -> ReleaseView:
         """A release that its recipient may read now; see ``reading.readable_release``."""
         view = self.read(
-            lambda uow: reading.readable_release(release_id, subject, uow=uow, clock=self.clock)
+            lambda uow: reading.readable_release(
+                release_id, subject, uow=uow, clock=self.clock, only=only
+            )
         )
         return self._add_titles(view)
 
@@ -182,8 +184,10 @@ class Desk:
         )
         return self._add_pages(view)
 
-    def _downloadable(self, release_id: str, subject: Subject) -> ReleaseView:
-        view = self.readable(release_id, subject)
+    def _downloadable(
+        self, release_id: str, subject: Subject, only: reading.Only = None
+    ) -> ReleaseView:
+        view = self.readable(release_id, subject, only)
         if not view.downloads:
             raise Refused(
                 "download-not-allowed",
@@ -222,7 +226,7 @@ class Desk:
         self, release_id: str, subject: Subject, name: str, items: Sequence[ReleaseItem]
     ) -> Sent | None:
         """These files as a package for the key that the release is sealed to; None without one."""
-        view = self.readable(release_id, subject)
+        view = self.readable(release_id, subject, only=())
         key = self.read(lambda uow: recipient_keys.key_of(view.release, uow=uow))
         if key is None:
             return None
@@ -251,7 +255,7 @@ class Desk:
         titles = open_titles(view, self.units, self.vault)
         key, audience = self._write_key(view, taken), view.release.audience
         made = bundle(view.reference, audience, taken, edition, certificate, titles, key)
-        return watched(made, lambda: self._downloadable(release_id, subject))
+        return watched(made, lambda: self._downloadable(release_id, subject, only=()))
 
     def _write_key(self, view: ReleaseView, items: Sequence[ReleaseItem]) -> bytes:
         """The key to the labels of these files; empty unless one of them has a role."""
@@ -276,7 +280,7 @@ class Desk:
         self, release_id: str, item_id: str, subject: Subject
     ) -> tuple[ReleaseItem, ObjectContext]:
         """A file that may be downloaded now, and what it is sealed as."""
-        view = self._downloadable(release_id, subject)
+        view = self._downloadable(release_id, subject, only=(item_id,))
         item = view.item(item_id)
         return item, reading.edition_context(view.release, item)
 
