@@ -191,6 +191,8 @@ class _Shelf:
     vault: Vault
     actor: Actor
     opened: dict[str, Reading]
+    register: Register | None = None
+    """The case's, once it has been opened."""
 
     def reading(self, item: Item) -> Reading:
         """The reading of an item; the first opening is logged."""
@@ -238,6 +240,7 @@ def look(
     kept = any(one.state is ProposalState.REJECTED for file in mine for one in file.proposals)
     if any(has_secrets or kept or late or asked(one) for one in audiences):
         opened = open_register(record, vault, actor)
+        shelf.register = opened.register
         known, salt = register or opened.register, opened.salt
         risks = _risks(mine, audiences, known, salt, shelf, passages, items, units, late, agreed)
     risks[:0] = _ask_about_pages(pages, audiences, answers, shelf, units)
@@ -338,7 +341,7 @@ def _list_keys(
 ) -> tuple[Keys, ...]:
     """The keys of each recipient's questions, which follow from what their copy will read."""
     reading = shelf.reading(file.item)
-    planned = FilePlans(file.item, reading, units, shelf.vault, shelf.actor)
+    planned = FilePlans(file.item, reading, units, shelf.vault, shelf.actor, shelf.register)
     plans = tuple(freeze_plan(planned.plan(one.audience, open_too=True)) for one, _ in questions)
 
     def write(labeller: Labeller) -> tuple[tuple[Replacement, ...], ...]:

@@ -20,6 +20,7 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
+from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_SENDER
 from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
@@ -44,11 +45,17 @@ _TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
 class FilePlans:
     """Today's decisions about one file, loaded once for the editions of any number of audiences.
 
-    The opening of the register is logged.
+    The case's register is opened, and that is logged, unless the caller has just opened it.
     """
 
     def __init__(
-        self, item: Item, reading: Reading, units: UnitOfWorkFactory, vault: Vault, actor: Actor
+        self,
+        item: Item,
+        reading: Reading,
+        units: UnitOfWorkFactory,
+        vault: Vault,
+        actor: Actor,
+        register: Register | None = None,
     ) -> None:
         self._item, self._reading = item, reading
         self._units, self._vault, self._actor = units, vault, actor
@@ -66,7 +73,7 @@ class FilePlans:
         self._purpose = named.purpose
         if named.purpose in _TITLED:
             self._title = named.title
-        self._register = open_register(record, vault, actor).register
+        self._register = register or open_register(record, vault, actor).register
         self._accepted = accepted_spans(self._proposals)
         self._texts = {item.id: reading.text}
 
