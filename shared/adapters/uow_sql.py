@@ -21,6 +21,7 @@ from sqlalchemy import Connection, Engine, text
 from shared.adapters import statements
 from shared.adapters.db import database_errors, end_reading, glancing
 from shared.adapters.outbox_sql import SqlOutbox
+from shared.adapters.selecting import select_rows
 from shared.adapters.tables import RecordTable, ServiceTables, service_tables
 from shared.contracts import events
 from shared.contracts.envelope import Event, Sign, signed
@@ -252,10 +253,10 @@ class SqlUnitOfWork:
             statement, values = statements.matching(
                 table, {table.record.key: key}, dialect=self._dialect
             )
-            row = self._begun().execute(statement, values).first()
-        if row is None:
+            rows = select_rows(self._begun(), statement, values)
+        if not rows:
             raise Invalid(f"{_code(table)}-missing", "There is no such record.")
-        loaded: T = table.load(row)
+        loaded: T = table.load(rows[0])
         return loaded
 
     def find(
@@ -283,7 +284,7 @@ class SqlUnitOfWork:
             skip=skip,
         )
         with database_errors():
-            rows = self._begun().execute(statement, values).all()
+            rows = select_rows(self._begun(), statement, values)
         return [table.load(row) for row in rows]
 
     def count(self, kind: type[T], **equals: Any) -> int:
@@ -291,7 +292,7 @@ class SqlUnitOfWork:
         table = self._table(kind)
         statement, values = statements.tallying(table, (), equals, dialect=self._dialect)
         with database_errors():
-            return int(self._begun().execute(statement, values).scalar_one())
+            return int(select_rows(self._begun(), statement, values)[0][0])
 
     def tally(self, kind: type[T], by: Sequence[str], **equals: Any) -> dict[tuple[Any, ...], int]:
         """How many records match for each combination of the fields ``by`` that occurs."""
@@ -300,7 +301,7 @@ class SqlUnitOfWork:
         table = self._table(kind)
         statement, values = statements.tallying(table, tuple(by), equals, dialect=self._dialect)
         with database_errors():
-            rows = self._begun().execute(statement, values).all()
+            rows = select_rows(self._begun(), statement, values)
         if not rows:
             return {}
         *columns, counts = zip(*rows, strict=True)
