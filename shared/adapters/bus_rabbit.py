@@ -204,7 +204,8 @@ class RabbitBus:
         unordered = tuple(self._list_unordered(queue))
         lines = Lines(queue, parts, topology.workers_queue(queue), self._limits.share, unordered)
         isolation = Isolation() if together else self._isolation.choose_for(queue)
-        work = Work(lambda received: self._work(received, handle), together, self._defer, isolation)
+        alone = partial(self._work, handle=handle)
+        work = Work(alone, together, self._defer, isolation, self._move_back)
         if together or not unordered:
             self._consume(lines, work, stop)
         else:
@@ -294,6 +295,10 @@ class RabbitBus:
 
     def _defer(self, unbegun: Delivery) -> None:
         way = self._back(unbegun.received.queue, unbegun.received.message, _DEFER)
+        self._send(copy_unbegun(unbegun, *way))
+
+    def _move_back(self, unbegun: Delivery) -> None:
+        way = self._back(unbegun.received.queue, unbegun.received.message)
         self._send(copy_unbegun(unbegun, *way))
 
     def _back(self, queue: str, message: Message, seconds: int = 0) -> tuple[str, str]:

@@ -7,6 +7,7 @@ than its share, finishes what it was handed and leaves between two messages. Whe
 died, or the work in hand takes long), the next in line hands the first message back once: what came
 back meanwhile then goes first, and a case keeps its order. A part that keeps no order is every
 worker's at once, so a worker that is busy with one of its messages is handed no other of them.
+There one case's backlog gives way to other cases (``rabbit_backlog``).
 
 After a crash every message that was in hand comes again, counted as failed, whether it was the
 cause or not. So that only the cause is given up, those that failed least are begun first, and
@@ -39,6 +40,7 @@ from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import AMQPError
 
 from shared.adapters.crash_isolation import Isolation
+from shared.adapters.rabbit_backlog import Backlog
 from shared.adapters.rabbit_message import Delivery, counted, delivery
 from shared.domain.errors import Unavailable
 from shared.ports.bus import Together
@@ -72,12 +74,14 @@ class Work:
     """What is done with one message, and where it can be, with several that never failed.
 
     ``defer`` has the broker keep a suspect while ``isolation`` gives another its turn.
+    ``move_back`` puts a message that was not begun at the end of its part, uncounted.
     """
 
     alone: Callable[[Delivery], None]
     together: Together | None
     defer: Callable[[Delivery], None] | None = None
     isolation: Isolation = field(default_factory=Isolation)
+    move_back: Callable[[Delivery], None] | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -132,6 +136,7 @@ class Consumption:
         self._worker = worker
         self._count = count
         self._parts: dict[int, _Part] = {}
+        self._backlog = Backlog()
         self._leave_by = math.inf
         self._crowd = 1
         self._begun: Sequence[_Held] = ()
@@ -321,7 +326,19 @@ class Consumption:
             self._count(-1)
             self._hand_back(held)
         elif self._isolation.admit(held.part):
-            self._submit(self._several(held), self._do)
+            if self._work.move_back and self._must_give_way(held):
+                self._submit([held], partial(self._defer, self._work.move_back))
+            else:
+                self._submit(self._several(held), self._do)
+
+    def _must_give_way(self, held: _Held) -> bool:
+        def count_waiting() -> int:
+            asked = self._workers.queue_declare(self._lines.names[held.part.number], passive=True)
+            return int(asked.method.message_count)
+
+        if self._keeps_order(held.part):
+            return False
+        return self._backlog.must_give_way(held.delivery, count_waiting)
 
     def _submit(self, begun: Sequence[_Held], do: Callable[[Sequence[_Held]], bool]) -> None:
         self._begun, self._begun_at = begun, time.monotonic()

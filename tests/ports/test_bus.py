@@ -244,6 +244,30 @@ def test_a_backlog_of_files_gives_way_to_other_cases_and_other_work(bus, kit):
     assert heard.ids == ["evt-4", "evt-5", "evt-2", "evt-3"]
 
 
+def test_another_case_passes_a_long_backlog_on_every_bus(bus, kit):
+    """After one file of it at most. The backlog keeps its order, and waiting is no attempt."""
+    begun, over, heard = threading.Event(), threading.Event(), Heard()
+
+    def scan(_received: Received) -> Outcome:
+        begun.set()
+        assert over.wait(PATIENCE)
+        return DONE
+
+    backlog = [msg(number, event_type="edition.approved") for number in range(30)]
+    other = msg(30, event_type="edition.approved", case="case-2")
+    bus.publish([*backlog, other])
+    with consuming(bus, kit.work, scan):
+        assert begun.wait(PATIENCE)
+        with consuming(kit.bus(), kit.work, heard):
+            seen = heard.wait(30)
+        over.set()
+
+    assert other.id in heard.ids[:2]
+    assert [one.message for one in seen if one.message != other] == backlog[1:]
+    assert {(one.attempt, one.defects) for one in seen} == {(1, 0)}
+    assert eventually(lambda: bus.depth(kit.work) == 0)
+
+
 @pytest.mark.parametrize("event_type", ["no.such-event", "nobody.listens"])
 def test_unroutable_type_is_refused_and_nothing_is_sent(bus, kit, event_type):
     """A batch with a type that nobody hears is refused whole."""

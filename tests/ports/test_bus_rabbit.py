@@ -296,6 +296,41 @@ def test_suspects_take_turns_and_waiting_is_not_counted(bus, kit, operator):
     ]  # fmt: skip
 
 
+def files(*numbers, case="case-1"):
+    """Messages that keep no order."""
+    return [msg(number, event_type="edition.approved", case=case) for number in numbers]
+
+
+def test_a_backlog_by_itself_is_not_moved_for_every_file(bus, kit, monkeypatch):
+    """Looking through it takes a share of the time only, and leaves it in its order."""
+    heard, moved, plain = Heard(), [], bus._move_back
+    monkeypatch.setattr(bus, "_move_back", lambda one: (moved.append(one), plain(one)))
+    bus.publish(files(*range(60)))
+
+    with consuming(bus, kit.work, heard):
+        heard.wait(60)
+
+    assert heard.ids == [f"evt-{number}" for number in range(60)]
+    assert 59 <= len(moved) < 5 * 60  # 1,769 without a pause
+
+
+def test_a_backlog_that_cannot_be_moved_is_worked_on(bus, kit, monkeypatch):
+    """While the broker takes no message, none is lost, and none is given up for it."""
+    heard = Heard()
+
+    def refuse(_):
+        raise Unavailable("bus-refused", "no")
+
+    kit.bus().publish([*files(*range(8)), *files(8, case="case-2")])
+    monkeypatch.setattr(bus._publisher, "publish", refuse)
+    with consuming(bus, kit.work, heard):
+        seen = heard.wait(9)
+
+    assert sorted(heard.ids) == [f"evt-{number}" for number in range(9)]
+    assert max(one.attempt for one in seen) == 2
+    assert bus.dead_letters(kit.work) == []
+
+
 def test_a_consumer_that_fails_ends_the_one_beside_it(bus, kit, monkeypatch):
     """Whoever watches the worker learns of it: half a worker never goes on unnoticed."""
     plain = Consumption.run
@@ -641,6 +676,17 @@ def test_service_needs_no_right_to_make_queues(confined, kit):
     confined.mark(kit.service)
 
     assert not confined.forgot(kit.service)
+
+
+def test_a_backlog_gives_way_with_the_least_rights(confined, kit):
+    """It takes no queue and no right beyond those of a retry."""
+    heard = Heard()
+    kit.bus().publish([*files(*range(5)), *files(5, case="case-2")])
+
+    with consuming(confined, kit.work, heard):
+        heard.wait(6)
+
+    assert heard.ids == [f"evt-{number}" for number in (0, 5, 1, 2, 3, 4)]
 
 
 def test_service_sends_its_own_events_only(confined):
