@@ -22,4 +22,5 @@ def open_name_model(settings: Settings, jobs: int = 1) -> Scorer | None:
         return None
     sandbox = ProcessSandbox((str(installed.graph),), require_landlock=settings.require_landlock)
     processes = ModelProcesses(installed, sandbox, min(jobs, count_cores()))
-    return Scorer(Vocabulary(installed.pieces, uncased=installed.model.uncased), processes.ask)
+    vocabulary = Vocabulary(installed.pieces, uncased=installed.model.uncased)
+    return Scorer(vocabulary, processes.ask, installed.sha256)

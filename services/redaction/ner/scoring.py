@@ -17,10 +17,10 @@ from itertools import accumulate
 from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.sentences import is_plain_sentence
 from services.redaction.detectors.text.layout import evened, unwrapped
+from services.redaction.ner.recall import Answer as Answer  # noqa: PLC0414
+from services.redaction.ner.recall import get_recall
 from services.redaction.ner.wordpiece import WORD, Vocabulary
 
-Answer = Sequence[tuple[int, float, float, float, float]]
-"""Each token that may be a name: its place in the sequence, then the four fields of a ``Score``."""
 Ask = Callable[[Sequence[Sequence[int]]], Sequence[Answer]]
 """Runs the model on sequences of tokens."""
 
@@ -34,10 +34,10 @@ _Word = tuple[int, int, tuple[int, ...]]
 
 
 class Scorer:
-    """Scores texts with one model; safe to share between threads."""
+    """Scores texts with the model whose checksum is ``model``; safe to share between threads."""
 
-    def __init__(self, vocabulary: Vocabulary, ask: Ask) -> None:
-        self._vocabulary, self._ask = vocabulary, ask
+    def __init__(self, vocabulary: Vocabulary, ask: Ask, model: str = "") -> None:
+        self._vocabulary, self._ask, self._model = vocabulary, ask, model
         self._known: OrderedDict[bytes, Answer] = OrderedDict()
         self._lock = threading.Lock()
 
@@ -94,8 +94,14 @@ class Scorer:
         ]
         with self._lock:
             answers = {key: self._known[key] for key in keys if key in self._known}
+        recall = get_recall()
+        if lacking := set(keys) - answers.keys():
+            stored = recall.find(self._model)
+            answers |= {key: stored[key] for key in lacking & stored.keys()}
         new = {key: one for key, one in zip(keys, tokens, strict=True) if key not in answers}
         answers |= zip(new, self._ask(list(new.values())) if new else (), strict=True)
+        recall.model = self._model
+        recall.used |= answers
         with self._lock:
             for key, answer in answers.items():
                 self._known[key] = answer

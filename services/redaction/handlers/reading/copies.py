@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import hashlib
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from heapq import nlargest
 from itertools import chain
-from typing import Any
+from operator import itemgetter
 
 from services.redaction.domain.copies import (
     NEAR_SHARE,
@@ -18,12 +19,13 @@ from services.redaction.domain.copies import (
     match_pages,
     match_within,
 )
-from services.redaction.domain.likeness import PageSamples
+from services.redaction.domain.likeness import NEAR, PageSamples, Sample
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.deciding.checked_pages import list_checked, list_hidden_there
 from services.redaction.handlers.deciding.secret_search import list_files
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from services.redaction.handlers.reading.reviews import open_reading
 from shared.domain.errors import Corrupt, Invalid, Refused
 from shared.observe.log import logger
@@ -72,23 +74,49 @@ def list_printed_files(case: str, uow: UnitOfWork, digest: str = "") -> list[Pri
 
     With ``digest``, only those that have it.
     """
-    having: dict[str, Any] = {"digest": digest} if digest else {}
-    prints = {one.id: one for one in uow.find(ItemPrint, case=case, **having)}
-    items = list_files(case, uow) if prints else []
-    return [(one, prints[one.id]) for one in items if one.id in prints]
+
+    def load(documents: Sequence[str]) -> dict[str, list[ItemPrint]]:
+        found = defaultdict(list)
+        for one in uow.find(ItemPrint, case=case, document=documents):
+            found[one.document].append(one)
+        return found
+
+    def join(by_document: Mapping[str, list[ItemPrint]]) -> dict[str, ItemPrint]:
+        return {one.id: one for its in by_document.values() for one in its}
+
+    prints = derive_from_documents(case, uow, "printed", load, join)
+    files = ((one, prints[one.id]) for one in list_files(case, uow) if one.id in prints)
+    return [file for file in files if digest in {"", file[1].digest}]
+
+
+def list_likest_files(make_print: Callable[[], ItemPrint], units: UnitOfWorkFactory) -> list[Item]:
+    """The few files under review that share most of a file's text, or whose text it holds."""
+    own = make_print()
+    with units() as uow:
+        files = list_printed_files(own.case, uow)
+    sample = Sample(own.shingles)
+    shares = ((sample.compare(Sample(known.shingles)), known, item) for item, known in files)
+    near = [(share * len(known.shingles), item) for share, known, item in shares if share >= NEAR]
+    return [item for _, item in nlargest(_MOST_SOURCES, near, key=itemgetter(0))]
 
 
 def find_recognised_reading(
     case: str, digest: str, units: UnitOfWorkFactory, vault: Vault
 ) -> Reading | None:
-    """The reading of an identical scan in the same case, which need not be recognised again."""
+    """The reading of an identical file of the case, if no engine need see it again."""
     with units() as uow:
         twins = [item for item, _ in list_printed_files(case, uow, digest=digest)]
     if not twins or not twins[0].pages or twins[0].unread_pages:
         return None
     reading = _open_if_whole(twins[0], vault)
-    scanned = reading and any(page.source is PageSource.OCR for page in reading.pages)
-    return reading if reading and scanned and not reading.attachments else None
+    return reading if reading and can_lend(reading) else None
+
+
+def can_lend(reading: Reading) -> bool:
+    """Whether a reading can stand for an identical file's: it has pages, all read, and no parts."""
+    unread = any(page.source is PageSource.NONE for page in reading.pages)
+    whole = not unread and "images-not-read" not in reading.warnings
+    return bool(reading.pages) and whole and not reading.attachments
 
 
 class Comparison:

@@ -12,7 +12,7 @@ import math
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cache, partial
 from typing import Protocol
 
 from services.redaction.chronology.lines import row_blocks
@@ -62,10 +62,13 @@ from services.redaction.handlers.reading.ambiguous_names import add_candidates
 from services.redaction.handlers.reading.carrying_over import carry_over
 from services.redaction.handlers.reading.copies import (
     Comparison,
+    can_lend,
     find_recognised_reading,
+    list_likest_files,
     list_printed_files,
 )
 from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.model_answers import keep_answers
 from services.redaction.handlers.reading.name_search import search_new_files
 from services.redaction.handlers.reading.registers import CaseSecrets, new_register, open_register
 from services.redaction.handlers.reading.reviews import (
@@ -164,6 +167,7 @@ def on_document_accepted(
     read_table: ReadFile | None = None,
     verifier: VerifierReadings | None = None,
     read_paper: ReadFile | None = None,
+    ocr: bool = True,
 ) -> None:
     """Read a new document or version and propose what to take out.
 
@@ -173,6 +177,7 @@ def on_document_accepted(
     documents of the case are read meanwhile.
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
     ``read_paper`` reads the partnership's own documents, with their diagrams and alt text.
+    ``ocr`` says whether they recognise text: a reading made without stands for none made with it.
     With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
     It also takes ``reading.requested``, by which an officer has the same original read again.
     """
@@ -183,21 +188,17 @@ def on_document_accepted(
         return
     recall = partial(find_recognised_reading, event.case, units=units, vault=vault)
     read_file = read_paper if read_paper and review.agency == PARTNERSHIP else read
-    found = list(
-        _read_tree(
-            review, vault, read_file, _progress_reporter(review, units), read_table or read, recall
-        )
-    )
+    report = _progress_reporter(review, units)
+    found = list(_read_tree(review, vault, read_file, report, read_table or read, recall, ocr=ocr))
     register = retry_transaction(partial(_register, event, units, vault), is_race=is_lost_race)
     secrets = open_register(register, vault, READER)
     added = _added_by_hand(review, units, vault)
-    found, fresh = _proposals(found, secrets, detect, added, verifier)
+    found, fresh, prints = _proposals(found, secrets, detect, added, verifier, units, vault)
     detected = [
         (e.item, e.reading, e.findings) for e in found if e.reading and e.findings is not None
     ]
     findings, named = search_new_files(detected, fresh, secrets.salt, units, vault)
     fresh += named
-    prints = {entry.item.id: item_print(entry, secrets.salt) for entry in found if entry.reading}
     texts = [(entry.item, entry.reading.text) for entry in found if entry.reading]
     withheld = _withheld_before(review, found, units, vault)
     found = _compare_with_last_reading(review, found, units, vault)
@@ -333,6 +334,8 @@ def _read_tree(
     report: Progress,
     read_table: ReadFile,
     recall: Callable[[str], Reading | None],
+    *,
+    ocr: bool,
 ) -> Iterator[ReadItem]:
     """Read the document and everything inside it, parts sealed as they come.
 
@@ -345,6 +348,7 @@ def _read_tree(
     waiting = [(review.object, original, "0")]
     tables = {"0"} if review.file_type == "csv" else set()
     room = _Room(MAX_TEXT, MAX_BLOCKS)
+    own: dict[str, Reading] = {}  # by digest, those of this document that can stand for another
     taken = 0
     while waiting:
         object_id, context, path = waiting.pop(0)
@@ -364,9 +368,11 @@ def _read_tree(
             parts.append((sealed.object, place, inner))  # noqa: B023 - used before the next round
 
         source = vault.open(object_id, context, READER)
-        digest = _make_digest(review.case, vault.describe(object_id).sha256, table=path in tables)
+        sha256 = vault.describe(object_id).sha256
+        digest = _make_digest(review.case, sha256, table=path in tables, ocr=ocr)
         try:
-            if review.sent_version or (reading := recall(digest)) is None:
+            reading = own.get(digest) or (None if review.sent_version else recall(digest))
+            if reading is None:
                 with measured("read") as read_pages_of:
                     reader = read_table if path in tables else read
                     reading = reader(source, on_progress=report, on_attachment=keep).reading
@@ -381,15 +387,17 @@ def _read_tree(
                 yield ReadItem(_quarantined(review, object_id, context, path, refusal.code), None)
             continue
         if room.takes(reading):
+            own |= {digest: reading} if can_lend(reading) else {}
             yield replace(_kept(review, object_id, context, path, reading, vault), digest=digest)
         else:
             yield ReadItem(_quarantined(review, object_id, context, path, "file-too-large"), None)
         waiting += parts
 
 
-def _make_digest(case: str, sha256: str, *, table: bool) -> str:
+def _make_digest(case: str, sha256: str, *, table: bool, ocr: bool) -> str:
     """Equal where one release reads the same bytes of one case in the same way."""
-    return hashlib.sha256(f"{case} {sha256} {table} {__version__} {READERS}".encode()).hexdigest()
+    said = f"{case} {sha256} {table} {__version__} {READERS}" + " without OCR" * (not ocr)
+    return hashlib.sha256(said.encode()).hexdigest()
 
 
 def _item_id(review: Review, path: str) -> str:
@@ -469,20 +477,27 @@ def _proposals(
     detect: Detect,
     added: Sequence[ByHand],
     verifier: VerifierReadings | None,
-) -> tuple[list[ReadItem], list[Proposal]]:
-    """Proposals for every file; one that a detector cannot finish is held back with the reason."""
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> tuple[list[ReadItem], list[Proposal], dict[str, ItemPrint]]:
+    """Every file's proposals and print; one that a detector cannot finish is held back."""
+    prints: dict[str, ItemPrint] = {}
     looked_at: list[ReadItem] = []
     fresh: list[Proposal] = []
     for read in found:
         try:
-            entry = add_findings(read, secrets, detect)
-            item, reading = entry.item, entry.reading
-            own, spots = propose(entry, secrets, detect, added), list[Spot]()
-            if verifier and reading:
-                readings = verifier.list_readings(item, reading, READER, entry.digest)
-                more, spots = propose_missed(item, reading, readings, own, secrets, detect)
-                own += more
+            item, reading = read.item, read.reading
+            make_print = cache(partial(item_print, read, secrets.salt))
+            with keep_answers(item, vault, partial(list_likest_files, make_print, units)):
+                entry = add_findings(read, secrets, detect)
+                own, spots = propose(entry, secrets, detect, added), list[Spot]()
+                if verifier and reading:
+                    same = [one.item for one in looked_at if one.digest == entry.digest]
+                    readings = verifier.list_readings(item, reading, READER, entry.digest, same)
+                    more, spots = propose_missed(item, reading, readings, own, secrets, detect)
+                    own += more
             fresh += own
+            prints |= {item.id: make_print()} if reading else {}
             hashes = reading.spot_hashes if reading else ()
             pictures = [fingerprint(secrets.salt, f"\0{one}") if one else None for one in hashes]
             looked_at.append(replace(entry, missed=spots, pictures=pictures))
@@ -491,7 +506,7 @@ def _proposals(
                 read.item, state="quarantined", reason=refusal.code, reading="", unread_pages=()
             )
             looked_at.append(ReadItem(held, None))
-    return looked_at, fresh
+    return looked_at, fresh, prints
 
 
 def add_findings(entry: ReadItem, secrets: CaseSecrets, detect: Detect) -> ReadItem:

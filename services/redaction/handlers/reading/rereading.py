@@ -44,6 +44,7 @@ from services.redaction.handlers.approving.withdrawals import SHOWS_LESS, withdr
 from services.redaction.handlers.deciding.labels import open_labels
 from services.redaction.handlers.deciding.reopenings import note_reopening
 from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.model_answers import keep_answers
 from services.redaction.handlers.reading.name_search import describe_findings, renew_findings
 from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.reading.registers import CaseSecrets, open_register
@@ -146,9 +147,10 @@ def _search_again(
         now = replace(item, state="read", reason="")
         try:
             reading = open_reading(item, vault, READER)
-            entry = add_findings(ReadItem(item, reading), secrets, detect)
-            own = propose(entry, secrets, detect)
-            more, places = _search_verifiers(item, reading, own, secrets, detect, verifier)
+            with keep_answers(item, vault):
+                entry = add_findings(ReadItem(item, reading), secrets, detect)
+                own = propose(entry, secrets, detect)
+                more, places = _search_verifiers(item, reading, own, secrets, detect, verifier)
             fresh += [*own, *more]
             spots += places
             texts[item.id] = reading.text

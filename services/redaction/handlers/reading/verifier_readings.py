@@ -58,16 +58,22 @@ class VerifierReadings:
     dpi: int
 
     def list_readings(
-        self, item: Item, reading: Reading, actor: Actor, digest: str | None = None
+        self,
+        item: Item,
+        reading: Reading,
+        actor: Actor,
+        digest: str | None = None,
+        beside: Sequence[Item] = (),
     ) -> dict[int, str]:
         """By page; none for a file that has not been shown as pixels and need not be.
 
-        An identical file of the case, known by its ``digest``, lends its own.
+        An identical file of the case, known by its ``digest``, lends its own. So does one of those
+        ``beside`` it, which are identical and not stored yet.
         """
         if not list_scanned_pages(reading):
             return {}
         if self._is_sealed(self._name(item)) or (
-            digest and self._copy_from_twin(item, digest, actor)
+            digest and self._copy_from_twin(item, digest, beside, actor)
         ):
             return extract_readings(self.vault.open(self._name(item), reading_context(item), actor))
         if reading.edition is EditionKind.TEXT:
@@ -113,11 +119,13 @@ class VerifierReadings:
                 shown.load(sealed)
         return shown
 
-    def _copy_from_twin(self, item: Item, digest: str, actor: Actor) -> bool:
+    def _copy_from_twin(
+        self, item: Item, digest: str, beside: Sequence[Item], actor: Actor
+    ) -> bool:
         with self.units() as uow:
             twins = [one for one, _ in list_printed_files(item.case, uow, digest=digest)]
         own = self.vault.describe(item.reading).sha256
-        for twin in twins:
+        for twin in (*beside, *twins):
             if (
                 self._is_sealed(self._name(twin))
                 and self.vault.describe(twin.reading).sha256 == own

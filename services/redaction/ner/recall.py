@@ -1,0 +1,43 @@
+"""The model's answers for one file, to be stored with it and given back in place of a second run.
+
+Detection is a plain function of a text, so they reach the scorer through the context.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+
+Answer = Sequence[tuple[int, float, float, float, float]]
+"""Each token that may be a name: its place in the sequence, then the four fields of a ``Score``."""
+Answers = Mapping[bytes, Answer]
+"""By a hash of the case and of a passage's tokens."""
+
+
+@dataclass(slots=True)
+class Recall:
+    """``find`` gives a model's stored answers; the scorer notes its own and those it ``used``."""
+
+    find: Callable[[str], Answers]
+    model: str = ""
+    used: dict[bytes, Answer] = field(default_factory=dict)
+
+
+_current: ContextVar[Recall | None] = ContextVar("recall", default=None)
+
+
+@contextmanager
+def recall_answers(find: Callable[[str], Answers]) -> Iterator[Recall]:
+    """Have the scorer, in this thread, ask ``find`` before it runs the model."""
+    token = _current.set(recall := Recall(find))
+    try:
+        yield recall
+    finally:
+        _current.reset(token)
+
+
+def get_recall() -> Recall:
+    """That of this thread; outside ``recall_answers``, one that finds nothing."""
+    return _current.get() or Recall(lambda _model: {})
