@@ -35,7 +35,6 @@ from services.redaction.handlers.building import case_reading, editions
 from services.redaction.handlers.chronology import chronology_copies, chronology_files
 from services.redaction.handlers.deciding import secret_origins, secret_search
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
-from services.redaction.handlers.deciding.term_decisions import follow_if_undecided
 from services.redaction.handlers.reading import name_search, readings, registers, rereading, reviews
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.readers.host.client import read_document
@@ -199,10 +198,6 @@ def _consumers(
         )
         commit_with_retry(partial(reopen_twins, event.case, uow := units()), uow)
 
-    def on_names_changed(event: Event, uow: UnitOfWork) -> None:
-        name_search.on_names_changed(event, uow, units=units, vault=vault)
-        follow_if_undecided(event.case, units, vault, workshop.clock)
-
     def on_secrets_changed(event: Event, uow: UnitOfWork) -> None:
         try:
             secret_search.on_secrets_changed(event, uow, units=units, vault=vault)
@@ -228,6 +223,7 @@ def _consumers(
                 read=read,
                 read_table=partial(read, hint="csv"),
                 read_paper=partial(read, hint="paper"),
+                ocr=ocr,
                 detect=detect,
                 certain=CERTAIN,
                 verifier=workshop.verifier,
@@ -257,7 +253,9 @@ def _consumers(
             texts=check_texts,
         ),
         "roles.changed": partial(role_lists.on_roles_changed, checker=title_checker),
-        "names.changed": on_names_changed,
+        "names.changed": partial(
+            name_search.on_names_changed, units=units, vault=vault, clock=workshop.clock
+        ),
         "secrets.changed": on_secrets_changed,
         "edition.approved": partial(editions.on_edition_approved, workshop=workshop),
         **dict.fromkeys(

@@ -15,6 +15,7 @@ from shared.ports.records import Record
 
 BY_CASE = "found-in-case"
 """The detector of a name that another file of the case gave away."""
+INDEX_PURPOSE = "redaction-index-key"
 
 
 @dataclass(frozen=True, slots=True)

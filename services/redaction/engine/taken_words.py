@@ -10,12 +10,12 @@ import hashlib
 import re
 from array import array
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache, cached_property, partial
 from itertools import pairwise
 
-from services.redaction.detectors.ner.spreading import find_mentions
+from services.redaction.detectors.ner.spreading import is_mention
 from services.redaction.detectors.ner.words import (
     fold_word,
     is_everyday,
@@ -145,15 +145,21 @@ def find_taken(
     reading: Reading, taken: Sequence[Taken], standing: Iterable[Span]
 ) -> Iterator[tuple[Taken, Span]]:
     """Each place of these words that the ``standing`` proposals do not wholly cover."""
-    if not taken:
-        return
+    try:
+        yield from _find_places(reading, taken, standing) if taken else ()
+    finally:
+        finished()
+
+
+def _find_places(
+    reading: Reading, taken: Sequence[Taken], standing: Iterable[Span]
+) -> Iterator[tuple[Taken, Span]]:
     own, fold = SendersWords(reading), cache(fold_word)
     text, mask = own.text, _mask_own(own, standing)
     tokens, starts = list(TOKEN.finditer(text)), defaultdict(list)
     for at, token in enumerate(tokens):
         starts[fold(token[0])].append(at)
     for one in taken:
-        named = cache(partial(_list_named, text, one.parts))
         for at in starts[fold(one.parts[0])]:
             run = tokens[at : at + len(one.parts)]
             place = _match(text, run, one)
@@ -161,7 +167,7 @@ def find_taken(
                 start, end = place
                 mask[start:end] = b"\1" * (end - start)
                 span = one.like._replace(start=start, end=end)
-                if one.is_everyday and not _is_firm(text, span, one, named):
+                if one.is_everyday and not _is_firm(text, span, one):
                     span = span._replace(detector=BY_EVERYDAY, confidence=UNSURE)
                 yield from ((one, piece) for piece in restore_spans([span], own, reading.text))
 
@@ -181,19 +187,11 @@ def _match(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[int, 
     )
 
 
-def _is_firm(text: str, span: Span, taken: Taken, list_named: Callable[[], set[int]]) -> bool:
+def _is_firm(text: str, span: Span, taken: Taken) -> bool:
     """Whether everyday words are written as they were, and one by itself reads as a name."""
     start, end = span[:2]
     if " ".join(text[start:end].split()) not in taken.written:
         return False
     inside = not opens_sentence(*before(text, start)) and not is_shouted(text, start, end)
     plain = taken.from_list or len(taken.parts) > 1 or (text[start].isupper() and inside)
-    return plain or start in list_named()
-
-
-def _list_named(text: str, parts: Collection[str]) -> set[int]:
-    """Where its sentence makes a word a name."""
-    try:
-        return {one.start for one in find_mentions(text, set(map(fold_word, parts)), ())}
-    finally:
-        finished()
+    return plain or is_mention(text, start, fold_word(taken.parts[0]))

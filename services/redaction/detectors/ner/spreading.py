@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from functools import cache
 
 from services.redaction.detectors.entities.name_shape import OPENERS
 from services.redaction.detectors.entities.runs import LINKING
@@ -70,23 +69,29 @@ def find_mentions(
 ) -> Iterator[Span]:
     """Where these words of ``list_names`` stand as names, outside the proposals."""
     taken = Covered(span[:2] for span in spans if span.confidence >= DROP_BELOW)
-    lower = cache(lambda: lowered(text))
     for word in WORD.finditer(text) if names else ():
         low, (start, end) = fold_word(word[0]), word.span()
-        if low not in names or taken.touches(start, end):
-            continue
-        if len(low) < _SHORTEST or is_everyday(low):
-            if public_ranges(text).holds(start):
-                continue
-            believed = scores and scores.find_best(start, end).named >= _IN_SENTENCE
-            read = lower() if is_shouted(text, start, end) else text
-            if not (
-                believed or is_alone(text, start, end) or _reads_as_name(read, start, end, low)
-            ):
-                continue
-        yield made_by(NAME)(
-            start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
-        )
+        if low in names and not taken.touches(start, end) and _is_name(text, word, low, scores):
+            yield made_by(NAME)(
+                start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
+            )
+
+
+def is_mention(text: str, start: int, name: str) -> bool:
+    """Whether ``find_mentions`` finds this folded word at a place, without proposals or scores."""
+    word = None if start and WORD.match(text, start - 1) else WORD.match(text, start)
+    return word is not None and fold_word(word[0]) == name and _is_name(text, word, name, None)
+
+
+def _is_name(text: str, word: re.Match[str], low: str, scores: Scores | None) -> bool:
+    start, end = word.span()
+    if len(low) >= _SHORTEST and not is_everyday(low):
+        return True
+    if public_ranges(text).holds(start):
+        return False
+    believed = scores is not None and scores.find_best(start, end).named >= _IN_SENTENCE
+    read = lowered(text) if is_shouted(text, start, end) else text
+    return believed or is_alone(text, start, end) or _reads_as_name(read, start, end, low)
 
 
 def _reads_as_name(text: str, start: int, end: int, low: str) -> bool:

@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import chain
+from typing import NamedTuple
 
 from services.redaction.domain.case_table import Decisions, Row, list_rows
+from services.redaction.domain.found_names import INDEX_PURPOSE, IndexKey
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.pictures import MARK_STATES, PICTURE
 from services.redaction.domain.records import CaseRegister, Item, Proposal, Review, Spot
@@ -26,9 +28,10 @@ from services.redaction.domain.terms import (
 )
 from services.redaction.handlers.deciding.case_secrets import open_text
 from services.redaction.handlers.deciding.labels import open_labels
-from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
+from services.redaction.handlers.deciding.secret_search import find_files
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from services.redaction.handlers.reading.registers import SALT
-from shared.domain.document_names import name_key_set
+from shared.domain.document_names import SOURCE_KEYS, name_key_set
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
@@ -39,6 +42,15 @@ _LISTER = Actor("redaction", "list-terms")
 _COLUMNS = (*MarkKey._fields[:-1], "state", "decided_by")
 _SPOT_COLUMNS = ("item", "picture", "kind", "state", "decided_by")
 ReadText = Callable[[Item], str]
+
+
+class _File(NamedTuple):
+    """A file's marks; their ``words`` are None if it has none, or was destroyed."""
+
+    review: Review
+    item: Item
+    marks: Sequence[Marks]
+    words: FileWords | None
 
 
 @dataclass(frozen=True)
@@ -79,12 +91,18 @@ def load_terms(
     whose key was destroyed has no terms.
     """
     record = uow.get(CaseRegister, case)
-    listed = list_files_with_reviews(case, uow)
-    files = {item.id: (one, item) for one, item in listed if document in {"", one.id}}
+    load = partial(_load_files, case, uow, vault, read_text)
+    if not document and (index_key := _open_index_key(case, uow, vault)):
+        loaded = derive_from_documents(case, uow, ("terms", index_key), load, _join_files)
+    else:
+        documents = (
+            [document] if document else [one for (one,) in uow.tally(Review, ("id",), case=case)]
+        )
+        loaded = _join_files(load(documents))
+    files = {one.item.id: (one.review, one.item) for one in loaded}
+    marks = {one.item.id: one.marks for one in loaded if one.marks}
+    noted = {one.item.id: one.words for one in loaded if one.words}
     where = {"document": document} if document else {"case": case}
-    marks = _count_marks(files, where, uow)
-    wanted = {files[item][1]: [one.key for one in its] for item, its in marks.items()}
-    noted = open_words(case, wanted, uow, vault, read_text)
     salt = vault.open_value(case, SALT, record.sealed_salt)
     terms = gather_terms(marks, noted, salt, open_labels(record, vault), entries)
     for (item, picture, kind, state, by), many in uow.tally(Spot, _SPOT_COLUMNS, **where).items():
@@ -92,6 +110,37 @@ def load_terms(
             key = MarkKey(item, picture, PICTURE, kind, "", PICTURE, 1.0, -1)
             terms.add_marks(Marks(key, MARK_STATES[state], by, many), kind.capitalize())
     return CaseTerms(record, files, terms, load_decisions(case, uow))
+
+
+def _open_index_key(case: str, uow: UnitOfWork, vault: Vault) -> bytes:
+    """Words in memory are found by it, so not once it is destroyed with the source documents."""
+    with ignore_destroyed_key():
+        for known in uow.find(IndexKey, id=case):
+            return vault.open_value(case + SOURCE_KEYS, INDEX_PURPOSE, known.sealed)
+    return b""
+
+
+def _load_files(
+    case: str, uow: UnitOfWork, vault: Vault, read_text: ReadText | None, documents: Sequence[str]
+) -> dict[str, list[_File]]:
+    found = find_files(documents, uow)
+    items = {item.id: item for its in found.values() for _, item in its if item.case == case}
+    marks = _count_marks(items, tuple(found), uow)
+    wanted = {items[item]: [one.key for one in its] for item, its in marks.items()}
+    noted = open_words(case, wanted, uow, vault, read_text)
+    return {
+        document: [
+            _File(review, item, marks.get(item.id, ()), noted.get(item.id))
+            for review, item in its
+            if item.id in items
+        ]
+        for document, its in found.items()
+    }
+
+
+def _join_files(by_document: Mapping[str, list[_File]]) -> list[_File]:
+    files = chain.from_iterable(by_document.values())
+    return sorted(files, key=lambda one: (one.review.number, one.item.path, one.item.id))
 
 
 def open_words(
@@ -124,12 +173,14 @@ def store_words(item: Item, text: str, uow: UnitOfWork, vault: Vault) -> FileWor
 
 
 def _count_marks(
-    files: Collection[str], where: Mapping[str, str], uow: UnitOfWork
+    files: Collection[str], documents: Sequence[str], uow: UnitOfWork
 ) -> dict[str, list[Marks]]:
     """By file, in the order of the files."""
     found: dict[str, list[Marks]] = {item: [] for item in files}
-    people = uow.tally(Proposal, (*_COLUMNS, "start"), category=tuple(PEOPLE), entry="", **where)
-    every = uow.tally(Proposal, _COLUMNS, category=LISTED, **where)
+    people = uow.tally(
+        Proposal, (*_COLUMNS, "start"), category=tuple(PEOPLE), entry="", document=documents
+    )
+    every = uow.tally(Proposal, _COLUMNS, category=LISTED, document=documents)
     for row, many in chain(people.items(), every.items()):
         item, value, kind, label, entry, detector, confidence, state, by, *start = row
         named = is_stranger(kind, entry, detector)

@@ -10,14 +10,13 @@ from __future__ import annotations
 
 import hmac
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cache, partial
 from itertools import chain
 from operator import attrgetter, itemgetter
-from typing import Any
 
 from services.redaction.detectors.ner.spreading import list_names
 from services.redaction.detectors.ner.words import fold_word
@@ -41,6 +40,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import BY_HAND, SPREAD, Findings, Span
 from services.redaction.domain.term_records import FOR_CASE
+from services.redaction.domain.terms import MarkKey
 from services.redaction.engine.case_names import (
     drop_proposed,
     find_case_mentions,
@@ -51,15 +51,22 @@ from services.redaction.engine.case_names import (
 from services.redaction.engine.possible_names import list_possible_names
 from services.redaction.engine.taken_words import TOKEN, Taken, TakenWords, find_taken, index_words
 from services.redaction.handlers.deciding import case_decisions
+from services.redaction.handlers.deciding.case_terms import open_words
 from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
-from services.redaction.handlers.deciding.term_decisions import follow_decisions
+from services.redaction.handlers.deciding.term_decisions import (
+    follow_decisions,
+    follow_if_undecided,
+)
+from services.redaction.handlers.reading.by_document import derive_from_documents
 from services.redaction.handlers.reading.found_names import CaseNames
+from services.redaction.handlers.reading.parsed_readings import compute_once
 from services.redaction.handlers.reading.registers import SALT
 from services.redaction.handlers.reading.reviews import open_reading
 from services.redaction.handlers.reading.taken_words import load_taken, open_index_key
 from shared.contracts.envelope import Event
 from shared.domain.document_names import name_key_set
 from shared.domain.errors import Corrupt
+from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -68,6 +75,8 @@ from shared.sealed_text import ignore_destroyed_key
 SEARCHER = Actor("redaction", "find-names")
 _ADDED = (BY_HAND, *SPREAD)
 _describe = attrgetter("detector", "confidence", "label", "entry")
+_Searched = tuple[FileFindings, Sequence[str]]
+"""A file's findings, and the ids of its added marks that no search would remove."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,8 +101,7 @@ class _Search:
         salt: bytes,
     ) -> _Search:
         wanted = names.select_for(item.id, unpack_numbers(row.words))
-        words = list_open_words(reading.text, ()) if wanted else ()
-        found = find_case_mentions(reading, {w for w in words if derive_key(salt, w) in wanted})
+        found = compute_once(_find_names, reading, frozenset(wanted), salt) if wanted else ()
         return cls(item, reading, salt, names, found, taken.select_for(row.word_index))
 
     def propose(
@@ -127,6 +135,11 @@ class _Search:
         )
         known = {one.id for one in standing}
         return row, [p for p in proposed(self.item, text, spans, self.salt) if p.id not in known]
+
+
+def _find_names(reading: Reading, keys: frozenset[int], salt: bytes) -> list[Span]:
+    words = list_open_words(reading.text, ())
+    return find_case_mentions(reading, {one for one in words if derive_key(salt, one) in keys})
 
 
 def _hash_taken(taken: Sequence[Taken], own: Iterable[str], open_salt: Callable[[], bytes]) -> str:
@@ -191,19 +204,21 @@ def search_new_files(
 
 
 def on_names_changed(
-    event: Event, _uow: UnitOfWork, *, units: UnitOfWorkFactory, vault: Vault
+    event: Event, _uow: UnitOfWork, *, units: UnitOfWorkFactory, vault: Vault, clock: Clock
 ) -> None:
-    """``names.changed``: bring every file of the case up to date."""
-    spread_and_follow(event.case, event.occurred_at, units, vault)
+    """``names.changed``: bring every file of the case up to date, and let its marks follow."""
+    if not spread_and_follow(event.case, clock.now(), units, vault):
+        follow_if_undecided(event.case, units, vault, clock)
 
 
 def spread_and_follow(
     case: str, at: datetime, units: UnitOfWorkFactory, vault: Vault, document: str = ""
-) -> None:
+) -> bool:
     """``spread_names``, after which the new marks follow what was decided for the case."""
-    if spread_names(case, units, vault, document):
+    if changed := spread_names(case, units, vault, document):
         with ignore_destroyed_key():
             commit_with_retry(partial(follow_decisions, case, at, uow := units(), vault), uow)
+    return changed
 
 
 def spread_names(case: str, units: UnitOfWorkFactory, vault: Vault, document: str = "") -> bool:
@@ -224,7 +239,7 @@ def spread_names(case: str, units: UnitOfWorkFactory, vault: Vault, document: st
             with _pass_over(item, document):
                 reading = open_reading(item, vault, SEARCHER)
                 found = _Search.run(item, reading, row, names, taken, open_salt())
-                changed |= commit_with_retry(partial(_store, found, uow := units()), uow)
+                changed |= commit_with_retry(partial(_store, found, uow := units(), vault), uow)
                 passed.remove(item.id)
     return changed
 
@@ -270,25 +285,40 @@ def _list_due(
     open_salt: Callable[[], bytes],
 ) -> list[tuple[Item, FileFindings, CaseNames, TakenWords]]:
     """The files that are to be searched."""
-    where: dict[str, Any] = {"document": document} if document else {"case": case}
-    own: dict[str, list[str]] = defaultdict(list)
     with units() as uow:
         files = [one for one in list_files_with_reviews(case, uow) if one[1].id not in passed]
-        names, rows = CaseNames(case, uow), {one.id: one for one in uow.find(FileFindings, **where)}
-        for item, key, *how in uow.tally(
-            Proposal, ("item", "id", "detector", "state", "decided_by"), detector=_ADDED, **where
-        ):
-            own[item] += [] if _is_derived(*how) else [key]
-    return [
-        (item, row, names, taken)
-        for review, item in files
-        if (row := rows.get(item.id))
-        and (
+        names, load = CaseNames(case, uow), partial(_load_searched, uow)
+        if document:
+            searched = _join_searched(load([document]))
+        else:
+            searched = derive_from_documents(case, uow, "searched", load, _join_searched)
+
+    def is_due(review: Review, row: FileFindings, own: Sequence[str]) -> bool:
+        return (
             (row.waiting and review.state is ReviewState.PROPOSED)
-            or names.select_for(item.id, unpack_numbers(row.words)) != {*unpack_numbers(row.sought)}
-            or _hash_taken(taken.select_for(row.word_index), own[item.id], open_salt) != row.taken
+            or names.select_for(row.id, unpack_numbers(row.words)) != {*unpack_numbers(row.sought)}
+            or _hash_taken(taken.select_for(row.word_index), own, open_salt) != row.taken
         )
+
+    return [
+        (item, searched[item.id][0], names, taken)
+        for review, item in files
+        if item.id in searched and is_due(review, *searched[item.id])
     ]
+
+
+def _load_searched(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_Searched]]:
+    own, found = defaultdict(list), defaultdict(list)
+    columns = ("item", "id", "detector", "state", "decided_by")
+    for item, key, *how in uow.tally(Proposal, columns, detector=_ADDED, document=documents):
+        own[item] += [] if _is_derived(*how) else [key]
+    for row in uow.find(FileFindings, document=documents):
+        found[row.document].append((row, own[row.id]))
+    return found
+
+
+def _join_searched(by_document: Mapping[str, list[_Searched]]) -> dict[str, _Searched]:
+    return {one[0].id: one for its in by_document.values() for one in its}
 
 
 def _is_derived(detector: str, state: ProposalState, decided_by: str) -> bool:
@@ -313,7 +343,7 @@ def _add_older(row: FileFindings, uow: UnitOfWork) -> None:
         uow.add(row)
 
 
-def _store(search: _Search, uow: UnitOfWork) -> bool:
+def _store(search: _Search, uow: UnitOfWork, vault: Vault) -> bool:
     """Swap the file's derived proposals for those of the search; answers whether any changed."""
     item = search.item
     review, before = uow.get(Review, item.document), uow.get(FileFindings, item.id)
@@ -329,7 +359,11 @@ def _store(search: _Search, uow: UnitOfWork) -> bool:
     if is_open:
         for key in old.keys() - same:
             uow.remove(Proposal, key)
-        uow.add_all(case_decisions.applied(item.case, [p for p in fresh if p.id not in same], uow))
+        new = [one for one in fresh if one.id not in same]
+        uow.add_all(case_decisions.applied(item.case, new, uow))
+        if new:  # note their words while the file is open
+            keys = {item: list(map(MarkKey.of, new))}
+            open_words(item.case, keys, uow, vault, lambda _item: search.reading.text)
     if differs and (is_open or row.mentions != before.mentions):
         uow.save(review)  # a submission or an approval from an earlier look is then refused
     return differs and is_open

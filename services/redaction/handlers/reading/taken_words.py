@@ -11,7 +11,7 @@ from operator import itemgetter
 from secrets import token_bytes
 
 from services.redaction.domain.decisions import is_given, is_unsure
-from services.redaction.domain.found_names import IndexKey, shorten_fingerprint
+from services.redaction.domain.found_names import INDEX_PURPOSE, IndexKey, shorten_fingerprint
 from services.redaction.domain.records import Proposal, ProposalState, Review
 from services.redaction.domain.spans import (
     BY_EVERYDAY,
@@ -36,7 +36,6 @@ from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
 
 _FIRM = 0.7
-_INDEX_KEY = "redaction-index-key"
 _COLUMNS = (*MarkKey._fields[:-1], "reason", "decided_by")
 _Merged = dict[tuple[str, ...], Taken]
 """By their parts, words that were taken out."""
@@ -60,11 +59,11 @@ def open_index_key(case: str, units: UnitOfWorkFactory, vault: Vault) -> bytes:
     def find_sealed() -> bytes:
         for known in uow.find(IndexKey, id=case):
             return known.sealed
-        uow.add(made := IndexKey(case, vault.seal_value(keys, _INDEX_KEY, token_bytes(32))))
+        uow.add(made := IndexKey(case, vault.seal_value(keys, INDEX_PURPOSE, token_bytes(32))))
         return made.sealed
 
     with ignore_destroyed_key():
-        return vault.open_value(keys, _INDEX_KEY, commit_with_retry(find_sealed, uow := units()))
+        return vault.open_value(keys, INDEX_PURPOSE, commit_with_retry(find_sealed, uow := units()))
     return b""
 
 

@@ -1,0 +1,131 @@
+"""No engine sees again what it has seen in a case, and no document's work loads all the others."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+import pytest
+
+from services.redaction.domain.reading import PageSource
+from services.redaction.domain.records import Proposal
+from services.redaction.engine.detection import detection
+from services.redaction.handlers.deciding import case_terms, term_decisions
+from services.redaction.handlers.reading import rereading
+from services.redaction.ner.scoring import Scorer
+from services.redaction.ner.wordpiece import Vocabulary
+from shared.adapters.uow_sql import SqlUnitOfWork
+from tests.unit.redaction.service.room import CASE, paragraphs, worded_pages
+from tests.unit.redaction.service.test_case_names import decide, open_site, upload
+from tests.unit.redaction.service.written_model import FOUND, MISSED
+
+PIECES = ["[CLS]", "[SEP]", "[UNK]", "quillane", *map(str, range(10, 60))]
+LETTER = "\n".join(
+    f"{at} the bag was left with quillane on day {at} as before." for at in range(10, 40)
+)
+REPLY = "\n".join(f"{at} nobody has seen that bag since day {at}." for at in range(40, 45))
+
+
+@pytest.fixture
+def site(make_database, clock):
+    """A case whose files are read by a fake and searched by the real detectors."""
+    return open_site(make_database, clock)
+
+
+def start_worker(site, model: str = "one") -> list:
+    """Have the case read by a scorer that has seen nothing; gives the passages that it runs."""
+    asked: list = []
+
+    def ask(passages):
+        asked.extend(passages)
+        name = PIECES.index("quillane")
+        return [
+            [(at, 0.97, 0, 0, 0) for at, one in enumerate(its) if one == name] for its in passages
+        ]
+
+    scorer = Scorer(Vocabulary(PIECES, uncased=True), ask, model)
+    ports = {"units": site.units, "vault": site.vault, "detect": detection(model=scorer)}
+    site.consumers["document.accepted"] = partial(site.consumers["document.accepted"], **ports)
+    site.consumers["register.changed"] = lambda event, _uow: rereading.read_again(event, **ports)
+    return asked
+
+
+def list_marks(site, document) -> list:
+    """What is proposed in a document, and how surely."""
+    return [(one.start, one.end, one.detector, one.confidence) for one in site.proposals(document)]
+
+
+def test_another_process_runs_the_model_only_on_text_that_is_new_to_the_case(site):
+    """A reply that quotes a letter, and a changed register; another model starts afresh."""
+    first = start_worker(site)
+    upload(site, letter=LETTER)
+    marks, second = list_marks(site, "letter"), start_worker(site)
+    upload(site, reply=f"{LETTER}\n{REPLY}")
+    assert (len(first), len(second), len(marks)) == (30, 5, 30)
+    assert list_marks(site, "reply") == marks
+    for model, runs in (("one", 0), ("two", 35)):
+        asked = start_worker(site, model)
+        site.add_name("Father", f"Jasper {model}")
+        site.work()
+        assert (len(asked), list_marks(site, "letter")) == (runs, marks)
+
+
+def test_a_withdrawn_document_lends_no_answers(site):
+    """The model reads the same words again."""
+    start_worker(site)
+    upload(site, letter=LETTER)
+    site.withdraw("letter")
+    asked = start_worker(site)
+    upload(site, again=LETTER)
+    assert len(asked) == 30
+
+
+def test_the_same_typed_pages_are_read_once_within_a_document_and_across_two(site):
+    """An archive holds a letter twice, and it is then sent by itself."""
+    letter = worded_pages("Amelia came")
+    typed = replace(letter, pages=(replace(letter.pages[0], source=PageSource.TEXT),))
+    site.read.readings |= {b"letter": typed, b"archive": paragraphs("")}
+    site.read.inside[b"archive"] = [b"letter", b"letter"]
+    upload(site, one="archive", two="letter")
+    assert site.read.reads == 2
+    assert [len(site.proposals(one)) for one in ("one", "two")] == [2, 1]
+
+
+def test_a_reading_made_without_recognition_does_not_stand_for_one_with_it(site):
+    """Its fonts were never compared with its pixels."""
+    site.read.readings[b"letter"] = worded_pages("Amelia came")
+    with site.units() as uow:
+        site.consumers["document.accepted"](site.accepted("one", b"letter"), uow, ocr=False)
+    upload(site, two="letter")
+    assert site.read.reads == 2
+
+
+def test_reading_and_deciding_a_document_load_no_marks_of_the_unchanged_others(site, monkeypatch):
+    """The terms are still those of the whole case."""
+    upload(site, first=FOUND, second=MISSED)
+    decide(site, "first", "accepted")
+    loaded, tally = set(), SqlUnitOfWork.tally
+
+    def note(uow, kind, by, **equals):
+        found = tally(uow, kind, by, **equals)
+        loaded.update(row[0] for row in found if kind is Proposal and by[0] == "item")
+        return found
+
+    monkeypatch.setattr(SqlUnitOfWork, "tally", note)
+    upload(site, third="Mrs Imelda Crabtree rang on 07700 900123.")
+    decide(site, "third", "accepted")
+    assert loaded == {site.items("third")[0].id}
+    with site.units() as uow:
+        assert len(case_terms.load_terms(CASE, uow, site.vault).files) == 3
+
+
+def test_a_search_for_names_gathers_the_terms_once(site, monkeypatch):
+    """It adds a mark to one document while another has open ones."""
+    upload(site, first="Mrs Imelda Crabtree rang.", second=MISSED)
+    decide(site, "first", "accepted")
+    site.accept("third", FOUND.encode())
+    calls, load = [], term_decisions.load_terms
+    monkeypatch.setattr(term_decisions, "load_terms", lambda *a: calls.append(a) or load(*a))
+    site.work()
+    assert site.proposals("second")
+    assert len(calls) == 1
