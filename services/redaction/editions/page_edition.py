@@ -15,7 +15,7 @@ When it raises, what has been written to ``out`` is not a PDF and the caller thr
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from typing import BinaryIO, cast
 
 from services.redaction.domain.page_changes import PageChanges
@@ -25,11 +25,13 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, PageSource, Reading, Words
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import check_replacements
+from services.redaction.editions.built_pages import BuildCache, BuiltPage, hash_pages
 from services.redaction.editions.closing_pages import (
     draw_closing_pages,
     list_closing_paragraphs,
     list_written,
 )
+from services.redaction.editions.encode import encode_image
 from services.redaction.editions.page_tags import tag_layer
 from services.redaction.editions.pdf_writer import PagePdf
 from services.redaction.editions.pixels import Region
@@ -47,7 +49,7 @@ _LONG = 50  # pages that are worth the time to hand memory back
 def build_page_edition(
     reading: Reading,
     replacements: Sequence[Replacement],
-    pages: Iterable[RenderedPage],
+    pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
     out: BinaryIO,
     *,
     title: str,
@@ -56,6 +58,7 @@ def build_page_edition(
     notes: Sequence[str] = (),
     on_page: Callable[[PageChanges], None] | None = None,
     is_figure: bool = False,
+    cache: BuildCache | None = None,
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
@@ -63,15 +66,14 @@ def build_page_edition(
     person drew; ``reviewed`` are the numbers of pages a person has decided on as a whole. ``notes``
     and the document's comments follow on closing pages. ``on_page`` is told what was changed on
     each page of the source, and what is written on each closing page. ``is_figure`` makes labels
-    larger, for a picture that a paper shows smaller than it is.
+    larger, for a picture that a paper shows smaller than it is. A page that is in ``cache`` is not
+    painted again, and a function that stands for its pixels is not called.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
             ``text-without-place`` (a replaced word has no box), ``region-invalid``,
             ``replacements-invalid``, ``text-not-typesettable`` or ``ink-lost``.
     """
-    from services.redaction.editions.painting import paint_pages  # noqa: PLC0415 - loads OpenCV
-
     check_replacements(len(reading.text), replacements)
     _check_regions(reading, regions)
     replacements = mark_comment_places(reading.text, replacements, list_notes(reading))
@@ -82,15 +84,12 @@ def build_page_edition(
         give_back()  # what detection held: a file that grows is not put into its gaps
     file = PagePdf(out, title=title)
     try:
-        for page, canvas, placed in paint_pages(
-            reading, pages, segmenter, regions, is_figure=is_figure
+        for page, built in _build_pages(
+            reading, replacements, pages, segmenter, regions, cache, is_figure=is_figure
         ):
             if on_page is not None:
-                on_page(canvas.list_changes(page.number))
-            drawn = page.source is PageSource.TEXT and not _shows_picture(reading, page, regions)
-            tagged = list(tag_layer(reading.blocks, placed))
-            tags, words = [own for own, _ in tagged], [some for _, some in tagged]
-            file.page(page.width, page.height, canvas.image, words, drawn=drawn, tags=tags)
+                on_page(built.changes)
+            file.page(page.width, page.height, built.image, built.paragraphs, tags=built.tags)
         closing = list_closing_paragraphs(reading, replacements, regions, notes)
         for number, (image, layer) in enumerate(
             draw_closing_pages(closing), len(reading.pages) + 1
@@ -101,6 +100,38 @@ def build_page_edition(
     finally:
         forget()
     file.finish()
+
+
+def _build_pages(
+    reading: Reading,
+    replacements: Sequence[Replacement],
+    pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
+    segmenter: Segmenter,
+    regions: Sequence[Region],
+    cache: BuildCache | None,
+    *,
+    is_figure: bool,
+) -> Iterator[tuple[Page, BuiltPage]]:
+    from services.redaction.editions.painting import paint_pages  # noqa: PLC0415 - loads OpenCV
+
+    keys = hash_pages(reading, replacements, segmenter, regions, is_figure=is_figure)
+    fetched = cache.fetch(keys.values()) if cache else ()
+    skipped = {number for number, key in keys.items() if key in fetched}
+    painted = paint_pages(reading, pages, segmenter, regions, is_figure=is_figure, skipped=skipped)
+    for page in reading.pages:
+        if cache and page.number in skipped:
+            yield page, BuiltPage.load(cache.get(keys[page.number]))
+            continue
+        _, canvas, placed = next(painted)
+        drawn = page.source is PageSource.TEXT and not _shows_picture(reading, page, regions)
+        tagged = list(tag_layer(reading.blocks, placed))
+        tags, words = [own for own, _ in tagged], [some for _, some in tagged]
+        image = encode_image(canvas.image, drawn=drawn)
+        built = BuiltPage(image, words, tags, canvas.list_changes(page.number))
+        if cache:
+            cache.put(keys[page.number], built.dump())
+        yield page, built
+    next(painted, None)  # takes the rest of the pages, and refuses one too many
 
 
 def _shows_picture(reading: Reading, page: Page, regions: Sequence[Region]) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from operator import attrgetter
 
@@ -38,13 +38,14 @@ _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
 
 def paint_pages(
     reading: Reading,
-    pages: Iterable[RenderedPage],
+    pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
     segmenter: Segmenter,
     regions: Sequence[Region],
     *,
     is_figure: bool = False,
+    skipped: Collection[int] = (),
 ) -> Iterator[tuple[Page, Canvas, list[list[Placed]]]]:
-    """Each page with its finished picture, and its text layer by paragraph.
+    """Each page but the ``skipped`` with its finished picture, and its text layer by paragraph.
 
     A page that lost ink is painted again with every value covered in place.
 
@@ -53,7 +54,8 @@ def paint_pages(
             takes ink that should stay.
     """
     starts = [block.start for block in reading.blocks]
-    for painter in _with_chips(_blanked(reading, pages, segmenter, regions, is_figure=is_figure)):
+    blanked = _blanked(reading, pages, segmenter, regions, skipped, is_figure=is_figure)
+    for painter in _with_chips(blanked):
         own = [region for region in regions if region.page == painter.page.number]
         for paint in (painter.set, painter.set_in_place):
             placed = paint() + _cover_regions(painter, own)
@@ -74,9 +76,10 @@ def paint_pages(
 
 def _blanked(
     reading: Reading,
-    pages: Iterable[RenderedPage],
+    pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
     segmenter: Segmenter,
     regions: Sequence[Region],
+    skipped: Collection[int],
     *,
     is_figure: bool,
 ) -> Iterator[PagePainter]:
@@ -88,6 +91,10 @@ def _blanked(
         pixels = next(rendered, None)
         if pixels is None:
             raise _mismatch(page.number)
+        if page.number in skipped:
+            segmenter.pass_over(page)
+            continue
+        pixels = pixels() if callable(pixels) else pixels
         image, dpi = as_image(pixels, page), pixels.dpi
         rules = Rules(image, dpi, _AROUND[page.source])
         boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]

@@ -84,7 +84,7 @@ class PagePdf:
         self,
         width: float,
         height: float,
-        image: Image.Image,
+        image: Image.Image | EncodedImage,
         paragraphs: Sequence[Sequence[Placed]],
         *,
         drawn: bool = False,
@@ -99,7 +99,8 @@ class PagePdf:
         """
         tags = tags or [PARAGRAPH] * len(paragraphs)
         number = self._file.reserve(4)
-        self._image(number + 2, encode_image(image, drawn=drawn))
+        encoded = image if isinstance(image, EncodedImage) else encode_image(image, drawn=drawn)
+        self._image(number + 2, encoded)
         for words in paragraphs:
             said = "".join([word.text for word in words])
             self._blocks.update(_wide(said)[::2])  # the high byte is the block

@@ -22,12 +22,12 @@ from functools import cached_property
 from itertools import groupby, pairwise
 from operator import attrgetter
 from statistics import median
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 from services.redaction.domain.guesses import PARTLY_HIDDEN, find_note
 from services.redaction.domain.page_remarks import is_note
 from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word
+from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word, Words
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import Region
@@ -178,6 +178,14 @@ class Segmenter:
         if boxes or self._reading.handwritten or self._reading.doubtful:
             lines = [[self._add_notes(segment, boxes) for segment in line] for line in lines]
         return lines, stops
+
+    def pass_over(self, page: Page) -> None:
+        """In place of ``lines``: note the labels that a page shows, which no later one repeats."""
+        boxes = [region for region in self._regions if region.page == page.number]
+        ranges = cast("Words", page.words).ranges()
+        for at, (start, end) in enumerate(ranges):
+            if self._touches(start, end) and not any(box.hides(page.words[at]) for box in boxes):
+                self._shown.update(self.touching(start, end))
 
     def _is_recognised(self, page: Page, line: Sequence[Word]) -> bool:
         """Whether a line was read from pixels, as that of a picture on a page of text is.

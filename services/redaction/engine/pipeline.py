@@ -22,7 +22,9 @@ from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
+from services.redaction.editions.built_pages import BuildCache, hash_inputs
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
+from services.redaction.editions.figures import Figure
 from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.paper_edition import Pictures, build_paper, list_own_words
@@ -56,6 +58,7 @@ _PAGE_NUMBER = "Page of"  # an edition numbers its pages in the words that a sou
 _MOST_LISTED = 10
 _HELD_BACK = "Files attached to the original, or packed in it, that could not be read or shared"
 PROOF_SECONDS = SECONDS
+_WORTH_KEEPING = 20_000  # characters: a shorter text costs less to typeset again than to seal
 _LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand memory back
 
 Render = Callable[[], Iterator[RenderedPage]]
@@ -120,12 +123,14 @@ def build(
     witness: Witness | None = None,
     cache: PageCache | None = None,
     pictures: ProvedPictures | None = None,
+    built: BuildCache | None = None,
 ) -> bytes:
     """The edition of one reading, as a file of its ``edition_type``.
 
     ``witness`` sees every page of the source, and those that it holds are not drawn again.
     ``cache`` is of this reading alone. ``pictures`` are this audience's copies of the
-    ``list_picture_parts``; a picture without one has only its note.
+    ``list_picture_parts``; a picture without one has only its note. ``built`` has what other
+    editions of this reading were made of.
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
@@ -143,16 +148,17 @@ def build(
     gone = [*wanted.withheld, *(one for one in made if one.text == f"[{HIDDEN}]")]
     if gone and not is_paged(reading, wanted):
         reading = without_blocks(reading, gone)
-    match edition_type(reading, wanted):
-        case "xlsx":
-            return build_xlsx(reading, made, title=wanted.title, notes=_notes(wanted))
-        case "csv":
-            return build_csv(reading, made)
     if not is_paged(reading, wanted):
-        figures = pictures.make_figures(reading, made) if pictures else ()
-        return build_text_edition(
-            reading, made, title=wanted.title, notes=_notes(wanted), figures=figures
-        )
+        kind = edition_type(reading, wanted)
+        figures = pictures.make_figures(reading, made) if pictures and kind == "pdf" else ()
+        typeset = partial(_typeset, reading, kind, made, wanted.title, _notes(wanted), figures)
+        if built is None or figures or len(reading.text) < _WORTH_KEEPING:
+            return typeset()
+        key = hash_inputs(*typeset.args[1:], gone)
+        if built.fetch([key]):
+            return built.get(key)
+        built.put(key, file := typeset())
+        return file
     if witness is not None:
         witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
     # A buffer that grows moves through the heap and leaves half its size behind there.
@@ -168,11 +174,28 @@ def build(
             notes=[*list_page_remarks(reading), *_notes(wanted)],
             on_page=witness.hear if witness else None,
             is_figure=wanted.is_figure,
+            cache=built,
         )
         if out.tell() >= _LARGE:
             give_back()  # what the pages and their chips held
         out.seek(0)
         return out.read()
+
+
+def _typeset(
+    reading: Reading,
+    kind: str,
+    made: Sequence[Replacement],
+    title: str,
+    notes: Sequence[str],
+    figures: Sequence[Figure],
+) -> bytes:
+    match kind:
+        case "xlsx":
+            return build_xlsx(reading, made, title=title, notes=notes)
+        case "csv":
+            return build_csv(reading, made)
+    return build_text_edition(reading, made, title=title, notes=notes, figures=figures)
 
 
 def _notes(wanted: Wanted) -> list[str]:
@@ -240,7 +263,7 @@ def _by_hand(wanted: Wanted) -> bool:
 
 def _show_pages(
     reading: Reading, render: Render, witness: Witness | None, cache: PageCache
-) -> Iterator[RenderedPage]:
+) -> Iterator[RenderedPage | Callable[[], RenderedPage]]:
     held = witness.shown if witness else ShownPages(0)
     read = {page.number: page for page in reading.pages}
 
@@ -251,8 +274,12 @@ def _show_pages(
             return cache.get_page(drawn.number, partial(show_page, drawn, known, reading))
         return drawn
 
-    whole = bool(read) and all(number in held for number in read)
-    for page in map(held.unpack, read) if whole else map(show, render()):
+    if witness is not None and read and all(number in held for number in read):
+        for number in read:
+            witness.see_held(reading, number)
+            yield partial(held.unpack, number)
+        return
+    for page in map(show, render()):
         if witness is not None:
             witness.see(reading, page)
         yield page
@@ -334,9 +361,10 @@ def prove_all(
         typeset = any(
             content.startswith(b"%PDF") and at not in paged for at, (_, content) in enumerate(files)
         )
-        return _report(
-            ask_verifier(request, given, PROOF_SECONDS, typeset=typeset, pages=bool(paged))
-        )
+        found = ask_verifier(request, given, PROOF_SECONDS, typeset=typeset, pages=bool(paged))
+        for at, entries in found.get("memo", {}).items():
+            paged[int(at)].memo.update(entries)
+        return _report(found)
     finally:
         for handle in handles:
             os.close(handle)

@@ -31,8 +31,11 @@ from shared.priority import pass_on_priority
 _ENDING_SECONDS = 5.0
 _ENVIRONMENT = {
     "PYTHONUTF8": "1",
-    "OPENBLAS_NUM_THREADS": "1",
-}  # a process that forks has no threads
+    "OPENBLAS_NUM_THREADS": "1",  # a process that forks has no threads
+    # One page's pixels take the memory of the last, which is not asked of the kernel again.
+    "MALLOC_MMAP_THRESHOLD_": str(16 << 20),
+    "MALLOC_TRIM_THRESHOLD_": str(64 << 20),
+}
 
 
 class _ForkServer:

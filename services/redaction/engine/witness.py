@@ -27,11 +27,13 @@ class Witness:
     """Sees each page of the source before the builder does, and hears what the builder did to it.
 
     ``shown`` are pages that were drawn and read before; else it keeps up to ``most`` bytes itself.
+    ``memo`` is the verifier's of earlier editions of this source, and gets its new entries.
     """
 
     def __init__(self, most: int = WITNESS_BYTES, shown: ShownPages | None = None) -> None:
         self.pages: list[dict[str, Any]] = []
         self.shown = ShownPages(most) if shown is None else shown
+        self.memo: dict[str, str] = {}
         self._known: dict[int, Page] = {}
         self._scanned: set[int] = set()
         self._notes: Sequence[Range] = ()
@@ -59,19 +61,23 @@ class Witness:
     def see(self, reading: Reading, page: RenderedPage) -> None:
         """Note one page as it was drawn; of a typed one also the file's words."""
         self.shown.add(page)
+        self.see_held(reading, page.number)
+
+    def see_held(self, reading: Reading, number: int) -> None:
+        """The same for a page that is among the ``shown``, if it is."""
         if not self._known:
             self._known = {one.number: one for one in reading.pages}
             self._scanned = {one.number for one in list_scanned_pages(reading)}
             self._notes = list_notes(reading)
             self._models = may_use_models(reading)
-        known = self._known.get(page.number)
-        if known is None or page.number not in self.shown:
+        known = self._known.get(number)
+        if known is None or number not in self.shown:
             return
-        scale, scanned = page.dpi / 72, page.number in self._scanned
+        scale, scanned = self.shown.describe(number)["dpi"] / 72, number in self._scanned
         typed = () if scanned else (one for one in known.words if not is_note(one, self._notes))
         words = [_noted(reading.text, word, scale) for word in typed]
-        self.pages.append({"number": page.number, "words": words})
-        self._kept[page.number] = [
+        self.pages.append({"number": number, "words": words})
+        self._kept[number] = [
             _widen(word, scale)
             for word in (known.words if self._kept_ranges else ())
             if overlaps(self._kept_ranges, word.start, word.end)
@@ -83,14 +89,14 @@ class Witness:
         self._changes.append({
             "number": changes.number, "covers": changes.covers, "shades": changes.shades,
             "moves": changes.moves, "written": changes.written,
-            "kept": self._kept.get(changes.number, ()),
         })  # fmt: skip
 
     def describe(self) -> dict[str, Any]:
         """The verifier's evidence. It first reads the scanned pages that it has not read."""
         self.shown.read(sorted(self._scanned), models=self._models)
         pages = [self.shown.describe(page["number"]) | page for page in self.pages]
-        return {"pages": pages, "changes": self._changes, "models": self._models}
+        changes = [one | {"kept": self._kept.get(one["number"], ())} for one in self._changes]
+        return {"pages": pages, "changes": changes, "models": self._models, "memo": self.memo}
 
     def handle(self) -> int:
         """The descriptor of the file in memory."""

@@ -3,7 +3,7 @@
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
 perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, or ``pictures``: see
 the module of that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``,
-``withheld``.
+``withheld``. Evidence of pages may have a ``memo``; the answer has its new entries, by file.
 Exit status: 0 clean, 1 something was found, 2 the request or the register cannot be used, 3 the
 positive control failed.
 
@@ -63,7 +63,8 @@ def main(
         # The parser's own message may quote the request, which holds the register.
         json.dump({"error": {"family": "invalid", "code": "request-unreadable"}}, answers)
         return _UNUSABLE
-    json.dump(report.as_dict(), answers)
+    memo = {at: one.memo.new for at, one in options["evidence"].items() if one.memo.new}
+    json.dump(report.as_dict() | ({"memo": memo} if memo else {}), answers)
     return _CLEAN if report.clean else _FOUND
 
 
@@ -128,6 +129,7 @@ def _evidence(given: Any) -> Evidence:
     evidence = read_evidence(given.get("pages"), held, given.get("changes"))
     evidence.models = given.get("models") is not False
     evidence.pictures = read_pictures(given["pictures"]) if "pictures" in given else None
+    evidence.memo.earlier = given["memo"] if isinstance(given.get("memo"), dict) else {}
     return evidence
 
 

@@ -8,6 +8,7 @@ import quopri
 import re
 import string
 from collections.abc import Iterator
+from functools import reduce
 from urllib.parse import unquote
 
 from services.redaction.proof.fold import plain
@@ -31,6 +32,8 @@ _UTF16BE = re.compile(rb"(?:[\x00-\x02][\x20-\xff]){5,}")
 _HEX = re.compile(rb"(?:[0-9A-Fa-f]{2}\s{0,2}){6,}")
 _BASE64 = re.compile(rb"(?:[A-Za-z0-9+/_-]{4,}[\r\n]{0,2}){3,}")
 _SAMPLE, _MANY = 8192, 128  # bytes, and so many stretches in them that each one's cost counts
+_LARGE = 100_000  # bytes
+_NO_ASCII, _FIRST_BYTE, _FURTHER_BYTE = 0x80, 0xC2, 0b10  # of UTF-8; the last are its first bits
 
 
 class _Stretches:
@@ -39,7 +42,8 @@ class _Stretches:
     These can match nowhere else. ``least`` characters make a stretch.
     """
 
-    def __init__(self, characters: bytes, least: int) -> None:
+    def __init__(self, characters: bytes, least: int, *, in_utf8: bool = False) -> None:
+        self._least, self._in_utf8 = least, in_utf8
         self._kinds = bytes(code in characters for code in range(256))
         self._run = re.compile(b"\1" * least + b"\1*")  # a literal beginning is found quickest
         self._only = bytes(code * (code in characters) for code in range(256))
@@ -49,9 +53,31 @@ class _Stretches:
         """All of them, with a character between that none of them has."""
         kinds = data.translate(self._kinds)
         if len(self._run.findall(kinds, 0, _SAMPLE)) > _MANY:  # as in a coded picture
+            if len(data) >= _LARGE:
+                return self._select(data, kinds)
             return b"\0".join(self._whole.findall(data.translate(self._only)))
         found = self._run.finditer(kinds)
         return b"\0".join([data[hit.start() : hit.end()] for hit in found])
+
+    def _select(self, data: bytes, kinds: bytes) -> bytes:
+        import numpy as np  # noqa: PLC0415 - slow to load, and only large pictures need it
+
+        own = np.frombuffer(kinds, np.bool_)
+        if self._in_utf8:  # a first byte counts before a further one, and that after either
+            codes = np.frombuffer(data, np.uint8)
+            first, further = codes >= _FIRST_BYTE, codes >> 6 == _FURTHER_BYTE
+            first[:-1] &= further[1:]
+            own = own & (first | (codes < _NO_ASCII))
+            own[1:] |= further[1:] & first[:-1]
+            own[2:] |= further[2:] & first[:-2]
+        count = len(own) - self._least + 1
+        starts = reduce(np.logical_and, (own[at : at + count] for at in range(self._least)))
+        inside = np.zeros_like(own)
+        for at in range(self._least):
+            inside[at : at + count] |= starts
+        taken = inside.copy()
+        taken[1:] |= inside[:-1]
+        return bytes((np.frombuffer(data, np.uint8) * inside)[taken])
 
 
 def _ranges(*pairs: tuple[int, int]) -> bytes:
@@ -60,7 +86,7 @@ def _ranges(*pairs: tuple[int, int]) -> bytes:
 
 _DENSE = f"{string.ascii_letters}{string.digits}+/_-\r\n".encode()
 _UTF8 = b"\t" + _ranges((0x20, 0x7E), (0x80, 0xBF), (0xC2, 0xEF))
-_TEXT, _LINES = _Stretches(_UTF8, 6), _Stretches(_UTF8 + b"\r\n", 24)
+_TEXT, _LINES = _Stretches(_UTF8, 6, in_utf8=True), _Stretches(_UTF8 + b"\r\n", 24)
 _LATIN_TEXT = _Stretches(b"\t" + _ranges((0x20, 0x7E), (0xA0, 0xFF)), 6)
 _HEX_TEXT = _Stretches(f"{string.hexdigits} \t\n\r\f\v".encode(), 12)
 _DENSE_TEXT = _Stretches(_DENSE, 12)

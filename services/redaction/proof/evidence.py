@@ -12,11 +12,12 @@ import mmap
 import zlib
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from PIL import Image
 
+from services.redaction.proof.memo import Memo
 from services.redaction.proof.morphology import Box
 
 _MOST_PIXELS = 24_000_000
@@ -80,11 +81,18 @@ class Evidence:
     changes: Mapping[int, Changes] = field(default_factory=dict)
     models: bool = True
     pictures: tuple[Box, ...] | None = None
+    memo: Memo = field(default_factory=Memo)
 
     def hash_page(self, number: int) -> str:
         """The digest of a page's packed pixels, which ties a reading to them."""
         page = self.pages[number]
         return hashlib.sha256(self.held[page.at : page.at + page.size]).hexdigest()
+
+    def describe_page(self, number: int) -> tuple[object, ...]:
+        """All that is given of a page, for the key of a ``memo`` entry."""
+        known = self.pages.get(number)
+        source = known and (self.hash_page(number), replace(known, at=0))
+        return number, source, self.changes.get(number)
 
     def picture(self, number: int) -> Image.Image | None:
         """The grey pixels of a page; None where they are not there in full, or too many."""

@@ -22,6 +22,8 @@ from collections.abc import Callable, Hashable
 from contextlib import suppress
 from functools import partial
 
+from PIL import Image
+
 from services.redaction.proof import ocr, planting
 from services.redaction.proof.__main__ import NEW_OBJECTS, main
 from services.redaction.proof.control import run_pixel_control
@@ -52,6 +54,7 @@ def serve(control: socket.socket) -> None:
                 _warm_up()
             if order == FORK_FOR_PAGES and order not in prepared:
                 run_pixel_control()  # loads OpenCV, which starts no thread here
+                Image.preinit()
                 _warm_up()
             prepared.add(order)
             with socket.socket(fileno=given[0]) as channel:

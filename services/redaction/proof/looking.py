@@ -18,13 +18,13 @@ from services.redaction.proof.search import View, as_syntax
 from services.redaction.proof.views import DEEPEST, Budget, Found, Opener, Part, Unreadable, sniff
 
 
-def look(name: str, data: bytes) -> Iterator[Found]:
-    """Every view of a file: its name, its bytes, and whatever it contains."""
+def look(name: str, data: bytes, inner: Opener | None = None) -> Iterator[Found]:
+    """Every view of a file: its name, its bytes, and what it contains, which ``inner`` opens."""
     yield View("file-name", name, glued=True)
-    yield from open_part(Part(data, "file", 0, Budget()))
+    yield from open_part(Part(data, "file", 0, Budget()), inner)
 
 
-def open_part(part: Part) -> Iterator[Found]:
+def open_part(part: Part, inner: Opener | None = None) -> Iterator[Found]:
     """Every view of some bytes, following containers until nothing is left to open."""
     if part.depth > DEEPEST:
         yield Unreadable(part.place, "too-deep")
@@ -34,7 +34,7 @@ def open_part(part: Part) -> Iterator[Found]:
         views = byte_views(part.data, f"{part.place}/raw", raw=kind != "text")
         yield from as_syntax(views) if part.data.startswith(b"<?xml") else views
     if kind in _OPENERS:
-        yield from _OPENERS[kind](part, open_part)
+        yield from _OPENERS[kind](part, inner or open_part)
     elif kind == "closed":
         yield Unreadable(part.place, "closed-format")
     elif not part.place.endswith("ole-stream"):

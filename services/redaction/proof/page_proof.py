@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 
 import numpy as np
 import pypdfium2
@@ -18,6 +19,7 @@ from PIL import Image
 from services.redaction.proof import ocr, sharing
 from services.redaction.proof.evidence import Changes, Evidence, SourcePage
 from services.redaction.proof.matcher import Matcher
+from services.redaction.proof.memo import make_key
 from services.redaction.proof.pixel_check import LOST, ExpectedPage
 from services.redaction.proof.placed_words import PageReading, Word
 from services.redaction.proof.report import Finding
@@ -36,10 +38,12 @@ class PageProof:
 
     ``typed`` says that typed pages are proved here too, by the file's own words, because no engine
     will read them. ``engines`` read the sources; ``unmatched`` is new ink that one must still read.
+    ``values`` is a hash of what the needles and the kept mentions are made of.
     """
 
     needles: Matcher
     typed: bool = False
+    values: str = ""
     done: set[int] = field(default_factory=set)
     engines: set[str] = field(default_factory=set)
     unmatched: list[tuple[int, Image.Image]] = field(default_factory=list)
@@ -65,24 +69,47 @@ class PageProof:
         self, number: int, shown: Image.Image, changes: Changes, evidence: Evidence
     ) -> Iterator[Found | Finding]:
         known = evidence.pages.get(number)
+        reading = self._choose_reading(known, evidence, number) if known else None
+        given = make_key(evidence.describe_page(number), shown.size, self.typed)
+        key = make_key("pixels", given, shown.tobytes())
+        if evidence.memo.get(key) is None:
+            if (faults := self._compare(number, shown, changes, evidence, reading)) is None:
+                return
+            yield from faults
+            if not faults and all(at != number for at, _ in self.unmatched):
+                evidence.memo.put(key, ())
+        if known is None or reading is not None:
+            yield from self._note_proved(number, changes, reading)
+        # A typed page will be read, but no engine reads letters of which a part is left.
+        if words := reading or (_as_reading(known) if known and known.words else None):
+            key = make_key("words", given, self.values)
+            check = partial(self._check_staying, number, shown.size, changes, words)
+            yield from evidence.memo.recall(key, check)
+
+    def _compare(
+        self,
+        number: int,
+        shown: Image.Image,
+        changes: Changes,
+        evidence: Evidence,
+        reading: PageReading | None,
+    ) -> list[Finding] | None:
+        """How a page's pixels are not as claimed; None where the evidence does not fit them."""
+        known = evidence.pages.get(number)
         # Without a source it may be a page of remarks, which is only what is written on it.
         source = evidence.open_picture(number) if known else Image.new("L", shown.size, 255)
         if source is None or source.size != shown.size:
-            return
+            return None
         try:
             expected = ExpectedPage(source, changes)
         except ValueError:
-            return
-        faults = expected.find_faults(shown)
-        if known is None:
-            if not faults:
-                yield from self.check_words(number, shown, expected, changes, None)
-            return
-        yield from (Finding(0, PIXELS, fault, number) for fault in faults)
-        if (reading := self._choose_reading(known, evidence, number)) is not None:
-            yield from self.check_words(number, shown, expected, changes, reading)
-        elif known.words:  # it will be read, but no engine reads letters of which a part is left
-            yield from self._check_staying(number, shown.size, changes, _as_reading(known))
+            return None
+        faults = [Finding(0, PIXELS, fault, number) for fault in expected.find_faults(shown)]
+        if known is None and faults:
+            return None
+        if known is None or reading is not None:
+            faults += self._check_written(number, shown, expected, changes, reading)
+        return faults
 
     def _choose_reading(
         self, known: SourcePage, evidence: Evidence, number: int
@@ -101,7 +128,19 @@ class PageProof:
         reading: PageReading | None,
     ) -> Iterator[Found | Finding]:
         """What a page says, given that its pixels are as expected."""
-        self.done.add(number)
+        yield from self._check_written(number, shown, expected, changes, reading)
+        yield from self._note_proved(number, changes, reading)
+        if reading is not None:
+            yield from self._check_staying(number, shown.size, changes, reading)
+
+    def _check_written(
+        self,
+        number: int,
+        shown: Image.Image,
+        expected: ExpectedPage,
+        changes: Changes,
+        reading: PageReading | None,
+    ) -> Iterator[Finding]:
         pixels, recognised = np.asarray(shown), bool(reading and reading.engine)
         for box, text in changes.written:
             if not self._written.is_as_claimed(pixels, expected, box, text):
@@ -109,11 +148,15 @@ class PageProof:
                 # The words of a typed line are set again, and look like those under its cover.
                 if recognised and is_hidden_ink(pixels, expected, box):
                     yield Finding(0, PIXELS, HIDDEN_INK, number)
+
+    def _note_proved(
+        self, number: int, changes: Changes, reading: PageReading | None
+    ) -> Iterator[View]:
+        """Note that a page needs no reading, and give its new words."""
+        self.done.add(number)
+        if reading and reading.engine:
+            self.engines.add(reading.engine)
         yield View(WRITTEN, _write_new_words(changes), number)
-        if reading is None:
-            return
-        self.engines.update([reading.engine] * recognised)
-        yield from self._check_staying(number, shown.size, changes, reading)
 
     def _check_staying(
         self, number: int, size: tuple[int, int], changes: Changes, reading: PageReading

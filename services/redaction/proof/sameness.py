@@ -89,8 +89,12 @@ def lines_of(words: Sequence[Seen]) -> list[list[Seen]]:
 def sample(lines: Sequence[Sequence[Seen]], key: bytes, page: int) -> list[Sequence[Seen]]:
     """One line in twenty, and at least one, chosen by the key."""
     ranked = sorted((_rank(key, page, at), at) for at in range(len(lines)))
-    wanted = max(1, -(-len(lines) // _EVERY))
-    return [lines[at] for _, at in sorted(ranked[:wanted], key=_second)]
+    return [lines[at] for _, at in sorted(ranked[: count_sampled(len(lines))], key=_second)]
+
+
+def count_sampled(lines: int) -> int:
+    """How many of so many lines are in a sample."""
+    return -(-lines // _EVERY)
 
 
 def cut_of(line: Sequence[Seen], size: tuple[int, int]) -> Box:

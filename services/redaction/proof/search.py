@@ -71,12 +71,12 @@ def made_ready(needles: Needles, kept: Sequence[Kept] = ()) -> Matcher:
     return ready
 
 
-def search(needles: Needles | Matcher, view: View) -> Iterator[Needle]:
-    """Every needle this view holds, each at most once, but for mentions that were kept."""
+def search(needles: Needles | Matcher, view: View, *, every: bool = False) -> Iterator[Needle]:
+    """Every needle this view holds, each at most once; kept mentions only with ``every``."""
     ready = needles if isinstance(needles, Matcher) else Matcher(needles)
     folded = plain(view.text)
     found = _once(ready, view, folded)
-    if found and ready.decided is not None:
+    if found and ready.decided is not None and not every:
         excused, left = ready.decided.excused({form for _, _, form in found}, folded)
         excused -= {form for _, _, form in _once(ready, view, left)} if excused else set()
         found = {key: needle for key, needle in found.items() if key[2] not in excused}

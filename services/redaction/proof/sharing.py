@@ -12,7 +12,8 @@ whatever the evidence says.
 from __future__ import annotations
 
 import io
-from collections.abc import Collection, Generator, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Generator, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any
@@ -23,11 +24,13 @@ from PIL import Image, ImageChops
 
 from services.redaction.proof import ocr
 from services.redaction.proof.evidence import Evidence, Seen
+from services.redaction.proof.memo import make_key
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.pdf_bytes import pdf_bytes
 from services.redaction.proof.pdf_raw import names
 from services.redaction.proof.sameness import (
     compare,
+    count_sampled,
     cut_of,
     lines_of,
     pale_letters,
@@ -57,11 +60,15 @@ _ALTERING = frozenset(
 
 @dataclass(slots=True)
 class Account:
-    """Numbers of the pages read whole, and of those proven the same, with lines read of these."""
+    """Numbers of the pages read whole, and of those proven the same, with lines read of these.
+
+    ``recalled`` are those of the same that were read for an earlier edition.
+    """
 
     whole: set[int] = field(default_factory=set)
     same: set[int] = field(default_factory=set)
     sampled: int = 0
+    recalled: set[int] = field(default_factory=set)
 
 
 class _Kind(StrEnum):
@@ -124,18 +131,26 @@ class _Sharing:
         self._asked: list[_Asked] = []
         self._said: list[Found] = []
         self._written: WrittenCheck | None = None
+        self._keys: dict[int, str] = {}
+        self._read: dict[int | None, list[Found]] = defaultdict(list)
 
     def views(self) -> Iterator[Found]:
         try:
             again = yield from self._answers(self._pictures())
-            yield from self._said
-            self._said = []
+            yield from self._note_read(self._said)
+            for number in self._keys.keys() & self._account.same - again:
+                self._evidence.memo.put(self._keys[number], self._read[number])
             self._account.whole |= again
             self._account.same -= again
             wanted = map(self._whole, sorted(self._account.whole))
             yield from self._answers(wanted, whole=True)
         finally:
             self._document.close()
+
+    def _note_read(self, found: Iterable[Found]) -> Iterator[Found]:
+        for one in found:
+            self._read[one.page].append(one)
+            yield one
 
     def _answers(
         self, pictures: Iterator[Image.Image], *, whole: bool = False
@@ -147,9 +162,9 @@ class _Sharing:
             asked = self._asked[at]
             at += 1
             if reads is None:
-                yield Unreadable("file/ocr", "ocr-failed", asked.page)
+                yield from self._note_read([Unreadable("file/ocr", "ocr-failed", asked.page)])
                 continue
-            yield from ocr.text_views(reads, asked.page)
+            yield from self._note_read(ocr.text_views(reads, asked.page))
             if asked.kind is not _Kind.SAMPLE:
                 continue
             alike = likeness(asked.says, reads[0].text)
@@ -162,9 +177,13 @@ class _Sharing:
     def _pictures(self) -> Iterator[Image.Image]:
         for number in self._numbers:
             known = self._evidence.pages.get(number)
-            source = self._evidence.picture(number) if known is not None else None
-            shown = source and self._shown.extract(self._document[number - 1])
-            if known is None or source is None or shown is None or _is_short(known.words):
+            shown = self._shown.extract(self._document[number - 1]) if known else None
+            if known is None or shown is None or _is_short(known.words):
+                self._account.whole.add(number)
+                continue
+            if self._recall(number, shown):
+                continue
+            if (source := self._evidence.picture(number)) is None:
                 self._account.whole.add(number)
                 continue
             written = self._list_proved(number, source, shown)
@@ -176,6 +195,21 @@ class _Sharing:
             self._said.append(View(WRITTEN, " ".join(text for _, text in written), number))
             self._astray(number, shown)
             yield from self._parts(number, shown, found.same, found.cuts)
+
+    def _recall(self, number: int, shown: Image.Image) -> bool:
+        """Take what was read of this very page for an earlier edition, if it was."""
+        given = self._evidence.describe_page(number), shown.size, shown.tobytes()
+        key = make_key("read", ocr.name_engine(self._engine), *given)
+        if (views := self._evidence.memo.get(key)) is None:
+            self._keys[number] = key
+            return False
+        self._said += views
+        self._account.same.add(number)
+        self._account.recalled.add(number)
+        # A certificate must not tell that somebody else has had this page.
+        lines = [line for one in views if one.place == SAME for line in one.text.split("\n")]
+        self._account.sampled += count_sampled(len(lines))
+        return True
 
     def _list_proved(
         self, number: int, source: Image.Image, shown: Image.Image

@@ -109,7 +109,7 @@ def _der(digits: bytes) -> bytes:
 
 def _is_instant(digits: bytes) -> bool:
     try:
-        datetime.strptime(digits.decode(), "%Y%m%d%H%M%S")  # noqa: DTZ007 - read as digits only
+        datetime.fromisoformat(f"{digits[:8].decode()}T{digits[8:].decode()}")
     except ValueError:
         return False
     return True

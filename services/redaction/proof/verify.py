@@ -14,6 +14,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import chain
 from pathlib import Path
 
@@ -24,8 +25,9 @@ from services.redaction.proof.control import run_control, run_pixel_control
 from services.redaction.proof.evidence import Evidence
 from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.kept import Kept
-from services.redaction.proof.looking import look
+from services.redaction.proof.looking import look, open_part
 from services.redaction.proof.matcher import Matcher
+from services.redaction.proof.memo import make_key
 from services.redaction.proof.needles import derive
 from services.redaction.proof.pictures import NOT_PROVED, prove_pictures
 from services.redaction.proof.register import read_values
@@ -34,7 +36,7 @@ from services.redaction.proof.seams import SeamSearch
 from services.redaction.proof.search import View, made_ready, search
 from services.redaction.proof.sharing import Account, shared_views
 from services.redaction.proof.structure import edition_faults, letters
-from services.redaction.proof.views import Found, Unreadable, sniff
+from services.redaction.proof.views import Found, Part, Unreadable, sniff
 from services.redaction.proof.withheld import Runs, Withheld
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
@@ -77,7 +79,8 @@ def verify_files(
     reports: list[FileReport] = []
     findings: set[Finding] = set()
     looked = _Looked(withheld=Runs(withheld) if withheld else None, known=known, needles=needles)
-    looked.edition = edition
+    looked.edition, looked.values = edition, make_key(register_json, audience)
+    looked.decided = make_key(looked.values, kept)
     if withheld and withheld.secrets:
         looked.secrets = SecretRuns(withheld.secrets)
     shared = False
@@ -134,7 +137,8 @@ def views(
     looked: _Looked,
 ) -> Iterator[Found | Finding]:
     """Every view of one file, what an eye would read included, and findings in its pixels."""
-    yield from look(name, data)
+    inner = partial(_open_picture, evidence, looked) if evidence and evidence.pages else None
+    yield from look(name, data, inner)
     proved: frozenset[bytes] | None = frozenset()
     if kind == "pdf" and evidence is not None and evidence.pictures is not None:
         proved = prove_pictures(data, evidence)
@@ -143,6 +147,28 @@ def views(
         yield Finding(0, "file/pdf-image", NOT_PROVED)
     elif engine is not None and kind in {"pdf", "image"}:
         yield from _view_by_eye(data, kind, engine, evidence, proved, looked)
+
+
+def _open_picture(evidence: Evidence, looked: _Looked, part: Part) -> Iterator[Found]:
+    """The views of a page's coded picture, but those of its own syntax that hold no value.
+
+    Nothing else is looked for in these, so they are searched once for the same values.
+    """
+    needles = looked.needles
+    if needles is None or part.place != "file/pdf-image":
+        yield from open_part(part)
+        return
+    key = make_key("bytes", part.data, looked.values)
+    if (known := evidence.memo.get(key)) is not None:
+        yield from known
+        return
+    found = [
+        one
+        for one in open_part(part)
+        if not (isinstance(one, View) and one.syntax) or any(search(needles, one, every=True))
+    ]
+    evidence.memo.put(key, found)
+    yield from found
 
 
 def _view_by_eye(
@@ -180,7 +206,7 @@ def _view_page_edition(
     if evidence.changes and looked.needles is not None:
         from services.redaction.proof.page_proof import PageProof  # noqa: PLC0415 - loads OpenCV
 
-        proof = PageProof(looked.needles, typed=engine == eyes.MODELS)
+        proof = PageProof(looked.needles, typed=engine == eyes.MODELS, values=looked.decided)
         yield from proof.check_file(data, evidence)
         looked.compared, looked.proved = True, proof.done
         looked.engines |= proof.engines
@@ -189,8 +215,10 @@ def _view_page_edition(
             yield from proof.read_unmatched(engine)
     if may_read:
         yield from shared_views(data, engine, evidence, looked.key, looked.account, looked.proved)
-    if looked.account.whole or looked.account.same:
+    if looked.account.whole or looked.account.same - looked.account.recalled:
         looked.note_use(engine)
+    elif looked.account.same:
+        looked.engines.add(eyes.name_engine(engine))
 
 
 @dataclass(slots=True)
@@ -203,6 +231,8 @@ class _Looked:
     said: dict[int, list[str]] = field(default_factory=dict)
     account: Account = field(default_factory=Account)
     key: bytes = b""
+    values: str = ""  # a hash of what the needles are made of
+    decided: str = ""  # and of the kept mentions too
     withheld: Runs | None = None
     secrets: SecretRuns | None = None
     known: frozenset[Hashable] = frozenset()

@@ -42,6 +42,7 @@ from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.approving.approvals import retire_earlier
 from services.redaction.handlers.approving.decision_hashes import item_decisions
 from services.redaction.handlers.approving.withdrawals import LIVE, announce_end
+from services.redaction.handlers.building.build_caches import SealedBuildCache
 from services.redaction.handlers.building.contents_entries import make_entry
 from services.redaction.handlers.building.edition_plans import wanted_for
 from services.redaction.handlers.building.edition_summaries import summarise_edition
@@ -235,9 +236,14 @@ def _make_file(
     edition, lines = job.edition, count_lines(job.reading, job.wanted, labeller)
     if lines.unchecked:
         return _refuse(edition, "lines-not-checked", workshop)
-    with pipeline.Witness() as witness, measured("build") as built_pages_of:
+    with (
+        pipeline.Witness() as witness,
+        SealedBuildCache(job.item, workshop.dpi, workshop.vault, _BUILDER) as cache,
+        measured("build") as built_pages_of,
+    ):
+        witness.memo = cache.proofs
         try:
-            made = _build(job, labeller, witness, pictures, workshop)
+            made = _build(job, labeller, witness, pictures, cache, workshop)
         except Invalid as refusal:
             return _refuse(edition, refusal.code, workshop)
         if job.file_type == "pdf":
@@ -251,6 +257,7 @@ def _make_file(
         if not report.clean:
             readings = witness.shown.list_readings()
             return _Outcome(edition, partial(_stop, job, report, readings, workshop))
+        cache.keep()
     title, typed, entry = make_entry(
         edition, job.review, job.reading, job.wanted, labeller,
         check=workshop.check_title, units=workshop.units, vault=workshop.vault,
@@ -278,6 +285,7 @@ def _build(
     labeller: Labeller,
     witness: pipeline.Witness,
     pictures: ProvedPictures | None,
+    cache: SealedBuildCache,
     workshop: Workshop,
 ) -> bytes:
     """The edition, its scanned pages made from the pixels that the verifier has read.
@@ -294,9 +302,9 @@ def _build(
         alone -= {(p.start, p.end) for p in marks if matches_register(p)}
         wanted = replace(wanted, kept=[one for one in wanted.kept if one not in alone])
         if workshop.verifier:
-            witness.shown = workshop.verifier.open_pages(job.item, job.reading, _BUILDER)
+            witness.shown = workshop.verifier.open_all_pages(job.item, job.reading, _BUILDER)
     render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
-    return pipeline.build(job.reading, wanted, labeller, render, witness, None, pictures)
+    return pipeline.build(job.reading, wanted, labeller, render, witness, None, pictures, cache)
 
 
 def _stop(

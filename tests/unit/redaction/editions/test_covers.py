@@ -10,7 +10,7 @@ from PIL import Image, ImageDraw
 
 from services.redaction.domain.reading import Block, BlockKind, PageSource, Reading, Word
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions import pdf_writer
+from services.redaction.editions import page_edition
 from services.redaction.editions.apply import apply_replacements
 from services.redaction.editions.faint import without_faint
 from services.redaction.editions.page_edition import Region, build_page_edition
@@ -27,11 +27,11 @@ class Made:
     """A page before and after, as it is encoded, with its changes and its text layer."""
 
     def __init__(self, reading, picture, labels, regions=()):
-        told, pictures, out, real = [], [], io.BytesIO(), pdf_writer.encode_image
+        told, pictures, out, real = [], [], io.BytesIO(), page_edition.encode_image
         drawn = RenderedPage(1, *picture.size, DPI, picture.tobytes())
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(
-                pdf_writer, "encode_image", lambda p, **how: pictures.append(p) or real(p, **how)
+                page_edition, "encode_image", lambda p, **how: pictures.append(p) or real(p, **how)
             )
             build_page_edition(
                 reading, replace_all(reading.text, labels), [drawn], out, title="x",

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from services.redaction.domain.reading import PageSource
-from services.redaction.editions import pdf_writer
+from services.redaction.editions import page_edition
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.pixels import as_image
 from tests.unit.redaction.editions.making import line_pdf, read_pdf, render, replace_all
@@ -34,9 +34,9 @@ def draw_marks(page):
 )
 def test_the_changes_account_for_every_pixel(monkeypatch, pdf, source):
     """Played on the source, they give the page, but for what is written."""
-    made, real = [], pdf_writer.encode_image
+    made, real = [], page_edition.encode_image
     monkeypatch.setattr(
-        pdf_writer, "encode_image", lambda image, **how: made.append(image) or real(image, **how)
+        page_edition, "encode_image", lambda image, **how: made.append(image) or real(image, **how)
     )
     reading, [drawn], told = read_pdf(pdf, source), render(pdf, 150), []
     build_page_edition(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from random import Random
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -96,3 +97,14 @@ def test_no_reading_of_bytes_is_lost_between_long_stretches(data):
         (bytes_views._HEX, bytes_views._HEX_TEXT), (bytes_views._BASE64, bytes_views._DENSE_TEXT),
     ):  # fmt: skip
         assert slow.findall(stretches.of(data)) == slow.findall(data)
+
+
+def test_a_large_coded_picture_has_the_same_views_as_a_small_one(monkeypatch):
+    """Names in three encodings stand among random bytes, and at both ends."""
+    noise = Random(7).randbytes(60_000)
+    names = [name.encode(how) for name in ("Zoë Müller", "Ødegård") for how in ("utf-8", "latin-1")]
+    data = noise.join(["Nguyễn".encode(), *names, b"Amelia Oyelaran"])
+    quick = list(bytes_views.byte_views(data, "file"))
+    monkeypatch.setattr(bytes_views, "_LARGE", len(data) + 1)
+    assert quick == list(bytes_views.byte_views(data, "file"))
+    assert "Nguyễn" in quick[0].text
