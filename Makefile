@@ -92,6 +92,7 @@ bench: $(VENV)/.bench assets models ## Measure speed and quality beside peers (h
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.case_table $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.scans
+	$(if $(QUICK),,@$(BIN)/python -m benchmarks.scans --changed)
 	@$(BIN)/python -m benchmarks.name_model $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.bench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)

@@ -17,6 +17,7 @@ SECTIONS = (
     "Decisions and questions",
     "Scans",
     "A long scan",
+    "A changed decision",
     "The name model",
     "Redaction",
     "Workbench",

@@ -1,6 +1,6 @@
 """What a scanned page costs in the service, beside release 0.3.0, and a long scan's memory.
 
-python -m benchmarks.scans [--long] [--out FILE]
+python -m benchmarks.scans [--long | --changed] [--out FILE]
 """
 
 from __future__ import annotations
@@ -11,13 +11,13 @@ import sys
 import tempfile
 from pathlib import Path
 
-from benchmarks.case.measure import measure_scan
+from benchmarks.case.measure import measure_change, measure_scan
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed import release
 from benchmarks.speed.report import Row, table
 
 COMMIT, NAME = "c3768a0e", "0.3.0"
-_PAGES, _LONG = 10, 300
+_PAGES, _CHANGED, _LONG = 10, 100, 300
 _RUN = "Measured by `python -m benchmarks.scans{option}` on commit {commit}: {machine}."
 _TEXT = """\
 ## Scans
@@ -38,6 +38,16 @@ _LONG_TEXT = """\
 
 The same with {pages} pages. Memory is the proportional set sizes of all the service's processes
 each second, and the whole size of their anonymous files.
+
+{table}
+"""
+_CHANGED_TEXT = """\
+## A changed decision
+
+{run}
+
+Five recipients have a scan of {pages} pages. The officer opens it again and draws one box, and the
+second reader approves it again.
 
 {table}
 """
@@ -75,21 +85,38 @@ def measure_long_scan() -> list[Row]:
     ]
 
 
+def measure_changed_scan() -> list[Row]:
+    """The second time beside the first, by the clock and by CPU."""
+    own, rows = measure_change(PROJECT, _CHANGED), []
+    for what, unit in (("all have it again", ""), ("CPU", " cpu")):
+        again, first = own[f"again{unit}"], own[f"first{unit}"]
+        for since, other in (("submission", first), ("upload", first + own[f"read{unit}"])):
+            beside = f"first, from {since}: {other:,.0f} s"
+            rows.append(Row(what, f"{again:,.0f} s", beside, f"{again / other:.2f}", "below 0.1"))
+    return rows
+
+
 def main() -> int:
     """Measures, prints the table and writes the section."""
     parser = argparse.ArgumentParser(description="A scan through the service.")
-    parser.add_argument("--long", action="store_true", help=f"the memory of {_LONG} pages")
+    other = parser.add_mutually_exclusive_group()
+    other.add_argument("--long", action="store_true", help=f"the memory of {_LONG} pages")
+    other.add_argument("--changed", action="store_true", help=f"one more box on {_CHANGED} pages")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     options = parser.parse_args()
     lacks = release.lacks(COMMIT) or ("" if shutil.which("tesseract") else "tesseract is missing")
-    if lacks and not options.long:
+    option = " --long" * options.long + " --changed" * options.changed
+    if lacks and not option:
         print(f"Scans are not measured, because {lacks}.", file=sys.stderr)
         return 0
-    option = " --long" * options.long
+    measure, text, pages = {
+        "": (compare_with_release, _TEXT, _PAGES),
+        " --long": (measure_long_scan, _LONG_TEXT, _LONG),
+        " --changed": (measure_changed_scan, _CHANGED_TEXT, _CHANGED),
+    }[option]
     run = _RUN.format(option=option, commit=name_commit(), machine=describe_machine())
-    lines = table(measure_long_scan() if options.long else compare_with_release())
+    lines = table(measure())
     print(lines)
-    text, pages = (_LONG_TEXT, _LONG) if options.long else (_TEXT, _PAGES)
     write_section(options.out, text.format(run=run, pages=pages, table=lines))
     return 0
 

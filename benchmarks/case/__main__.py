@@ -13,9 +13,11 @@ import tempfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from benchmarks.case.measure import make_case, measure_case, measure_floor
+from benchmarks.case.floor import measure_floor
+from benchmarks.case.measure import make_case, measure_case
 from benchmarks.case.papers import LOT_PAGES
 from benchmarks.page import PAGE, PROJECT, describe_run, write_section
+from benchmarks.scans import COMMIT, NAME
 from benchmarks.speed import release
 from benchmarks.speed.report import Row, table
 
@@ -25,20 +27,19 @@ _TEXT = """\
 
 {run}
 
-Eight agencies send {pages:,} pages in {files} files, made from a seed by
-`benchmarks/case/papers.py`: typed PDFs, Word files, mail chains and sheets. A tenth is scanned at
-200 dpi. A quarter is repeated: forwarded, sent twice, quoted, printed to PDF or scanned again. One
-`lockgate run` takes them from upload to five proved bundles. People never pause, take out all that
-is proposed, and approve each document for all five recipients. One that would be sent back to the
-officer, because its copies differ or the verifier stopped it, is left out of the bundles.
+Eight agencies send {pages:,} pages in {files} files, made from a seed: typed PDFs, Word files, mail
+chains and sheets. A tenth is scanned, a quarter of that by fax. A quarter is repeated. One
+`lockgate run`, with both recognition engines and the name model, takes them from upload to five
+recipients' downloads. People never pause, take out all that is proposed, mend what comes back and
+approve every document for all five.
 
 {table}
 
-Each figure is of one run. Times are by the clock; CPU and memory are of all the service's
-processes, memory as their proportional set sizes each second. Pages are counted as the workbench
-shows them. The floor is tesseract on the scans' own pixels, on all cores, and pdfium's text of the
-other pages.
+Each figure is of one run. CPU and memory are of all the service's processes. The floor is PP-OCR,
+tesseract, pdfium and the name model, bare, once on each distinct page. Release {name} has neither
+PP-OCR nor the model.
 """
+_TENTH = "a tenth of the case"
 
 Figures = dict[str, float]
 
@@ -47,41 +48,41 @@ def list_costs(own: Figures, old: Figures) -> Iterator[Row]:
     """What one case cost, beside the release on the same case."""
     for what, key, unit, size, aim in (
         ("first document on the workbench", "first", " s", 1, ""),
-        ("all read, decided and submitted", "submitted", " s", 1, ""),
-        ("five proved bundles", "whole", " s", 1, "0.5 or less"),
+        ("all submitted", "submitted", " s", 1, ""),
+        ("all downloaded", "whole", " s", 1, ""),
+        ("CPU after submission", "after", " s", 1, "0.25 or less"),
         ("CPU", "cpu", " s", 1, ""),
-        ("peak memory", "peak", " MB", 1e6, "below 2,000 MB"),
+        ("peak memory", "peak", " MB", 1e6, "below 3,000 MB"),
         (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", " pages", 1, ""),
         ("documents sent back", "sent_back", "", 1, ""),
     ):
-        other = f"{release.NAME}: {old[key] / size:,.0f}{unit}"
+        other = f"{NAME}: {old[key] / size:,.0f}{unit}"
         ratio = f"{own[key] / old[key]:.2f}" if old[key] else ""
         yield Row(what, f"{own[key] / size:,.0f}{unit}", other, ratio, aim)
 
 
-def list_ratios(own: Figures, floor: Figures, tenth: Figures | None) -> Iterator[Row]:
-    """The case beside its repeats, the floor, and ``tenth``, the same at a tenth of the size."""
-    share = f"{own['recognised'] / own['repeated']:.2f}"
-    of = f"repeated: {own['repeated']:,.0f}"
-    yield Row("repeated pages recognised", f"{own['recognised']:,.0f}", of, share, "0.9 or more")
-    for what, key in (("five proved bundles", "whole"), ("CPU", "cpu")):
-        yield Row(what, "", f"the floor: {floor[key]:,.0f} s", f"{own[key] / floor[key]:.1f}")
-    if tenth:
-        other, ratio = (
-            f"a tenth of the case: {tenth['whole']:,.0f} s",
-            own["whole"] / tenth["whole"],
-        )
-        yield Row("five proved bundles", "", other, f"{ratio:.1f}", "12 or less")
+def list_ratios(own: Figures, name: str, other: Figures, aim: str) -> Iterator[Row]:
+    """The time and the CPU of the whole case beside those of something else."""
+    for what, key in (("all downloaded", "whole"), ("CPU", "cpu")):
+        beside = f"{name}: {other[key]:,.0f} s"
+        yield Row(what, f"{own[key]:,.0f} s", beside, f"{own[key] / other[key]:.2f}", aim)
+
+
+def describe_large(own: Figures, tenth: Figures) -> str:
+    """The paragraph and the table of the case at ten times the size."""
+    peak = Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "", "below 3,000 MB")
+    rows = table([*list_ratios(own, _TENTH, tenth, "11 or less"), peak])
+    return f"\nThe same with {_LOTS * LOT_PAGES:,} pages:\n\n{rows}\n"
 
 
 def main() -> int:
     """Measures, prints the table and writes the section."""
     parser = argparse.ArgumentParser(description="A whole case through the service.")
-    parser.add_argument("--quick", action="store_true", help="200 pages in place of 2,000")
+    parser.add_argument("--quick", action="store_true", help="without the case of 2,000 pages")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     parser.add_argument("--figures", type=Path, help="a JSON file to keep and go on from")
     options = parser.parse_args()
-    if why := release.lacks() or (
+    if why := release.lacks(COMMIT) or (
         "" if shutil.which("tesseract") else "tesseract is not installed"
     ):
         print(f"The case is not measured, because {why}.", file=sys.stderr)
@@ -97,20 +98,21 @@ def main() -> int:
                 kept.write_text(json.dumps(found), encoding="utf-8")
         return dict(found[name])
 
-    lots = 1 if options.quick else _LOTS
-    run = found.setdefault(f"run {lots}", describe_run(quick=options.quick))
-    register, papers = make_case(lots)
-    few = papers[: len(papers) // lots]
-    tenth = measure("own 1", lambda: measure_case(PROJECT, register, few))
-    own = measure(f"own {lots}", lambda: measure_case(PROJECT, register, papers))
-    floor = measure(f"floor {lots}", lambda: measure_floor(papers))
+    run = found.setdefault("run", describe_run(quick=options.quick))
+    register, papers = make_case(1, faxes=True)
+    floor = measure("floor", lambda: measure_floor(papers))
+    own = measure("own", lambda: measure_case(PROJECT, register, papers))
     with tempfile.TemporaryDirectory() as folder:
-        tree = Path(release.unpacked(Path(folder)))
-        old = measure(f"{release.NAME} {lots}", lambda: measure_case(tree, register, papers))
-    ratios = list_ratios(own, floor, None if options.quick else tenth)
-    lines = table([*list_costs(own, old), *ratios])
-    print(lines)
-    text = _TEXT.format(run=run, pages=lots * LOT_PAGES, files=len(papers), table=lines)
+        old = measure(
+            NAME,
+            lambda: measure_case(Path(release.unpacked(Path(folder), COMMIT)), register, papers),
+        )
+    lines = table([*list_costs(own, old), *list_ratios(own, "the floor", floor, "1.3 or less")])
+    text = _TEXT.format(run=run, pages=LOT_PAGES, files=len(papers), table=lines, name=NAME)
+    if not options.quick:
+        large = measure("large", lambda: measure_case(PROJECT, *make_case(_LOTS, faxes=True)))
+        text += describe_large(large, own)
+    print(text)
     write_section(options.out, text)
     return 0
 

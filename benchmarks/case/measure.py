@@ -9,45 +9,50 @@ import tempfile
 import threading
 import time
 from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
+from functools import partial
 from itertools import pairwise
 from pathlib import Path
 
-import pypdfium2
-
 from benchmarks.case import server
-from benchmarks.case.papers import SCAN_DPI, Family, Paper, make_lot, make_scan, make_text_lot
+from benchmarks.case.papers import Family, Paper, make_lot, make_scan, make_text_lot
 from benchmarks.case.review import RECIPIENTS, Review
 from benchmarks.speed.cost import list_descendants, spent
-from benchmarks.speed.limits import draw_grey_pages, run_tesseract
-from benchmarks.speed.release import choose_rules_alone
+from benchmarks.speed.release import choose_model, choose_rules_alone
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.free_port import free_port
 from services.redaction.domain.register import Register
-from shared.cores import count_cores
 from shared.settings import Settings, load_settings
 
 _SAMPLE_SECONDS = 1.0
 _IDLE_SECONDS, _IDLE_SHARE = 4.0, 0.1
 
 
-def make_case(lots: int, *, as_text: bool = False) -> tuple[Register, list[Paper]]:
+def make_case(
+    lots: int, *, as_text: bool = False, faxes: bool = False
+) -> tuple[Register, list[Paper]]:
     """The register and the files of a case of so many lots."""
-    family, make = Family(), make_text_lot if as_text else make_lot
+    family, make = Family(), make_text_lot if as_text else partial(make_lot, faxes=faxes)
     return family.register, [paper for lot in range(lots) for paper in make(family, lot)]
 
 
 def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dict[str, float]:
-    """Play the case on the source in ``tree``. CPU and memory are of all its processes."""
-    with _serve(tree) as settings:
+    """Play the case on the source in ``tree``, with its name model if it has one.
+
+    CPU and memory are of all its processes. CPU ``after`` submission counts until all is idle.
+    """
+    with _serve(tree, model=True) as settings:
         review = Review.open(settings, register)
         with _watch_memory() as held:
-            before = spent() - time.process_time()
-            counts = review.play(papers)
-            cpu = spent() - time.process_time() - before
-    return {**asdict(counts), "cpu": cpu, "peak": max(held)}
+            before = _count_served()
+            documents = review.submit(papers)
+            submitted = _count_served()
+            review.deliver(documents)
+            wait_until_idle()
+            end = _count_served()
+    cost = {"cpu": end - before, "after": end - submitted, "peak": max(held)}
+    return {**asdict(review.counts), **cost}
 
 
 def measure_scan(tree: Path, pages: int) -> dict[str, float]:
@@ -61,29 +66,43 @@ def measure_scan(tree: Path, pages: int) -> dict[str, float]:
         review = Review.open(settings, family.register)
         review.share(review.prepare(papers[0], 0), [first])
         with _watch_memory(files=True) as held:
-            marks = [spent() - time.process_time()]
+            marks = [_count_served()]
             document = review.prepare(papers[1], 1)
             for keys in ([first], further):
-                marks.append(spent() - time.process_time())
+                marks.append(_count_served())
                 review.share(document, keys)
-            marks.append(spent() - time.process_time())
+            marks.append(_count_served())
     read, one, rest = ((after - before) / pages for before, after in pairwise(marks))
     each = rest / len(further)
     return {"read": read, "first": one, "each": each, "five": read + one + rest, "peak": max(held)}
 
 
-def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
-    """Tesseract on the scans' own pixels, on all cores, and pdfium's text of all other pages."""
-    pictures = [
-        picture for one in papers if one.scanned for picture in draw_grey_pages(one.pdf, SCAN_DPI)
-    ]
-    began, before = time.monotonic(), spent()
-    with ThreadPoolExecutor(count_cores()) as pool:
-        list(pool.map(lambda picture: run_tesseract(picture, SCAN_DPI), pictures))
-    for paper in papers:
-        for page in () if paper.scanned else pypdfium2.PdfDocument(paper.pdf):
-            page.get_textpage().get_text_bounded()
-    return {"whole": time.monotonic() - began, "cpu": spent() - before}
+def measure_change(tree: Path, pages: int) -> dict[str, float]:
+    """Seconds and CPU seconds until five recipients have a scan, and again after one more box.
+
+    The ``first`` time is counted from the submission, and ``read`` is all before it.
+    """
+    family, found = Family(), {}
+    with _serve(tree) as settings:
+        review = Review.open(settings, family.register)
+        review.share(review.prepare(make_scan(family, 1), 0), tuple(RECIPIENTS))
+        paper = make_scan(family, pages)
+
+        @contextmanager
+        def measure(step: str) -> Iterator[None]:
+            wait_until_idle()
+            began, before = time.monotonic(), _count_served()
+            yield
+            found[step], found[f"{step} cpu"] = time.monotonic() - began, _count_served() - before
+
+        with measure("read"):
+            document = review.prepare(paper, 1)
+        with measure("first"):
+            review.share(document, tuple(RECIPIENTS))
+        with measure("again"):
+            review.change_decision(document, pages // 2 + 1)
+            review.share(document, tuple(RECIPIENTS))
+    return found
 
 
 def read_case(tree: Path, data: Path, register: Register, papers: Sequence[Paper]) -> None:
@@ -102,8 +121,13 @@ def wait_until_idle() -> None:
 
 
 @contextmanager
-def serve_folder(tree: Path, data: Path, *arguments: str) -> Iterator[Settings]:
-    """Run the source in ``tree`` on a data folder; ``arguments`` are those of ``server``."""
+def serve_folder(
+    tree: Path, data: Path, *arguments: str, model: bool = False
+) -> Iterator[Settings]:
+    """Run the source in ``tree`` on a data folder; ``arguments`` are those of ``server``.
+
+    Without ``model``, names are found by the rules alone.
+    """
     port = free_port()
     settings = replace(load_settings(), data_dir=data, base_url=f"http://127.0.0.1:{port}")
     environment = {
@@ -111,7 +135,7 @@ def serve_folder(tree: Path, data: Path, *arguments: str) -> Iterator[Settings]:
         "LOCKGATE_DATA_DIR": str(data),
         "LOCKGATE_PORT": str(port),
         "PYTHONPATH": str(tree),
-        **choose_rules_alone(tree),
+        **(choose_model(tree) if model else choose_rules_alone(tree)),
     }
     command = [sys.executable, "-P", server.__file__, *arguments]
     process = subprocess.Popen(command, cwd=tree, env=environment, stdin=subprocess.DEVNULL)
@@ -124,12 +148,17 @@ def serve_folder(tree: Path, data: Path, *arguments: str) -> Iterator[Settings]:
 
 
 @contextmanager
-def _serve(tree: Path) -> Iterator[Settings]:
+def _serve(tree: Path, *, model: bool = False) -> Iterator[Settings]:
     with (
         tempfile.TemporaryDirectory(prefix="lockgate-case-") as folder,
-        serve_folder(tree, Path(folder)) as settings,
+        serve_folder(tree, Path(folder), model=model) as settings,
     ):
         yield settings
+
+
+def _count_served() -> float:
+    """CPU seconds of all that this process started, without its own."""
+    return spent() - time.process_time()
 
 
 @contextmanager

@@ -12,11 +12,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from email.message import EmailMessage
-from itertools import islice
+from functools import partial
+from itertools import cycle, islice
 from random import Random
 from textwrap import wrap
 
 import docx
+import numpy as np
 import openpyxl
 import pypdfium2
 from PIL import Image, ImageFilter
@@ -32,6 +34,7 @@ from services.redaction.domain.register import Register
 LOT_PAGES = 200
 SCAN_DPI = 200
 AGENCIES = ("police", "hospital", "school", "housing", "gp", "social-care", "probation", "nursery")
+_FAX_BLACK, _FAX_NOISE, _FAX_SPECKS = 165, 18, 0.0002  # two levels, and a share of the dots
 _PARAGRAPHS = 8  # on a page
 _LINE = 92
 _NOTE_STOCKS = 4
@@ -93,9 +96,15 @@ class Family:
         return [[self.write_paragraph() for _ in range(_PARAGRAPHS)] for _ in range(count)]
 
 
-def make_lot(family: Family, number: int, *, scans: bool = True) -> Iterator[Paper]:
-    """The files of one lot, each copy after its original; without ``scans`` those stay typed."""
-    scan = _scan if scans else lambda typed, _rng: typed
+def make_lot(
+    family: Family, number: int, *, scans: bool = True, faxes: bool = False
+) -> Iterator[Paper]:
+    """The files of one lot, each copy after its original; without ``scans`` those stay typed.
+
+    With ``faxes``, every fourth scanned page is a fax.
+    """
+    faxed = cycle((False, False, False, faxes))
+    scan = partial(_scan, faxed=faxed) if scans else lambda typed, _rng: typed
     typed = [_type(family.write_pages(size)) for size in (36, 20, 8, 4, 4, 2)]
     yield from typed
     texts = [family.write_pages(size) for size in (20, 10, 4, 2)]
@@ -139,7 +148,7 @@ def make_notes() -> tuple[Register, list[Paper]]:
 
 def make_scan(family: Family, pages: int) -> Paper:
     """A clean scan of full pages that repeat nothing."""
-    return _scan(_type(family.write_pages(pages)), Random(pages))
+    return _scan(_type(family.write_pages(pages)), Random(pages), cycle([False]))
 
 
 def _repeat(paper: Paper) -> Paper:
@@ -187,7 +196,7 @@ def _write_sheet(family: Family, pages: int) -> Paper:
     return Paper("contacts.xlsx", out.getvalue(), pages, _type(notes).pdf)
 
 
-def _scan(typed: Paper, rng: Random) -> Paper:
+def _scan(typed: Paper, rng: Random, faxed: Iterator[bool]) -> Paper:
     """Grey pictures of the pages, each a little askew and soft, without any text."""
     images = [
         page.render(scale=SCAN_DPI / 72, grayscale=True)
@@ -197,9 +206,19 @@ def _scan(typed: Paper, rng: Random) -> Paper:
         .filter(ImageFilter.GaussianBlur(0.4))
         for page in pypdfium2.PdfDocument(typed.content)
     ]
+    images = [_fax(one, rng) if next(faxed) else one for one in images]
     out = io.BytesIO()
     images[0].save(out, "PDF", resolution=SCAN_DPI, save_all=True, append_images=images[1:])
     return Paper("scan.pdf", out.getvalue(), typed.pages, out.getvalue(), scanned=True)
+
+
+def _fax(page: Image.Image, rng: Random) -> Image.Image:
+    """The page in a fax's standard mode: half as many rows, black and white, with specks."""
+    rows = np.asarray(page.resize((page.width, page.height // 2), Image.Resampling.BOX), float)
+    noise = np.random.default_rng(rng.getrandbits(32))
+    white = rows + noise.normal(0, _FAX_NOISE, rows.shape) > _FAX_BLACK
+    white &= noise.random(rows.shape) > _FAX_SPECKS
+    return Image.fromarray(white).resize(page.size, Image.Resampling.NEAREST)
 
 
 def _begin_mail(subject: str, body: str) -> EmailMessage:

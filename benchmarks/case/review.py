@@ -1,9 +1,9 @@
 """What the people of the case do, through the API and without a pause.
 
 Agencies upload. The officer opens each document when it has been read, looks at the pages that the
-workbench asks for, takes out all that is proposed and submits. The second reader approves each for
-five recipients, who download their bundles. A document that would go back to the officer, because
-its copies differ or the verifier stopped it, is counted and left out.
+workbench asks for and takes out all that is proposed; when all are done, they submit them. The
+second reader approves each for five recipients, who download their bundles. A document that comes
+back, because its copies differ or the verifier stopped it, is mended and submitted again.
 """
 
 from __future__ import annotations
@@ -13,11 +13,13 @@ import io
 import json
 import time
 import zipfile
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import cycle
 from typing import Any
 
+from benchmarks.case.mending import Change, cover_stopped_pages, name_place, select_like_copy
 from benchmarks.case.papers import AGENCIES, Paper
 from benchmarks.case.server import FURTHER, LIKE, RELATIVE
 from services.commands.demo.client import Player, StoryError, wait_for
@@ -32,6 +34,7 @@ RECIPIENTS = {
 }  # fmt: skip
 """Not the Panel, which has a bundle only once a decision is signed."""
 _PATIENCE = 4 * 3600.0
+_MOST_RETURNS = 5
 _PAUSE = 1.0  # seconds between two looks at a long list
 
 
@@ -41,8 +44,6 @@ class Counts:
 
     shown: int = 0
     to_look_at: int = 0
-    repeated: int = 0
-    recognised: int = 0
     sent_back: int = 0
     first: float = 0.0
     submitted: float = 0.0
@@ -55,6 +56,7 @@ class Review:
 
     story: Story
     counts: Counts = field(default_factory=Counts)
+    _began: float = 0.0
 
     @classmethod
     def open(cls, settings: Settings, register: Register) -> Review:
@@ -87,23 +89,54 @@ class Review:
             player.token()
         return cls(story)
 
-    def play(self, papers: Sequence[Paper]) -> Counts:
-        """From the first upload to the last bundle."""
-        began, sent = time.monotonic(), []
+    def submit(self, papers: Sequence[Paper]) -> list[str]:
+        """From the first upload to the last submission; the answer is the documents."""
+        self._began, sent = time.monotonic(), []
         for number, (paper, agency) in enumerate(zip(papers, cycle(AGENCIES))):
-            sent.append((paper, agency, self._upload(paper, agency, number)))
-            self._note_first(began)
+            sent.append((agency, self._upload(paper, agency, number)))
+            self._note_first(self._began)
         documents = []
-        for paper, agency, upload in sent:
-            documents.append(self._await_reading(agency, upload, began))
-            self._decide(documents[-1], paper)
-        self.counts.submitted = time.monotonic() - began
-        proved = self._await_editions({one for one in documents if self._approve(one)})
-        self.counts.sent_back = len(documents) - len(proved)
+        for agency, upload in sent:
+            documents.append(self._await_reading(agency, upload, self._began))
+            self._decide(documents[-1])
+        for document in documents:
+            self._submit(document)
+        self.counts.submitted = time.monotonic() - self._began
+        return documents
+
+    def deliver(self, documents: Sequence[str]) -> None:
+        """From there until each recipient has downloaded every document."""
+        due, returned = list(documents), Counter[str]()
+        while due:
+            clashes = self._approve(due[0])
+            copies = list(dict.fromkeys(one["open"]["document"] for one in clashes))
+            for copy in copies:
+                _call(self.story.players["approver"], "DELETE", f"{name_place(copy)}/submission")
+                own = [one for one in clashes if one["open"]["document"] == copy]
+                self._mend(copy, own, returned)
+            due = list(dict.fromkeys([*due, *copies])) if copies else due[1:]
+            if not due:
+                due = sorted(set(documents) - self._await_editions(set(documents)))
+                for document in due:
+                    self._mend(document, (), returned)
+        self.counts.sent_back = len(returned)
         for key in RECIPIENTS:
-            self._download(key, len(proved))
-        self.counts.whole = time.monotonic() - began
-        return self.counts
+            self._download(key, len(documents))
+        self.counts.whole = time.monotonic() - self._began
+
+    def _mend(self, document: str, clashes: Sequence[Any], returned: Counter[str]) -> None:
+        """Take out what is proposed now; if it came back before, also what nothing proposes."""
+        officer = self.story.players["redaction-officer"]
+        returned[document] += 1
+        if returned[document] > _MOST_RETURNS:
+            raise StoryError("a document keeps coming back")
+        if returned[document] > 1:
+            for clash in clashes:
+                self._change(document, list(select_like_copy(officer, clash)))
+            self._change(document, [] if clashes else list(cover_stopped_pages(officer, document)))
+        shown = officer.api("GET", f"{name_place(document)}/workbench")
+        self._change(document, _cover_spots(shown))
+        self._submit(document)
 
     def read(self, papers: Sequence[Paper]) -> None:
         """Upload the papers, and wait until each is read."""
@@ -116,12 +149,26 @@ class Review:
         """Upload one file and take it as far as the second reader; the answer is its document."""
         upload = self._upload(paper, AGENCIES[0], number)
         document = self._await_reading(AGENCIES[0], upload, time.monotonic())
-        self._decide(document, paper)
+        self._decide(document)
+        self._submit(document)
         return document
+
+    def change_decision(self, document: str, page: int) -> None:
+        """Open a submitted document again, cover a corner of one page, and submit it."""
+        officer, place = self.story.players["redaction-officer"], name_place(document)
+        _call(officer, "DELETE", f"{place}/submission")
+        item = officer.api("GET", f"{place}/workbench")["items"][0]["id"]
+        box = {"x0": 40, "y0": 40, "x1": 200, "y1": 58}
+        self._change(document, [{"op": "box", "item": item, "page": page, **box}])
+        self._submit(document)
+        wait_for(
+            "the earlier copies to go",
+            lambda: not any(document in self._list_released(key) for key in RECIPIENTS),
+        )
 
     def share(self, document: str, keys: Sequence[str]) -> None:
         """Approve a document for some recipients, and wait until they have it."""
-        if not (self._approve(document, keys) and self._await_editions({document}, keys)):
+        if self._approve(document, keys) or not self._await_editions({document}, keys):
             raise StoryError("a document was sent back")
 
     def _upload(self, paper: Paper, agency: str, number: int) -> str:
@@ -161,20 +208,17 @@ class Review:
                 break
         return document
 
-    def _decide(self, document: str, paper: Paper) -> None:
-        officer, place = self.story.players["redaction-officer"], _place(document)
+    def _decide(self, document: str) -> None:
+        officer, place = self.story.players["redaction-officer"], name_place(document)
         shown = officer.api("GET", f"{place}/workbench")
         pages = [page for item in shown["items"] for page in item["pages"]]
         self.counts.shown += len(pages)
-        self.counts.repeated += paper.repeated
-        self.counts.recognised += min(paper.repeated, sum(bool(p.get("repeats")) for p in pages))
         changes: list[dict[str, Any]] = []
         for item in shown["items"]:
             unseen = [page["number"] for page in item["pages"] if not page["seen"]]
             self.counts.to_look_at += len(unseen)
             changes += [{"op": "seen", "item": item["id"], "pages": unseen}] if unseen else []
-        if spots := [one["id"] for one in shown["spots"] if one["state"] == "open"]:
-            changes.append({"op": "spots", "spots": spots, "state": "covered"})
+        changes += _cover_spots(shown)
         changes += [
             {"op": "checked", "item": item["id"], "page": page["number"]}
             for item in shown["items"]
@@ -183,7 +227,13 @@ class Review:
         ]
         self._change(document, changes)
         _call(officer, "POST", f"{place}/decisions/rest")
-        _call(officer, "POST", f"{place}/submission")
+
+    def _submit(self, document: str) -> None:
+        """Submitting proposes what was found elsewhere meanwhile, and is then refused once."""
+        officer, place = self.story.players["redaction-officer"], name_place(document)
+        if not officer.attempt("POST", f"{place}/submission").ok:
+            _call(officer, "POST", f"{place}/decisions/rest")
+            _call(officer, "POST", f"{place}/submission")
 
     def _change(self, document: str, changes: Sequence[dict[str, Any]]) -> None:
         keyed = [
@@ -193,16 +243,19 @@ class Review:
         if keyed:
             officer = self.story.players["redaction-officer"]
             body = {"changes": keyed, "workbench": False}
-            for one in _call(officer, "POST", f"{_place(document)}/changes", json=body)["results"]:
+            for one in _call(officer, "POST", f"{name_place(document)}/changes", json=body)[
+                "results"
+            ]:
                 if one["error"]:
                     raise StoryError(f"a change was refused: {one['error']}")
 
-    def _approve(self, document: str, keys: Sequence[str] = tuple(RECIPIENTS)) -> bool:
-        approver, place = self.story.players["approver"], _place(document)
+    def _approve(self, document: str, keys: Sequence[str] = tuple(RECIPIENTS)) -> list[Any]:
+        """Answer its questions and approve it, or else give the clashes that forbid that."""
+        approver, place = self.story.players["approver"], name_place(document)
         audiences = [RECIPIENTS[key] for key in keys]
         asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
         if asked["clashes"]:
-            return False
+            return list(asked["clashes"])
         answers = [
             {
                 "risk": one["id"],
@@ -215,7 +268,7 @@ class Review:
             body = {"audiences": audiences, "answers": answers}
             _call(approver, "POST", f"{place}/risks", json=body)
         _call(approver, "POST", f"{place}/approvals", json={"audiences": audiences})
-        return True
+        return []
 
     def _await_editions(
         self, approved: set[str], keys: Sequence[str] = tuple(RECIPIENTS)
@@ -243,8 +296,9 @@ class Review:
                 raise StoryError(f"the bundle of {key} lacks documents")
 
 
-def _place(document: str) -> str:
-    return f"/redaction/api/v1/documents/{document}"
+def _cover_spots(workbench: Any) -> list[Change]:
+    spots = [one["id"] for one in workbench["spots"] if one["state"] == "open"]
+    return [{"op": "spots", "spots": spots, "state": "covered"}] if spots else []
 
 
 def _call(player: Player, method: str, path: str, **given: Any) -> Any:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import compileall
+import os
 import shutil
 import subprocess
 import sys
@@ -27,6 +28,12 @@ def lacks(commit: str = "") -> str:
 def choose_rules_alone(tree: Path) -> dict[str, str]:
     """The variables with which a tree works without the name model, which no release has."""
     return {"LOCKGATE_NER": "false"} if tree.resolve() == _PROJECT else {}
+
+
+def choose_model(tree: Path) -> dict[str, str]:
+    """The variables with which a tree uses the name model that this process would, if it can."""
+    folder = os.environ.get("LOCKGATE_MODELS_DIR")
+    return {"LOCKGATE_MODELS_DIR": folder} if folder and tree.resolve() == _PROJECT else {}
 
 
 def unpacked(folder: Path, commit: str = "") -> str:
