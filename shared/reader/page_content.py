@@ -23,7 +23,7 @@ _DEEPEST = 15  # forms within forms, as pypdfium2 has it
 
 def _bind(function: Any, result: Any, *arguments: Any) -> Callable[..., Any]:
     """The same function of pdfium, with plain numbers for its handles."""
-    return ctypes.cast(function, ctypes.PYFUNCTYPE(result, *arguments))  # type: ignore[type-var]
+    return ctypes.cast(function, ctypes.PYFUNCTYPE(result, *arguments))
 
 
 # Declared arguments would be converted at each call. These take a ``c_void_p`` and a number.

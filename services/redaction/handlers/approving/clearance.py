@@ -552,7 +552,8 @@ def _clashes(one: CaseFile, two: CaseFile, shelf: _Shelf) -> list[Clash]:
         for seen in compute_once(
             _find_visible,
             shelf.reading(taken.item),
-            *(make_compared(file, shelf.reading(file.item)) for file in (taken, other)),
+            make_compared(taken, shelf.reading(taken.item)),
+            make_compared(other, shelf.reading(other.item)),
         )
     ]
 
