@@ -205,6 +205,11 @@ class Row:
         return _KEPT if self.decisions.is_agreed_keep(term) else _OUT if now is _OUT else _OPEN
 
 
+def derive_kind_id(case: str, row: RowKey) -> str:
+    """The id of the term that stands for all numbers of a row's kind."""
+    return derive_id(case, row.name, row.doubt)
+
+
 def list_rows(case: str, terms: Iterable[Term], decisions: Decisions) -> list[Row]:
     """The rows of these terms, in the order of meeting.
 
@@ -220,6 +225,6 @@ def list_rows(case: str, terms: Iterable[Term], decisions: Decisions) -> list[Ro
         apart = [one for one in made if not made[one]] if is_kind or any(made.values()) else []
         rows += [Row(RowKey(Owner.VALUE, one.id, key.doubt), [one], decisions) for one in apart]
         if rest := [one for one in its if one not in apart]:
-            kind = [Term(derive_id(case, key.name, key.doubt), key, key.name)] if is_kind else []
+            kind = [Term(derive_kind_id(case, key), key, key.name)] if is_kind else []
             rows.append(Row(key, [*rest, *kind], decisions))
     return rows

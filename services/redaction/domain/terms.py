@@ -30,6 +30,7 @@ from services.redaction.domain.spans import (
     SPREAD,
     Category,
 )
+from services.redaction.domain.term_records import FOR_CASE
 
 LISTED = tuple(one for one in Category if one not in BY_RULES)
 """The kinds that have rows."""
@@ -125,6 +126,16 @@ class Term:
 def is_stranger(category: str, entry: str, detector: str) -> bool:
     """Whether a mark names a person whose label follows from the other names of its file."""
     return category in PEOPLE and not entry and detector not in {"register", BY_HAND, BY_EVERYDAY}
+
+
+def is_settled_alone(marks: Marks) -> bool:
+    """Whether a person decided these marks, and no other mark's row, state or label rests on them.
+
+    Such are most numbers, each of which is a term of its own.
+    """
+    key = marks.key
+    alone = key.category not in NAMED and not key.entry and key.detector != BY_HAND
+    return alone and marks.state is not ProposalState.OPEN and marks.decided_by != FOR_CASE
 
 
 def note_words(text: str, marks: Iterable[Proposal]) -> FileWords:

@@ -64,6 +64,17 @@ class Taken:
         lows = map(fold_word, self.parts)
         return all(len(low) <= _FEW_DIGITS if low.isdigit() else is_everyday(low) for low in lows)
 
+    def list_keys(self, salt: bytes) -> list[int]:
+        """What an index has of them: the key of the one word, or of each pair of neighbours."""
+        if salt not in self._keys:
+            pieces = map(" ".join, pairwise(self.parts)) if self.parts[1:] else self.parts
+            self._keys[salt] = list(map(partial(_derive_key, salt), pieces))
+        return self._keys[salt]
+
+    @cached_property
+    def _keys(self) -> dict[bytes, list[int]]:
+        return {}
+
     def describe(self) -> str:
         """All that its proposals follow from."""
         written = sorted(self.written) if self.is_everyday else ()
@@ -120,8 +131,7 @@ class TakenWords:
         self._by_key: dict[int, list[tuple[Taken, list[int]]]] = defaultdict(list)
         self._every = list(every)
         for one in self._every:
-            pieces = map(" ".join, pairwise(one.parts)) if one.parts[1:] else one.parts
-            keys = list(map(partial(_derive_key, salt), pieces))
+            keys = one.list_keys(salt)
             for key in keys:
                 self._by_key[key].append((one, keys))
         self._keys = {key + more for key in self._by_key for more in (0, _COVERED)}

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
-from itertools import chain
+from itertools import chain, filterfalse
 from typing import NamedTuple
 
-from services.redaction.domain.case_table import Decisions, Row, list_rows
+from services.redaction.domain.case_table import Decisions, Row, derive_kind_id, list_rows
 from services.redaction.domain.found_names import INDEX_PURPOSE, IndexKey
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.pictures import MARK_STATES, PICTURE
@@ -21,8 +22,10 @@ from services.redaction.domain.terms import (
     FileWords,
     MarkKey,
     Marks,
+    Owner,
     Terms,
     gather_terms,
+    is_settled_alone,
     is_stranger,
     note_words,
 )
@@ -38,6 +41,7 @@ from shared.sealed_text import ignore_destroyed_key
 
 _PURPOSE = "redaction-file-terms"
 _PIECE = 24_000  # bytes: a hundred sealed values are opened in one request
+_MOST_ASKED = 500  # ids in one query
 _LISTER = Actor("redaction", "list-terms")
 _COLUMNS = (*MarkKey._fields[:-1], "state", "decided_by")
 _SPOT_COLUMNS = ("item", "picture", "kind", "state", "decided_by")
@@ -50,6 +54,7 @@ class _File(NamedTuple):
     review: Review
     item: Item
     marks: Sequence[Marks]
+    unsettled: Sequence[Marks]
     words: FileWords | None
 
 
@@ -84,11 +89,13 @@ def load_terms(
     document: str = "",
     entries: Collection[str] = (),
     read_text: ReadText | None = None,
+    to_follow: bool = False,
 ) -> CaseTerms:
     """The terms of a case, or of one ``document``; ``entries`` are the register's labels.
 
     A file with marks whose words are not noted yet is opened, and they are noted in ``uow``. One
-    whose key was destroyed has no terms.
+    whose key was destroyed has no terms. Terms that are loaded only ``to_follow`` the decisions
+    lack the marks that ``is_settled_alone``, and the decisions on terms that are not there.
     """
     record = uow.get(CaseRegister, case)
     load = partial(_load_files, case, uow, vault, read_text)
@@ -100,7 +107,7 @@ def load_terms(
         )
         loaded = _join_files(load(documents))
     files = {one.item.id: (one.review, one.item) for one in loaded}
-    marks = {one.item.id: one.marks for one in loaded if one.marks}
+    marks = {one.item.id: one.unsettled if to_follow else one.marks for one in loaded if one.marks}
     noted = {one.item.id: one.words for one in loaded if one.words}
     where = {"document": document} if document else {"case": case}
     salt = vault.open_value(case, SALT, record.sealed_salt)
@@ -109,7 +116,23 @@ def load_terms(
         if picture and item in files:
             key = MarkKey(item, picture, PICTURE, kind, "", PICTURE, 1.0, -1)
             terms.add_marks(Marks(key, MARK_STATES[state], by, many), kind.capitalize())
-    return CaseTerms(record, files, terms, load_decisions(case, uow))
+    decisions = _load_decisions_on(case, terms, uow) if to_follow else load_decisions(case, uow)
+    return CaseTerms(record, files, terms, decisions)
+
+
+def _load_decisions_on(case: str, terms: Terms, uow: UnitOfWork) -> Decisions:
+    kinds = {one.row for one in terms.list_all() if one.row.owner is Owner.KIND}
+    ids = [*(one.id for one in terms.list_all()), *(derive_kind_id(case, one) for one in kinds)]
+    some = [ids[at : at + _MOST_ASKED] for at in range(0, len(ids), _MOST_ASKED)]
+    return Decisions(
+        {one.id: one for its in some for one in uow.find(TermDecision, id=its) if one.case == case},
+        {
+            one.id: one
+            for its in some
+            for one in uow.find(TermConfirmation, id=its)
+            if one.case == case
+        },
+    )
 
 
 def _open_index_key(case: str, uow: UnitOfWork, vault: Vault) -> bytes:
@@ -128,14 +151,13 @@ def _load_files(
     marks = _count_marks(items, tuple(found), uow)
     wanted = {items[item]: [one.key for one in its] for item, its in marks.items()}
     noted = open_words(case, wanted, uow, vault, read_text)
-    return {
-        document: [
-            _File(review, item, marks.get(item.id, ()), noted.get(item.id))
-            for review, item in its
-            if item.id in items
-        ]
-        for document, its in found.items()
-    }
+    files = defaultdict(list)
+    for review, item in chain.from_iterable(found.values()):
+        if item.id in items:
+            own = marks.get(item.id, ())
+            unsettled = list(filterfalse(is_settled_alone, own))
+            files[review.id].append(_File(review, item, own, unsettled, noted.get(item.id)))
+    return files
 
 
 def _join_files(by_document: Mapping[str, list[_File]]) -> list[_File]:

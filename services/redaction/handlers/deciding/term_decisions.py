@@ -192,7 +192,7 @@ def follow_decisions(
     if known:
         loaded = replace(known, decisions=load_decisions(case, uow))
     else:
-        loaded = load_terms(case, uow, vault)
+        loaded = load_terms(case, uow, vault, to_follow=True)
     note_roles(case, loaded.rows, uow)
     wanted = _plan_following(loaded, uow)
     changed = find_marks(wanted, uow)

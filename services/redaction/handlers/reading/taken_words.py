@@ -89,7 +89,7 @@ def _merge(every: Iterable[tuple[tuple[str, ...], Taken]]) -> _Merged:
     alike = defaultdict(list)
     for parts, one in every:
         alike[parts].append(one)
-    return {parts: _choose(its) for parts, its in alike.items() if parts}
+    return {parts: _choose(its) if its[1:] else its[0] for parts, its in alike.items() if parts}
 
 
 def _choose(alike: list[Taken]) -> Taken:

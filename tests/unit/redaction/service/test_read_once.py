@@ -119,13 +119,26 @@ def test_reading_and_deciding_a_document_load_no_marks_of_the_unchanged_others(s
         assert len(case_terms.load_terms(CASE, uow, site.vault).files) == 3
 
 
+def test_a_number_that_was_decided_is_not_gathered_again_and_is_still_followed(site):
+    """Its mark in a later document is taken out; a name's marks are always among the terms."""
+    upload(site, first="Mrs Imelda Crabtree rang on 07700 900123.")
+    decide(site, "first", "accepted")
+    with site.units() as uow:
+        loaded = case_terms.load_terms(CASE, uow, site.vault, to_follow=True)
+    assert [one.category for one in loaded.terms.list_all()] == ["person"]
+    upload(site, second="Ring 07700 900123 or 07700 900456.")
+    assert site.states("second") == ["accepted", "open"]
+
+
 def test_a_search_for_names_gathers_the_terms_once(site, monkeypatch):
     """It adds a mark to one document while another has open ones."""
     upload(site, first="Mrs Imelda Crabtree rang.", second=MISSED)
     decide(site, "first", "accepted")
     site.accept("third", FOUND.encode())
     calls, load = [], term_decisions.load_terms
-    monkeypatch.setattr(term_decisions, "load_terms", lambda *a: calls.append(a) or load(*a))
+    monkeypatch.setattr(
+        term_decisions, "load_terms", lambda *a, **k: calls.append(a) or load(*a, **k)
+    )
     site.work()
     assert site.proposals("second")
     assert len(calls) == 1
