@@ -8,6 +8,7 @@ text from a document unless the command exists to print it.
 
 from __future__ import annotations
 
+import gc
 import json
 import sys
 from pathlib import Path
@@ -21,7 +22,7 @@ from services.commands.keys import keys
 from services.commands.models.cli import models
 from services.commands.packages.cli import open_, recipient_key
 from shared.domain.errors import Invalid, LockgateError
-from shared.heap import share_heaps
+from shared.heap import collector_paused, share_heaps
 from shared.version import __version__
 
 if TYPE_CHECKING:
@@ -368,10 +369,12 @@ def redact(
     jobs: int | None = None,
 ) -> None:
     """Rebuild files without what identifies somebody, and prove it. Takes all that is proposed."""
-    from services.redaction.commands.progress_bar import ProgressBar
-    from services.redaction.commands.redact import redact as rebuild
+    with collector_paused():  # modules and word lists stay to the end, so searching them is waste
+        from services.redaction.commands.progress_bar import ProgressBar
+        from services.redaction.commands.redact import redact as rebuild
 
-    run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr, jobs=jobs)
+        run_ = _offline(register, audience, out, password_file, no_ocr=no_ocr, jobs=jobs)
+        gc.freeze()
     with ProgressBar(len(files)) as bar:
         rows = rebuild(run_, files, bar.print_line, bar.advance_file, bar.print_line)
     sys.exit(3 if any(row["status"] != "released" or row["held_back"] for row in rows) else 0)
