@@ -308,7 +308,8 @@ def _list_due(
 
 
 def _load_searched(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_Searched]]:
-    own, found = defaultdict(list), defaultdict(list)
+    own: dict[str, list[str]] = defaultdict(list)
+    found: dict[str, list[_Searched]] = defaultdict(list)
     columns = ("item", "id", "detector", "state", "decided_by")
     for item, key, *how in uow.tally(Proposal, columns, detector=_ADDED, document=documents):
         own[item] += [] if _is_derived(*how) else [key]
