@@ -67,6 +67,7 @@ from shared.service import Consumer, Service, Tick
 from shared.settings import load_settings
 from shared.web import projection, titles
 from shared.web.app import create_app
+from shared.web.retry import READS_FIRST
 from shared.web.settings import WebSettings
 
 NAME = "redaction"
@@ -144,6 +145,7 @@ def build(
         verify=verify,
         clock=clock,
     )
+    application.config[READS_FIRST] = True  # reading a case writes much, and for long
     return Service(
         name=NAME,
         mount=MOUNT,

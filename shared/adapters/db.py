@@ -37,6 +37,7 @@ from sqlalchemy.pool import ConnectionPoolEntry
 
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.durable import advice
+from shared.observe.changes import expect_changes, is_change_expected
 
 BUSY_SECONDS = 10
 KEPT, MOST = 10, 15
@@ -150,8 +151,9 @@ def _use_write_ahead_log(cursor: Any) -> None:
 
 
 def _begin_sqlite(connection: Connection) -> None:
-    """Take the write lock at once: a transaction that first reads could never be upgraded."""
-    reading = connection.get_execution_options().get(_READING, False)
+    """Take the write lock at once: a transaction that first reads cannot wait for it later."""
+    room = Path(connection.engine.url.database or "").stem
+    reading = connection.get_execution_options().get(_READING) or not is_change_expected(room)
     connection.exec_driver_sql("BEGIN" if reading else "BEGIN IMMEDIATE")
 
 
@@ -330,6 +332,7 @@ def database_errors(conflict: str = "record-conflict") -> Iterator[None]:
 def _unavailable(error: Exception) -> Unavailable:
     cause = getattr(error, "orig", None) or error
     if getattr(cause, "sqlstate", None) in _BUSY or "database is locked" in str(error):
+        expect_changes()
         return Unavailable("database-busy", "The database is busy. Try again.")
     disk = _disk_error(cause)
     if disk:

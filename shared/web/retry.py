@@ -7,22 +7,28 @@ person.
 Once a unit of the request has changed something, the request is not run again: it would meet its
 own traces, such as a code that is used up. Whatever comes after such a unit has to last by itself.
 A body that was streamed away cannot be read twice, so such a request is tried once.
+
+On SQLite a unit of work waits for the one write lock. With ``READS_FIRST`` a GET takes no lock, so
+that it waits for no worker, and runs again with the lock if it had to write and could not.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import nullcontext
 from typing import TypeVar
 
-from flask import Flask, current_app, g
+from flask import Flask, current_app, g, request
 from flask.typing import ResponseReturnValue
 
-from shared.observe.changes import changes
+from shared.observe.changes import changes, expecting_no_change
 from shared.observe.metrics import METRICS
 from shared.ports.retry import retry_transaction
 
 T = TypeVar("T")
 RACES = 5
+READS_FIRST = "LOCKGATE_READS_FIRST"
+"""A key of an application's configuration."""
 _PAUSE = 0.02
 
 
@@ -51,4 +57,6 @@ def while_nothing_stands(work: Callable[[], T]) -> T:
         METRICS.count("lockgate_requests_again_total", "Requests begun again after a race.")
         return True
 
-    return retry_transaction(work, races=RACES, pause=_PAUSE, may=may)
+    reads = current_app.config.get(READS_FIRST) and request.method == "GET"
+    with expecting_no_change(service) if reads else nullcontext():
+        return retry_transaction(work, races=RACES, pause=_PAUSE, may=may)
