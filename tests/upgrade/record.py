@@ -67,9 +67,9 @@ def units_of(url: str, service: str) -> SqlUnits:
 
 
 def fill(units: SqlUnits, service: str) -> None:
-    """Two records of every kind."""
+    """Two records of every kind; change tokens are written by the unit of work itself."""
     with units() as uow:
-        for one in RECORDS[service]:
+        for one in (one for one in RECORDS[service] if one.table != "change_token"):
             for number in (1, 2):
                 uow.add(made_up.record(one.kind, number))
         uow.commit()

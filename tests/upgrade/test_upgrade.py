@@ -174,6 +174,9 @@ def test_records_of_today_fill_the_newest_tables(service: str, tmp_path: Path) -
     fill(units, service)
     with units() as uow:
         for one in RECORDS[service]:
+            if one.table == "change_token":
+                assert uow.count(one.kind)
+                continue
             expected = [made_up.record(one.kind, number) for number in (1, 2)]
             assert sorted(map(repr, uow.find(one.kind))) == sorted(map(repr, expected))
     units.engine.dispose()

@@ -11,12 +11,12 @@ from dataclasses import dataclass
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item
-from services.redaction.handlers.reading.caches import MINUTE, Cache
+from services.redaction.handlers.reading.caches import MINUTE, Cache, T
 from services.redaction.handlers.reading.reviews import open_reading, reading_context
 from shared.ports.clock import Clock
 from shared.ports.vault import Actor, Vault
 
-__all__ = ["MINUTE", "Cache", "OpenFile", "OpenFiles"]
+__all__ = ["MINUTE", "Cache", "OpenFile", "OpenFiles", "T"]
 _BYTES = 64 << 20
 _BYTES_A_CHARACTER = 16  # of a reading's text, with its blocks and the boxes of its words
 
