@@ -1,7 +1,7 @@
 """What the people of the case do, through the API and without a pause.
 
-Agencies upload. The officer opens each document when it has been read, looks at the pages that the
-workbench asks for and takes out all that is proposed; when all are done, they submit them. The
+Agencies upload. The officer takes out all that is proposed in each document when it has been read,
+then looks at the pages that the workbench asks for and submits one document after another. The
 second reader approves each for five recipients, who download their bundles. A document that comes
 back, because its copies differ or the verifier stopped it, is mended and submitted again.
 """
@@ -95,11 +95,12 @@ class Review:
         for number, (paper, agency) in enumerate(zip(papers, cycle(AGENCIES))):
             sent.append((agency, self._upload(paper, agency, number)))
             self._note_first(self._began)
-        documents = []
+        documents, officer = [], self.story.players["redaction-officer"]
         for agency, upload in sent:
             documents.append(self._await_reading(agency, upload, self._began))
-            self._decide(documents[-1])
+            _call(officer, "POST", f"{name_place(documents[-1])}/decisions/rest")
         for document in documents:
+            self._decide(document)
             self._submit(document)
         self.counts.submitted = time.monotonic() - self._began
         return documents
