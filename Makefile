@@ -98,6 +98,7 @@ bench: $(VENV)/.bench assets models ## Measure speed and quality beside peers (h
 	@$(BIN)/python -m benchmarks.vault $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.reader $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.busy_workbench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.chronology $(if $(QUICK),--quick)
 
 pictures: dev assets $(AXE) ## Make the pictures of the README and the guides from the real pages

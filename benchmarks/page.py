@@ -21,6 +21,7 @@ SECTIONS = (
     "The name model",
     "Redaction",
     "Workbench",
+    "The workbench during reading",
     "Reader",
     "Chronology",
     "Vault",
