@@ -16,11 +16,13 @@ import requests
 from services.commands.demo.client import Player
 from services.commands.demo.command import answers, players
 from services.hosting.composition import write_sender_key
+from services.hosting.worker import NAME as WORKER
 from shared.contracts.events import SERVICES
 from shared.settings import Settings
 from tests.environment import clear_settings
 from tests.installations import PLACES, Apart, fresh_settings
 from tests.server_processes.process import Process
+from tests.server_processes.process_tree import list_family, read_name
 
 PROJECT = Path(__file__).resolve().parents[2]
 PATIENCE = 300.0
@@ -79,6 +81,11 @@ class Keeper:
     def pid(self, name: str) -> int:
         """The id of the process of that name which was started last."""
         return int((self.folder / f"{name}.pid").read_text())
+
+    def list_pids(self, name: str) -> list[int]:
+        """The id of that process and, if it has one now, of its worker."""
+        pid = self.pid(name)
+        return [pid, *(one for one in list_family(pid) if read_name(one) == WORKER)]
 
     def ends(self) -> Counter[str]:
         """How often each process ended how."""

@@ -87,7 +87,8 @@ def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:
         group, name = turn = turns.popleft()
         injection = Injection(group, chance.randint(1, most))
         world.installation.await_up(name)
-        strace = Strace(world.keeper.pid(name), injection.words(), tmp_path / "strace.log")
+        pid = chance.choice(world.keeper.list_pids(name))
+        strace = Strace(pid, injection.words(), tmp_path / "strace.log")
         died = strace.wait(8) if strace.attached else False
         strace.let_go()
         landed += died
@@ -128,7 +129,9 @@ def test_errors_of_the_system(one_machine: World, tmp_path: Path, faults: Report
         injection = Injection(group, chance.randint(1, 20), what, every=chance.randint(3, 9))
         log = tmp_path / "strace.log"
         one_machine.installation.await_up("lockgate")
-        strace = Strace(one_machine.keeper.pid("lockgate"), injection.words(), log)
+        strace = Strace(
+            chance.choice(one_machine.keeper.list_pids("lockgate")), injection.words(), log
+        )
         strace.wait(3)
         strace.let_go()
         tried += log.read_text().count("(INJECTED)") + log.read_text().count("(DELAYED)")

@@ -19,6 +19,7 @@ from services.commands.demo.story import Story
 from services.hosting.worker import NAME
 from shared.priority import GIVES_WAY
 from tests.installations import Lockgate, fresh_settings
+from tests.server_processes.process_tree import list_family, list_parents, read_name
 from tests.simulators.held_recogniser import HELD, WORD
 
 
@@ -83,25 +84,6 @@ def reading(tmp_path: Path) -> Iterator[Reading]:
         lockgate.stop()
 
 
-def list_parents() -> dict[int, int]:
-    """The parent of each process that has not ended."""
-    found = {}
-    for file in Path("/proc").glob("[0-9]*/stat"):
-        with suppress(OSError):  # it has just ended
-            state, parent, *_ = file.read_text().rpartition(")")[2].split()
-            if state != "Z":
-                found[int(file.parent.name)] = int(parent)
-    return found
-
-
-def list_family(ancestor: int) -> set[int]:
-    """A process and all that descend from it."""
-    parents, found = list_parents(), [ancestor]
-    for one in found:
-        found += [pid for pid, parent in parents.items() if parent == one]
-    return set(found)
-
-
 def await_end(family: set[int]) -> None:
     """Return when none of these processes lives."""
     wait_for("every process to end", lambda: not family & list_parents().keys(), 30)
@@ -111,7 +93,7 @@ def test_a_killed_worker_loses_nothing_and_comes_back(reading: Reading) -> None:
     """It reads at a low priority, pages answer meanwhile, and its figures are the site's."""
     web, worker = reading.lockgate.process.pid, reading.begin(1)
     assert worker in list_family(web) - {web}
-    assert Path(f"/proc/{worker}/comm").read_text().strip() == NAME
+    assert read_name(worker) == NAME
     family, low = list_family(worker), min(19, os.nice(0) + GIVES_WAY)
     assert len(family) > 1  # with the sandbox's fork server
     for pid in family:
