@@ -13,7 +13,7 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -37,9 +37,8 @@ The case of `benchmarks/case` is read and nothing is decided: {documents} docume
 
 {table}
 
-Each figure is the median of {runs} turns of the officer over HTTP; CPU is that of all the service's
-processes. The decisions take out the largest undecided rows, of {most:,} down to {least:,} places.
-Each is timed until a document's workbench shows it, and must leave no place of its row undecided.
+Figures are medians of {runs} turns over HTTP; CPU is that of all processes. Each decision takes out
+a row of {least:,} to {most:,} places, and is timed until a workbench shows it.
 """
 
 
@@ -78,11 +77,10 @@ def time_decision(officer: Player, api: str, row: dict[str, Any]) -> tuple[float
     return took
 
 
-def list_medians(what: str, runs: list[tuple[float, float]], aim: int) -> Iterator[Row]:
-    """A row for the clock and one for CPU."""
+def make_median_row(what: str, runs: list[tuple[float, float]], aim: int) -> Row:
+    """The median by the clock, beside that of CPU."""
     clock, cpu = (statistics.median(one) for one in zip(*runs, strict=True))
-    yield Row(what, f"{clock:.2f} s", aim=f"below {aim} s")
-    yield Row(f"{what}, CPU", f"{cpu:.2f} s")
+    return Row(what, f"{clock:.2f} s", f"CPU: {cpu:.2f} s", aim=f"below {aim} s")
 
 
 def measure_table(officer: Player) -> dict[str, object]:
@@ -93,7 +91,7 @@ def measure_table(officer: Player) -> dict[str, object]:
     rows = officer.api("GET", f"{api}/table")
     for what, page in (("the table opens", "people"), ("the board opens", "board")):
         fetch = partial(open_page, officer, f"/redaction/cases/{case}/{page}")
-        lines += list_medians(what, [time_work(fetch) for _ in range(_RUNS)], 1)
+        lines.append(make_median_row(what, [time_work(fetch) for _ in range(_RUNS)], 1))
     undecided = [one for one in rows if one["undecided"] == one["places"]]
     largest = sorted(undecided, key=lambda one: -one["places"])[:_RUNS]
     decisions = [time_decision(officer, api, one) for one in largest]
@@ -103,7 +101,7 @@ def measure_table(officer: Player) -> dict[str, object]:
         "places": sum(one["places"] for one in rows),
         "most": largest[0]["undecided"],
         "least": largest[-1]["undecided"],
-        "table": table([*lines, *list_medians("a decision shows", decisions, 2)]),
+        "table": table([*lines, make_median_row("a decision shows", decisions, 2)]),
     }
 
 

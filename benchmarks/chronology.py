@@ -61,12 +61,9 @@ columns, dates in four forms, and a register name in three rows of five.
 
 {table}
 
-*Merging* starts from files that were read and searched for identifiers. It finds the tables, reads
-the dates, writes a reviewer's labels, sorts, and makes the CSV file; it is counted in CPU seconds.
-Memory is the peak of a process that also holds the detectors and every reading. Pages and downloads
-are asked over HTTP of one `lockgate run` on SQLite and folders, by the reviewer, after all files
-were approved. They are timed by the wall clock, pages as the median of {runs}. Nothing is cached,
-and every file's opening goes on the log. A download includes its proof.
+Merging runs from files that are already read to the reviewer's CSV file, in CPU seconds; its memory
+includes the detectors and every reading. Pages (medians of {runs}) and downloads with their proof
+are timed by the clock, over HTTP of `lockgate run`, with logging and no cache.
 """
 
 
@@ -107,19 +104,19 @@ def _merging(files: int, rows: int) -> tuple[float, float]:
 
 def _merge_rows(rows: int) -> list[Row]:
     found = {}
-    for files in (FILES // 4, FILES // 2, FILES):
+    for files in (FILES // 4, FILES):
         with ProcessPoolExecutor(1, get_context("spawn")) as other:
             found[files] = other.submit(_merging, files, rows).result()
-    each = found[FILES // 4][0] / (FILES // 4)
+    few, many = (f"{seconds:.2f} s, {megabytes:.0f} MB" for seconds, megabytes in found.values())
+    ratio = (found[FILES][0] / FILES) / (found[FILES // 4][0] / (FILES // 4))
     return [
         Row(
-            f"merging {files} files",
-            f"{seconds:.2f} s, {megabytes:.0f} MB",
-            f"time for each of {FILES // 4} files",
-            f"{seconds / files / each:.2f}",
-            "below 5 s and 500 MB; ratio near 1" if files == FILES else "",
+            f"merging {FILES} files",
+            many,
+            f"{FILES // 4} files: {few}",
+            f"{ratio:.2f} per file",
+            "below 5 s and 500 MB; ratio near 1",
         )
-        for files, (seconds, megabytes) in found.items()
     ]
 
 

@@ -48,15 +48,12 @@ _TEXT = """\
 
 {run} Load average {load:.1f} at the end.
 
-Storage alone, on SQLite and folders, is asked over HTTP from
-its own process. The bundle is one text edition of `benchmarks/speed/material.py`, released as many
-documents, each with an index of its own. Times are by the wall clock.
+Storage alone, on SQLite and folders, serves one text edition released as many documents.
 
 {table}
 
-Each time is the median of {runs} requests, and includes putting the pages shown on the log. Nothing
-is cached: every search opens every index. Memory is the process's peak, from before indexing to
-the end, over its size before; the sandbox is another process.
+Times are medians of {runs} HTTP requests by the clock, with logging and no cache. Memory is the
+peak, indexing included, without the sandbox.
 """
 
 

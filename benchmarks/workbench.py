@@ -56,19 +56,14 @@ _TEXT = """\
 
 {run} Load average {load:.1f} at the end.
 
-One `lockgate run` on SQLite and folders, and Chromium on the
-same machine, work on two PDFs from `benchmarks/speed/material.py`. Times are by the wall clock.
+Chromium works on two PDFs against `lockgate run` on the same machine. Times are by the clock.
 
 {table}
 
-Lockgate is restarted after it has read the PDFs, and the short one is opened once before anything
-is timed, so the long one is in no cache. *First page* runs from the start of navigation until its
-picture has loaded. Decisions are medians of {decisions}: *shown* runs from the key to the next
-frame, *answered* is the request that stores it. Memory is the peak of the whole process over its
-size after sign-in, with {drawn} more pages drawn and the document searched.
-
-The last two rows are from a second case, in PDFs of 20 pages, every tenth of which holds the
-secret. Each is the slowest of three, from sending the change until its places are listed.
+The long PDF is in no cache. Decisions are medians of {decisions}: *shown* runs from the key to the
+next frame, and *answered* is the request that stores it. Memory is the web process's peak, with
+{drawn} more pages drawn. The last two rows are the slowest of three, until the places are listed,
+in PDFs of 20 pages of which every tenth holds the words.
 """
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from importlib.metadata import version
 from typing import Any
@@ -24,25 +24,18 @@ _PAGE = """\
 {run}
 Libraries: {libraries}.
 
-Every measurement runs in a process of its own, held to one core, and counts CPU seconds of that
-process and of those it starts (the sandbox, the verifier, the OCR engine). Shown is the median of
-its runs. Only the row of `--jobs` has all cores and is by the clock. What is measured on is made
-from a seed by `benchmarks/speed/material.py`, the case files by `benchmarks/uk_cases`.
+Figures are medians of CPU time on one core, child processes included. Only the row of `--jobs` is
+by the clock. The inputs come from `benchmarks/speed/material.py` and `benchmarks/uk_cases`.
 
 {table}
 
-Presidio runs with a tokeniser and no trained pipeline: *uk* is its six recognisers of the United
-Kingdom and seven without a country, *default* what it loads by itself for English. Lockgate runs
-everything it has, with a register. A PDF goes through reading in the sandbox, detection, building
-and the verifier's own process; a page edition draws every page. Rows without an OCR engine hide it
-from Lockgate and the verifier alike.
+Presidio has no trained pipeline: *uk* is its six British and seven general recognisers, and
+*default* its English set. Lockgate runs all its rules, and *entries* are those of its register.
+The rows of editions run without OCR unless they name it.
 
-Rows beside {release} run the same code on that release (commit {commit}), with tesseract and a
-register of 16 entries. A whole command includes its start. A further letter is the mean of
-different PDFs after the first, each from its bytes to its certificate. A further recipient is one
-more audience's edition of a letter that has been read, built and proved as the service does it.
-Bare tesseract reads a scan's own pixels, at 200 dpi. The workbook has six columns; its memory is
-the peak of the largest process.
+Rows beside {release} (commit {commit}) use tesseract and 16 entries. A further letter is the mean
+of the PDFs after the first, from bytes to certificate. Bare tesseract reads the scan at 200 dpi.
+The workbook has six columns; its memory is the largest process's peak.
 
 {rest}
 """
@@ -82,8 +75,12 @@ def _given(results: Results) -> Results:
 
 def table(lines: list[Row]) -> str:
     """The lines as a table for a terminal, which is Markdown as well."""
-    cells = [_HEADS, *(line.cells() for line in lines)]
-    wide = [max(len(row[at]) for row in cells) for at in range(len(_HEADS))]
+    return format_cells([_HEADS, *(line.cells() for line in lines)])
+
+
+def format_cells(cells: Sequence[Sequence[str]]) -> str:
+    """Rows of cells as a Markdown table with aligned columns; the first row is the heading."""
+    wide = [max(len(row[at]) for row in cells) for at in range(len(cells[0]))]
     shown = [
         "| " + " | ".join(cell.ljust(size) for cell, size in zip(row, wide, strict=True)) + " |"
         for row in cells
@@ -140,27 +137,24 @@ def _quality(results: Results) -> Iterator[Row]:
         "register": "register values found", "direct": "other direct identifiers found",
         "quasi": "quasi-identifiers found", "keep": "must-keep phrases kept",
     }  # fmt: skip
-    for half, called in (("open", "open"), ("sealed", "held-out")):
-        for group, share in results.get(f"quality {half}", {}).items():
-            yield Row(
-                f"UK case files, {called} half: {names[group]}", f"{share:.4f}", aim=aims[group]
-            )
+    held_out, tuned = results.get("quality sealed", {}), results.get("quality open", {})
+    for group, share in (held_out or tuned).items():
+        what = f"UK case files, {'held-out' if held_out else 'open'} half: {names[group]}"
+        other = f"open half: {tuned[group]:.4f}" if held_out and tuned else ""
+        yield Row(what, f"{share:.4f}", other, aim=aims[group])
     for what, figure in results.get("quality tab", {}).items():
         yield Row(f"court judgments: {what}", f"{figure:.4f}")
 
 
 def _documents(results: Results) -> Iterator[Row]:
     for name, what, aim in (
-        ("pdf text", "born-digital PDF to text edition, verified", "50 or more"),
-        ("pdf text ocr", "the same, an OCR engine on the machine", ""),
-        ("pdf page", "born-digital PDF to page edition at 150 dpi, verified", "15 or more"),
-        ("pdf page ocr", "the same, an OCR engine on the machine", ""),
+        ("pdf text", "typed PDF to text edition, verified", "50 or more"),
+        ("pdf text ocr", "the same with OCR", ""),
+        ("pdf page", "typed PDF to page edition at 150 dpi, verified", "15 or more"),
+        ("pdf page ocr", "the same with OCR", ""),
     ):
         if one := results.get(name):
             yield Row(f"{what}, {one['pages']:.0f} pages", f"{one['rate']:.1f} pages/s", aim=aim)
-    if one := results.get("pdf page"):
-        before = one["pages"] / (one["read"] + one["detect"] + one["build"])
-        yield Row("page edition before verification", f"{before:.1f} pages/s")
     for name, what in (("docx", "DOCX, {} pages"), ("eml", "e-mail, {} attachments")):
         if one := results.get(name):
             own = f"{one['seconds']:.2f} s ({one['state']}, files: {one['files']:.0f})"
@@ -241,7 +235,8 @@ def _memory(results: Results) -> Iterator[Row]:
     ):
         if one := results.get(name):
             own = f"{one['peak'] / _MIB:.0f} MiB"
-            yield Row(f"{what}, {one['pages']:.0f} pages", own, aim="below 300")
+            pages = "1 page" if one["pages"] == 1 else f"{one['pages']:.0f} pages"
+            yield Row(f"{what}, {pages}", own, aim="below 300")
 
 
 def page(results: Results, *, quick: bool) -> str:
@@ -262,9 +257,9 @@ def _shares(results: Results) -> Iterator[str]:
     yield "|---|---|" + "---|" * len(STAGES)
     for name, what in (
         ("pdf text", "text"),
-        ("pdf text ocr", "text, OCR engine present"),
+        ("pdf text ocr", "text with OCR"),
         ("pdf page", "page"),
-        ("pdf page ocr", "page, OCR engine present"),
+        ("pdf page ocr", "page with OCR"),
         ("scan", "scan"),
     ):
         if one := results.get(name):

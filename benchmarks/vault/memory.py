@@ -52,10 +52,8 @@ def memory(*, size: int) -> dict[str, Any]:
         {
             "bare seal": lambda: _bare_seal(plain, bare),
             "seal": lambda: _seal(plain, sealed),
-            "seal stream": lambda: _drain(stream.encrypt(KEY, CONTEXT, _pieces(plain))),
             "bare open": lambda: _bare_open(bare, opened),
             "open": lambda: _open(sealed, opened),
-            "open stream": lambda: _drain(stream.decrypt(KEY, CONTEXT, _pieces(sealed))),
             "sha256": lambda: sha256(plain),
         }
     )
@@ -92,11 +90,6 @@ def _open(sealed: memoryview, opened: memoryview) -> None:
     for start in range(0, len(sealed), STEP):
         at += opener.update_into(sealed[start : start + STEP], opened[at:])
     opened[at:] = opener.finish()
-
-
-def _pieces(whole: memoryview) -> Iterator[Any]:
-    for start in range(0, len(whole), MIB):
-        yield whole[start : start + MIB]
 
 
 def _drain(chunks: Iterable[bytes]) -> None:

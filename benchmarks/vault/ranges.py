@@ -26,7 +26,7 @@ def ranges(*, size: int) -> dict[str, Any]:
         got, seconds = cost_of(lambda: [_range(path, where) for _ in range(_TURNS)])
     if set(got) != {wanted}:
         raise RuntimeError("other bytes were read than were sealed")
-    return {"seconds": seconds / _TURNS}
+    return {"seconds": seconds / _TURNS, "size": size}
 
 
 def _range(path: Path, where: int) -> bytes:

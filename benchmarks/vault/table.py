@@ -33,15 +33,9 @@ def _rate(figure: float) -> str:
 
 def _memory(found: Figures) -> Iterator[Row]:
     for way in ("seal", "open"):
-        bare = found[f"bare {way}"]
-        for kind, aim in (("", "0.85 or more"), (" stream", "")):
-            yield Row(
-                f"{way} in memory, {'pieces given out' if kind else 'to a buffer'}",
-                _rate(found[way + kind]),
-                f"bare AES-256-GCM, chunks of 16 KiB: {_rate(bare)}",
-                f"{found[way + kind] / bare:.2f}",
-                aim,
-            )
+        own, bare = found[way], found[f"bare {way}"]
+        other = f"bare AES-256-GCM, chunks of 16 KiB: {_rate(bare)}"
+        yield Row(f"{way} a buffer", _rate(own), other, f"{own / bare:.2f}", "0.85 or more")
     yield Row("SHA-256, for comparison", _rate(found["sha256"]))
 
 
@@ -62,7 +56,7 @@ def _files(found: Figures) -> Iterator[Row]:
                 continue
             aim = "0.8 or more" if peer == "cp" else "4 or more" if "AWS" in peer else "above 1"
             yield Row(
-                f"{way}, a file to a fresh file in memory",
+                f"{way} a file",
                 _rate(own),
                 f"{peer}: {_rate(figure)}",
                 f"{own / figure:.2f}",
@@ -70,14 +64,14 @@ def _files(found: Figures) -> Iterator[Row]:
             )
     for peer in ("age 1", "pyrage", "Tink", "AWS"):
         if not any(peer in name for name in found):
-            yield Row(f"seal, a file to a fresh file: {peer.split()[0]}", "", "not installed here")
+            yield Row(f"seal a file: {peer.split()[0]}", "", "not installed here")
 
 
 def _clock(found: Figures) -> Iterator[Row]:
     for way in ("seal", "open"):
         own, plain = found[f"{way} Lockgate"], found[f"{way} cp"]
         yield Row(
-            f"{way}, a file to a fresh file in memory, by the clock on {found['cores']} cores",
+            f"{way} a file, by the clock on {found['cores']} cores",
             _rate(own),
             f"cp: {_rate(plain)}",
             f"{own / plain:.2f}",
@@ -87,31 +81,31 @@ def _clock(found: Figures) -> Iterator[Row]:
 
 def _ranges(found: Figures) -> Iterator[Row]:
     yield Row(
-        "1 MiB from the middle of a sealed file of 10 GiB",
+        f"1 MiB from the middle of a sealed file of {found['size'] / _GIB:g} GiB",
         f"{found['seconds'] * 1000:.1f} ms",
         aim="below 10 ms",
     )
 
 
 def _stored(found: Figures) -> Iterator[Row]:
-    yield _through("a folder, by the clock", found)
+    yield _through("a folder", found)
 
 
 def _bucket(found: Figures) -> Iterator[Row]:
-    yield _through("a bucket, by the clock", found)
+    yield _through("a bucket", found)
 
 
 def _sent(found: Figures) -> Iterator[Row]:
-    yield _through("a folder over HTTP, by the clock", found, "cp, to the disk")
+    yield _through("a folder over HTTP", found, "cp")
 
 
 def _sent_on(found: Figures) -> Iterator[Row]:
-    yield _through("a bucket over HTTP, by the clock", found)
+    yield _through("a bucket over HTTP", found)
 
 
-def _through(place: str, found: Figures, peer: str = "the same bytes plainly") -> Row:
+def _through(place: str, found: Figures, peer: str = "unsealed") -> Row:
     return Row(
-        f"sealed into {place}, hashed twice, on the log",
+        f"sealed into {place}",
         _rate(found["sealed"]),
         f"{peer}: {_rate(found['bare put'])}",
         f"{found['sealed'] / found['bare put']:.2f}",
@@ -126,34 +120,34 @@ def _accounts(found: Figures) -> Iterator[Row]:
         aim="below 60 s",
     )
     yield Row(
-        "fsck, every stored byte hashed, the whole run",
+        "fsck, hashing all objects",
         _rate(found["deep"]),
-        f"the same files only read, in the cache: {_rate(found['read'])}",
+        f"only reading them from the cache: {_rate(found['read'])}",
         f"{found['deep'] / found['read']:.2f}",
         "0.5 of the disk",
     )
 
 
 def _appending(found: Figures) -> Iterator[Row]:
-    disk = f"bare fdatasync: {found['sync']['wall']:,.0f} a second"
+    disk = f"bare fdatasync: {found['sync']['wall']:,.0f}/s"
     in_memory = found["in memory"]
     for name, what, aim in (
-        ("single", "one by one", "1,000 or more a second"),
-        ("together", "one by one, from 16 threads", "1,000 or more a second"),
-        ("batched", "1,000 a transaction", "15,000 or more a second"),
+        ("single", "one by one", "1,000 or more"),
+        ("together", "one by one, from 16 threads", "1,000 or more"),
+        ("batched", "1,000 a transaction", "15,000 or more"),
     ):
         wall, used = found[name]["wall"], found[name]["cpu"]
         yield Row(
-            f"log entries on the disk, {what}",
-            f"{wall:,.0f} a second elapsed, {used:,.0f} a second of CPU",
+            f"log entries, {what}",
+            f"{wall:,.0f}/s by the clock, {used:,.0f}/s of CPU",
             disk,
-            f"{1 - wall / used:.0%} of the time waits for the disk",
+            f"{1 - wall / used:.0%} disk wait",
             aim,
         )
     yield Row(
-        "log entries where no disk is waited for",
-        f"{in_memory['single']['wall']:,.0f} a second one by one, "
-        f"{in_memory['batched']['wall']:,.0f} a second 1,000 a transaction",
+        "log entries in memory",
+        f"{in_memory['single']['wall']:,.0f}/s one by one, "
+        f"{in_memory['batched']['wall']:,.0f}/s at 1,000 a transaction",
         aim="1,000 and 15,000",
     )
 
@@ -162,15 +156,15 @@ def _proving(found: Figures) -> Iterator[Row]:
     for name in ("inclusion", "consistency"):
         yield Row(
             f"{name} proof from a log of {found['size']:,} entries",
-            f"{found[name]['median']:.1f} ms of CPU, the slowest of 200 "
-            f"{found[name]['slowest']:.1f} ms",
+            f"{found[name]['median']:.1f} ms (median)",
+            f"slowest of 200: {found[name]['slowest']:.1f} ms",
             aim="below 5 ms",
         )
 
 
 def _publishing(found: Figures) -> Iterator[Row]:
-    yield Row("log written as public files", f"{found['written']['cpu']:,.0f} entries/s of CPU")
-    yield Row("log verified from them", f"{found['verified']['cpu']:,.0f} entries/s of CPU")
+    yield Row("log written as public files", f"{found['written']['cpu']:,.0f} entries/s")
+    yield Row("log verified from them", f"{found['verified']['cpu']:,.0f} entries/s")
 
 
 MEASURES = (
@@ -195,19 +189,14 @@ _PAGE = """\
 
 {run}
 
-Every measurement runs in a process of its own, held to one
-core, and counts CPU seconds of that process and of those it starts (`cp`, `age`). Shown is the best
-of the turns that the ways of one measurement take one after another. What is measured by the clock
-has every core, and counts for something only on a machine that has nothing else to do. Peers come
-from `requirements/bench.txt` and the system's `age`; one that is not there is said to be missing.
+Figures are in CPU time on one core, child processes included, but sealing into a folder or a bucket
+is by the clock on all cores. Speeds of sealing and opening are the best of several runs.
 
 {table}
 
-A file is sealed by reading it, running the cipher and writing it; `cp` within memory only copies,
-and does it inside the system. Where there is a second core, it writes while the first one seals.
-An object that is stored is hashed twice as well, readable and sealed, so SHA-256 is what limits
-it: two passes at the speed in the table cost more than the rest. Over HTTP a client on the same
-cores sends, hashes and checks the receipt too.
+Files are read from and written to memory. An object in a folder or a bucket is also logged and
+hashed twice, so SHA-256 limits its speed. Over HTTP the client shares the cores, hashes the file
+and checks the receipt.
 """
 
 

@@ -11,7 +11,7 @@ import json
 import shutil
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cached_property
@@ -26,7 +26,7 @@ from benchmarks.case.review import RECIPIENTS
 from benchmarks.case.server import UNBUILT
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed import release
-from benchmarks.speed.report import Row, table
+from benchmarks.speed.report import Row, format_cells
 from services.commands.demo.command import players
 from services.redaction.domain.register import Register
 from tests.browser.case_players import Reader, Release, Today
@@ -48,21 +48,17 @@ _TEXT = """\
 
 Counted by `python -m tests.browser.case_counts FOLDER` on commit {commit}: {machine}.
 
-An officer and a second reader work a case for five recipients in Chromium, 1,280 by 1,440 pixels,
-by what is on the screen. They take out all that is proposed and give each question its first answer.
-The name model is off and no edition is built. A decision is a press that decides. On 0.3.0 (commit
-c3768a0e) the officer uses **Take out everywhere**, or **Take out all** where that takes other words
-too, and every document is for everybody. Neither officer uses **Take out clear matches**, which
-decides all but the doubtful marks of a document unseen. "A tenth" is the 10th, 20th … document.
+An officer and a second reader work a case for five recipients in Chromium, at 1,280 by 1,440 pixels,
+without the name model. They take out all that is proposed, and give each question its first answer.
+Nobody uses **Take out clear matches**, which decides marks unseen. On 0.3.0 the officer uses
+**Take out everywhere**, or **Take out all** where that takes other words too, and every document is
+for everybody.
 
-The lot of `benchmarks/case`, 200 pages in 28 files. Nearly all its questions are about reported
-speech, which its shuffled sentences often resemble. Its tenth is 2 files of only 4 pages in all.
+The *lot* is 200 pages of `benchmarks/case` in 28 files. Nearly all its questions are about reported
+speech, which its shuffled sentences resemble. "A tenth" is every tenth file: here only 4 pages.
+The *notes* are 44 short, model-written Word files about one family, from `benchmarks/uk_cases`.
 
-{lot}
-
-Model-written notes about one family, 44 short Word files from the templates of `benchmarks/uk_cases`:
-
-{notes}
+{table}
 """
 _R = TypeVar("_R", bound=Reader)
 
@@ -154,7 +150,7 @@ class CaseCounts:
 
 def compare(what: str, own: int, old: int, aim: str = "") -> Row:
     """A count beside the release's."""
-    return Row(what, f"{own:,}", f"{NAME}: {old:,}", f"{own / old:.2f}" if old else "", aim)
+    return Row(what, f"{own:,}", f"{old:,}", f"{own / old:.2f}" if old else "", aim)
 
 
 def count_decisions(officer: Counter[str]) -> int:
@@ -166,17 +162,24 @@ def list_counts(counts: CaseCounts) -> Iterator[Row]:
     """Each count of a case, for each reader."""
     own, old = counts.officer, counts.old_officer
     yield compare("officer: decisions", count_decisions(own), count_decisions(old), "0.2 or less")
-    yield Row("of them in the table", f"{own['rows']:,}")
     yield compare("of them doubtful", own["doubtful"], old["doubtful"])
     yield compare("marks undecided on opening a document", own["open marks"], old["open marks"])
     yield from (compare(what, own[key], old[key]) for what, key in _MOVES)
     rows, old = counts.confirmations["rows"], counts.old_everybody
+    yield Row("second reader: rows to confirm", f"{rows:,}")
     for whom, own, aim in (("all", counts.everybody, 0.5), ("a tenth", counts.tenth, 0.1)):
-        asked = f"second reader, {whom} for relatives: questions"
+        asked = f"questions, if relatives get {whom}"
         yield compare(asked, own["questions"], old["questions"], f"{aim} or less")
-        yield compare(f"with the {rows} rows to confirm", own["questions"] + rows, old["questions"])
+        yield compare("with the rows", own["questions"] + rows, old["questions"])
         yield from (compare(what, own[key], old[key]) for what, key in _MOVES)
-        yield compare("documents that could be approved", own["approved"], old["approved"])
+        yield compare("documents approved", own["approved"], old["approved"])
+
+
+def format_cases(lot: Iterable[Row], notes: Iterable[Row]) -> str:
+    """One table with the counts of both cases side by side."""
+    heads = ("what", "lot", NAME, "ratio", "notes", NAME, "ratio", "aim")
+    pairs = zip(lot, notes, strict=True)
+    return format_cells([heads, *((*one.cells()[:-1], *other.cells()[1:]) for one, other in pairs)])
 
 
 def main() -> int:
@@ -187,8 +190,8 @@ def main() -> int:
         browser = playwright.chromium.launch(
             executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"]
         )
-        tables = {one: table(list(list_counts(CaseCounts(one, folder, browser)))) for one in CASES}
-    write_section(PAGE, _TEXT.format(**tables, commit=name_commit(), machine=describe_machine()))
+        table = format_cases(*(list_counts(CaseCounts(one, folder, browser)) for one in CASES))
+    write_section(PAGE, _TEXT.format(table=table, commit=name_commit(), machine=describe_machine()))
     return 0
 
 

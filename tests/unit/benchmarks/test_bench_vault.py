@@ -64,13 +64,14 @@ def test_a_page_has_a_line_for_each_figure() -> None:
     """Ratios are of the figures beside them, and nothing tells where it was measured."""
     found = {
         "footprint": {"bytes": 3.0 * MIB},
-        "ranges": {"seconds": 0.001},
+        "ranges": {"seconds": 0.001, "size": 2048 * MIB},
         "stored": {"sealed": 50.0 * MIB, "bare put": 100.0 * MIB},
     }
     page = table.page(found, quick=True)
     assert "`make bench QUICK=1`" in page
     assert "3 MiB" in page
     assert "1.0 ms" in page
+    assert "a sealed file of 2 GiB" in page
     assert "| 0.50 " in page
     assert str(Path.cwd()) not in page
 
