@@ -14,17 +14,16 @@ COMMIT = "commit"
 """So does this: the source that it was measured on."""
 _HEAD = """# Load and growth
 
-Written by `make load`; do not edit. The services run apart, two processes each, on PostgreSQL and
-RabbitMQ of the same machine, and on SeaweedFS where its program `weed` is on the path; whoever
-sends the load runs on the same cores. Arrivals are open-loop (Poisson): a file or page is due when
-it is due, and its time counts from then, also while it waits for a connection. One scenario is
-measured again by `python -m benchmarks.load --only NAME`. Times are in seconds;
-[load.json](load.json) divides the costs by process and by request.
+Written by `make load`; do not edit. The services run apart, two processes each, on one machine
+with PostgreSQL, RabbitMQ, SeaweedFS if `weed` is on the path, and the clients. Arrivals are
+open-loop (Poisson), and each is timed from when it was due. Times are in seconds.
+`python -m benchmarks.load --only NAME` repeats one scenario, and [load.json](load.json) has the
+details.
 
 Machine: {cores} cores, Python {python}.
 """
-_DETAILS = ("CPU seconds, ", "of these, ", "requests to ")
-"""How the figures begin that divide a total; the page has only the totals."""
+_DETAILS = ("CPU seconds, ", "of these, ", "requests to ", "transactions", "disk waits", "stored ")
+"""How the figures begin that only explain a total; load.json has them, and the page the totals."""
 _AIMS = {
     ("cost", "CPU seconds"): "at most 0.1",
     ("receipts", "sent a second"): "20",
@@ -52,9 +51,8 @@ _CALLED = {
 }
 _SOAK = """\
 Growth of each process in half an hour of a file every 2 s and 50 people at the list of cases.
-After the first third its memory is sampled every 10 s, without pages of files, which the system
-takes back as it likes. Shown is the mean change of each minute's lowest sample. A process grows
-when that is more than three standard errors; a slower leak would not be seen.
+After the first third, its memory without the file cache is sampled every 10 s. A process grows if
+each minute's lowest sample rises by more than three standard errors; a slower leak would be missed.
 Files and pages that failed meanwhile: {failed}.
 
 | process | first minute, MB | last minute, MB | bytes a second | standard error | grows |
