@@ -73,7 +73,6 @@ class FaceMatcher:
     def __init__(self) -> None:
         self.draw = _DRAWN.setdefault("words", lru_cache(maxsize=8000)(_draw_word))
         self.measure = lru_cache(maxsize=3000)(measure_advance)
-        self.families: dict[float, str] = {}  # of typed pages so far, by the height of their words
 
     def compare(self, shape: Shape, face: Face) -> float:
         """How unlike a face a word is, from 0 to 255."""

@@ -160,10 +160,7 @@ class PageStyles:
             return None
         shapes = cast("list[Shape]", [one.shape for one in prints])
         height = round(max(median(one.word.y1 - one.word.y0 for one in prints), 1.0), 2)
-        known = self._matcher.families
-        families = [known[height]] if height in known else list_families()
-        _, faces = min(self._fit_family(shapes, family) for family in families)
-        known[height] = faces[0].family
+        _, faces = min(self._fit_family(shapes, family) for family in list_families())
         size = self._measure_size(prints, faces)
         foot = median(
             (one.word.y1 - shape.bottom + size * self._matcher.draw(shape.text, face).bottom)
