@@ -20,8 +20,8 @@ from typing import Self
 
 from services.redaction.domain.records import Item
 from services.redaction.handlers.reading.reviews import reading_context
-from shared.domain.errors import Corrupt, Invalid
-from shared.observe.log import logger
+from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
+from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, Vault
 
 _ROOT = Path(__file__).resolve().parents[4]
@@ -118,9 +118,8 @@ class SealedBuildCache:
         """Take in the objects that are new since the last call; the keys that are still missing."""
         while True:
             try:
-                self._take(f"{self._name}.{self._next}", missing)
-            except Corrupt:
-                logger().warning("build-cache-damaged", document=self._item.document)
+                with ignore_damaged_cache(self._item):
+                    self._take(f"{self._name}.{self._next}", missing)
             except Invalid as refusal:
                 if refusal.code != "object-missing":
                     raise

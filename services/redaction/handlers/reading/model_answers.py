@@ -13,8 +13,9 @@ from functools import cache
 
 from services.redaction.domain.records import Item
 from services.redaction.handlers.reading.reviews import reading_context
+from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from services.redaction.ner.recall import Answer, Answers, recall_answers
-from shared.domain.errors import Corrupt, Invalid, Refused
+from shared.domain.errors import Invalid, Refused
 from shared.observe.log import logger
 from shared.ports.vault import Actor, Vault
 
@@ -43,12 +44,13 @@ def keep_answers(
 
 def _open_answers(item: Item, model: str, vault: Vault) -> dict[bytes, Answer]:
     """None that are missing, destroyed or damaged: the model is then run."""
+    data = b"{}"
     try:
-        data = vault.read(_name_object(item, model), reading_context(item), _SCORER)
-    except (Corrupt, Invalid, Refused) as error:
+        with ignore_damaged_cache(item):
+            data = vault.read(_name_object(item, model), reading_context(item), _SCORER)
+    except (Invalid, Refused) as error:
         if error.code != "object-missing":
             logger().warning("answers-not-recalled", document=item.document, reason=error.code)
-        return {}
     return {bytes.fromhex(key): list(map(tuple, rows)) for key, rows in json.loads(data).items()}
 
 

@@ -35,6 +35,7 @@ from services.redaction.engine.verifier_finds import find_missed
 from services.redaction.handlers.reading.copies import list_printed_files
 from services.redaction.handlers.reading.registers import CaseSecrets, open_register
 from services.redaction.handlers.reading.reviews import reading_context, source_context
+from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from services.redaction.readers.host.client import render_pages
 from shared.domain.errors import Invalid
 from shared.ports.sandbox import Sandbox
@@ -98,7 +99,10 @@ class VerifierReadings:
         return shown
 
     def open_all_pages(self, item: Item, reading: Reading, actor: Actor) -> ShownPages:
-        """``open_pages`` with the typed pages too, which are drawn and sealed when first needed."""
+        """``open_pages`` with the typed pages too, which are drawn and sealed when first needed.
+
+        Where what is sealed of them is damaged, they are left out, and the caller draws them.
+        """
         shown, name = self.open_pages(item, reading, actor), f"{self._name(item)}.typed"
         scanned = {page.number for page in list_scanned_pages(reading)}
         typed = {page.number: page for page in reading.pages if page.number not in scanned}
@@ -114,9 +118,10 @@ class VerifierReadings:
                     if one.number in typed:
                         own.add(show_page(one, typed[one.number], reading))
                 self.vault.seal(name, reading_context(item), own.dump(), actor)
-            sealed = self.vault.open(name, reading_context(item), actor)
-            if min(typed) not in shown:
-                shown.load(sealed)
+            with ignore_damaged_cache(item):
+                sealed = self.vault.open(name, reading_context(item), actor)
+                if min(typed) not in shown:
+                    shown.load(sealed)
         return shown
 
     def _copy_from_twin(

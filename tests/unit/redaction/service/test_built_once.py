@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import copy
 import io
+import re
 import threading
 from dataclasses import replace
 from functools import partial
 from types import SimpleNamespace
 
 import pytest
-from PIL import Image, ImageChops
+from PIL import Image, ImageChops, ImageFont
 from pypdfium2 import PdfDocument
 
 from services.redaction.domain.reading import (
@@ -32,9 +33,12 @@ from services.redaction.handlers.building import build_caches
 from services.redaction.handlers.building.build_caches import SealedBuildCache
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Corrupt
+from shared.fonts import FONT_FILES
 from shared.ports.vault import Actor
 from tests.builders.files import pdf_text
+from tests.unit.redaction.proof import scans
 from tests.unit.redaction.proof.scans import DPI, SIZE, scan
+from tests.unit.redaction.service.damaged_objects import DAMAGE, damage
 from tests.unit.redaction.service.room import REGISTER
 from tests.unit.redaction.service.site import Site, make_site
 from tests.unit.redaction.service.test_verifier_readings import open_certificate
@@ -164,6 +168,30 @@ def test_a_label_that_runs_over_two_pages_is_not_shown_again_on_the_one_that_is_
         del kept[next(key for key, one in kept.items() if BuiltPage.load(one).changes.number == 2)]
 
 
+def test_a_page_is_painted_alike_whether_or_not_the_one_before_it_was_built_already(monkeypatch):
+    """Two typed pages have words of one height in different faces, and a name on each."""
+    reading, kept, pictures = make_scan()[1], {}, []
+    cache = SimpleNamespace(fetch=lambda _: set(kept), get=kept.get, put=kept.__setitem__)
+    pages = []
+    for page, family in zip(reading.pages, ("tinos", "arimo"), strict=False):
+        font = ImageFont.truetype(FONT_FILES / f"faces/{family}-regular.ttf", 28)
+        monkeypatch.setattr(scans, "FONT", font)
+        picture, seen = scan(PAGES[page.number - 1], paper=255)
+        boxes = ((one.box[0], 30 + 50 * one.line, one.box[2], 62 + 50 * one.line) for one in seen)
+        words = [
+            Word(word.start, word.end, *(edge * 72 / DPI for edge in box), word.line)
+            for word, box in zip(page.words, boxes, strict=True)
+        ]
+        pages.append(replace(page, source=PageSource.TEXT, words=words, has_images=False))
+        pictures.append(RenderedPage(page.number, *SIZE, DPI, picture.tobytes()))
+    names = [Replacement(*one.span(), "[Child A]") for one in re.finditer("Amelia", reading.text)]
+    build = partial(page_edition.build_page_edition, replace(reading, pages=tuple(pages)), names)
+    build(pictures, alone := io.BytesIO(), title="T", cache=cache)
+    kept.popitem()
+    build(pictures, second := io.BytesIO(), title="T", cache=cache)
+    assert second.getvalue() == alone.getvalue()
+
+
 def test_a_kept_page_is_searched_for_what_the_next_recipient_may_not_read(site, monkeypatch):
     """If the cache gives a page of another recipient's, the verifier stops the copy."""
     register = copy.deepcopy(REGISTER)
@@ -240,17 +268,27 @@ def test_a_builder_waits_for_the_pages_that_another_is_building(site):
     assert got == [b"page"]
 
 
-def test_a_damaged_cache_is_passed_over(site, painted, monkeypatch):
-    """The pages are built again."""
+@pytest.mark.parametrize("error", DAMAGE)
+def test_a_damaged_cache_is_passed_over(make_database, clock, painted, error):
+    """A typed page with a box is drawn from its source and built again."""
+    site = make_site(make_database, clock)
+    site.open_case()
+    site.accept("doc-1", pdf_text([list(PAGES[0])]))
+    site.draw("doc-1", site.items("doc-1")[0].id)
     site.through("doc-1", "REVIEWER")
-    real = site.vault.open
+    damage(site, (".built", ".typed"), error)
+    assert share(site, "PARTNER").state is EditionState.PROVED
+    assert painted == [1, 1]
 
-    def open_object(name, *more):
-        opened = real(name, *more)
-        if ".built" in name:
-            raise Corrupt("object-corrupt", "It fails authentication.")
-        return opened
+
+def test_a_damaged_database_is_not_taken_for_endless_damaged_objects(site, monkeypatch):
+    """It gives the same error for every number, so the first one is raised."""
+    errors = [Corrupt("database-corrupt", "The database file is damaged.")] * 3
+
+    def open_object(*_):
+        raise errors.pop()
 
     monkeypatch.setattr(site.vault, "open", open_object)
-    assert share(site, "PARTNER").state is EditionState.PROVED
-    assert painted == [1, 2, 3] * 2
+    cache = SealedBuildCache(site.items("doc-1")[0], DPI, site.vault, ACTOR)
+    with cache, pytest.raises(Corrupt, match="database"):
+        cache.fetch(["a"])

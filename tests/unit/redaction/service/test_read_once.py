@@ -15,6 +15,7 @@ from services.redaction.handlers.reading import rereading
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 from shared.adapters.uow_sql import SqlUnitOfWork
+from tests.unit.redaction.service.damaged_objects import DAMAGE, damage
 from tests.unit.redaction.service.room import CASE, paragraphs, worded_pages
 from tests.unit.redaction.service.test_case_names import decide, open_site, upload
 from tests.unit.redaction.service.written_model import FOUND, MISSED
@@ -78,6 +79,17 @@ def test_a_withdrawn_document_lends_no_answers(site):
     asked = start_worker(site)
     upload(site, again=LETTER)
     assert len(asked) == 30
+
+
+@pytest.mark.parametrize("error", DAMAGE)
+def test_damaged_answers_of_one_document_do_not_stop_the_reading_of_another(site, error):
+    """The model reads the same words again."""
+    start_worker(site)
+    upload(site, letter=LETTER)
+    damage(site, (".names-",), error)
+    asked = start_worker(site)
+    upload(site, reply=f"{LETTER}\n{REPLY}")
+    assert (len(asked), list_marks(site, "reply")) == (35, list_marks(site, "letter"))
 
 
 def test_the_same_typed_pages_are_read_once_within_a_document_and_across_two(site):
