@@ -13,6 +13,8 @@ import requests
 
 from services.commands.demo.client import NotNow, Player, wait_for
 from services.commands.demo.story import Story
+from services.hosting.worker import NAME
+from tests.server_processes.process_tree import list_family, read_name
 
 SETTLED = {"accepted", "refused", "waiting"}
 
@@ -83,18 +85,24 @@ def settled(player: Player, upload: str, patience: float = 300.0) -> dict[str, A
 
 
 def memory(pid: int) -> dict[str, int]:
-    """``VmRSS`` and ``VmHWM`` (the highest since it was last reset) of a process, in bytes."""
-    text = Path(f"/proc/{pid}/status").read_text()
+    """``VmRSS`` and ``VmHWM`` (the highest since it was reset) of a process and its worker."""
+    text = "".join(Path(f"/proc/{one}/status").read_text() for one in _add_worker(pid))
     return {
-        name: int(kb) << 10
-        for name, kb in re.findall(r"^(VmRSS|VmHWM):\s+(\d+) kB", text, re.MULTILINE)
+        name: sum(int(kb) << 10 for kb in re.findall(rf"^{name}:\s+(\d+) kB", text, re.MULTILINE))
+        for name in ("VmRSS", "VmHWM")
     }
 
 
 def reset_peak(pid: int) -> int:
-    """Forget the highest use of memory so far; answers the present one."""
-    Path(f"/proc/{pid}/clear_refs").write_text("5")
+    """Forget the highest use of memory so far; answers the present one, in bytes."""
+    for one in _add_worker(pid):
+        Path(f"/proc/{one}/clear_refs").write_text("5")
     return memory(pid)["VmRSS"]
+
+
+def _add_worker(pid: int) -> tuple[int, int]:
+    worker = min(one for one in list_family(pid) if read_name(one) == NAME)
+    return pid, worker
 
 
 class Watch:

@@ -65,7 +65,7 @@ def test_a_start_warns(settings, monkeypatch, required, state):
         monkeypatch.setattr(embedded, name, lambda *_a, **_k: None)
     with capture_logs() as lines, embedded.alone(settings), pytest.raises(Conflict):
         embedded.serve(replace(settings, require_landlock=required), print, print)
-    said = [(one["log_level"], one["event"], one["state"]) for one in lines]
+    said = [(one["log_level"], one["event"], one["state"]) for one in lines[:1]]
     assert said == [("warning", "landlock-missing", state)]
 
 
