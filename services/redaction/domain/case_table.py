@@ -44,6 +44,17 @@ class Section(StrEnum):
     PICTURES = "pictures"
 
 
+_SECTIONS: Mapping[Section, Container[str]] = {
+    Section.PEOPLE: PEOPLE,
+    Section.PLACES: _PLACES,
+    Section.BODIES: NAMED,
+    Section.NUMBERS: frozenset(Category) - _DETAILS,
+    Section.DETAILS: _DETAILS,
+    Section.PICTURES: {PICTURE},
+}
+"""A row is in the first section that has its kind."""
+
+
 class RowState(StrEnum):
     """What the officers decided. A kept row may still wait for its second reader."""
 
@@ -102,9 +113,7 @@ class Row:
     @property
     def section(self) -> Section:
         """Where the table lists it."""
-        kinds: tuple[Container[str], ...]
-        kinds = (PEOPLE, _PLACES, NAMED, set(Category) - _DETAILS, _DETAILS, {PICTURE})
-        return next(name for name, its in zip(Section, kinds, strict=True) if self.category in its)
+        return next(name for name, its in _SECTIONS.items() if self.category in its)
 
     @property
     def registered(self) -> bool:
