@@ -7,7 +7,7 @@ that were read. No row refers to it: it is there or is made, so an attempt that 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from services.redaction.domain import reading as read
 from services.redaction.domain.decisions import proposed, span_of
@@ -57,6 +57,7 @@ class VerifierReadings:
     vault: Vault
     sandbox: Sandbox
     dpi: int
+    _service: object = field(default_factory=object, init=False)  # two in a process share no pages
 
     def list_readings(
         self,
@@ -83,7 +84,7 @@ class VerifierReadings:
 
     def open_pages(self, item: Item, reading: Reading, actor: Actor) -> ShownPages:
         """The pages with their readings, shared with whoever builds from them at the same time."""
-        shown = share_shown_pages((item.case, self._name(item)))
+        shown = share_shown_pages((self._service, item.case, self._name(item)))
         numbers = tuple(page.number for page in list_scanned_pages(reading))
         if not numbers:
             return shown

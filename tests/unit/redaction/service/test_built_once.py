@@ -221,6 +221,7 @@ def test_a_page_that_is_not_the_one_proved_before_is_compared_again(site, monkey
     assert "ink of the original that is missing page 3" in share(site, "PARTNER").places
 
 
+@pytest.mark.outside
 def test_a_typed_page_with_a_box_is_read_for_one_recipient_only(make_database, clock, proofs):
     """The second certificate says as much as the first."""
     site = make_site(make_database, clock, really_prove=True)
@@ -231,7 +232,7 @@ def test_a_typed_page_with_a_box_is_read_for_one_recipient_only(make_database, c
     first, second = (
         open_certificate(site, one) for one in (site.editions("doc-1")[0], share(site, "PANEL"))
     )
-    assert proofs[1] < proofs[0] - 1
+    assert proofs[1] == 1 < proofs[0]  # only the search for the second recipient's values
     assert {name for name in first if first[name] != second[name]} <= OWN_FIELDS
 
 
