@@ -7,7 +7,7 @@ import pytest
 from services.commands.backup import command
 from services.intake.people.team import TeamMember
 from services.redaction.engine.secret_matching import SecretMatcher
-from services.redaction.handlers.approving import text_checker
+from services.redaction.handlers.approving import clearance, text_checker
 from services.redaction.handlers.approving.secret_questions import FileSecrets
 from services.storage.transparency import tiles
 from shared.domain import derived_access
@@ -37,6 +37,7 @@ def test_a_case_that_does_not_know_its_secrets(site, monkeypatch):
     """A passage withheld from a father in one file reaches him in the chronology, and the public."""
     monkeypatch.setattr(SecretMatcher, "find_places", lambda *_, **__: [])
     monkeypatch.setattr(FileSecrets, "describe_for_verifier", lambda *_: None)
+    monkeypatch.setattr(clearance, "find_near_copies", lambda *_: [])  # which would stop it too
     canary = play_story(site)
     canary.read_everything(("father-a", "stranger"))
     leaks = canary.leaks["open"]
