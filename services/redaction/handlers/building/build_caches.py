@@ -1,7 +1,7 @@
 """What earlier editions of a file have built and proved, sealed under the key of its reading.
 
 Each proved edition adds one object with what was new in it, numbered on from the last. No row
-refers to them, and other code or another resolution starts a row of its own, so nothing here can
+refers to them, and other code or another resolution starts a series of its own, so none of them can
 be out of date. They go when the source documents are destroyed.
 """
 
@@ -13,7 +13,6 @@ import os
 import threading
 import zlib
 from collections.abc import Collection, Iterator
-from functools import cache
 from importlib import metadata
 from pathlib import Path
 from typing import Self
@@ -43,7 +42,7 @@ class SealedBuildCache:
 
     def __init__(self, item: Item, dpi: int, vault: Vault, actor: Actor) -> None:
         self.proofs: dict[str, str] = {}
-        self._name = f"{item.reading}.built{_hash_code()}-{dpi}"
+        self._name = f"{item.reading}.built{_CODE_DIGEST}-{dpi}"
         self._item, self._vault, self._actor = item, vault, actor
         self._next = 0
         self._sealed_proofs: set[str] = set()
@@ -138,10 +137,12 @@ class SealedBuildCache:
                 self.put(key, sealed.read_at(*place))
 
 
-@cache
 def _hash_code() -> str:
     """A short digest of the source and the libraries that build and prove."""
     digest = hashlib.sha256(ascii([metadata.version(one) for one in _LIBRARIES]).encode())
     for file in sorted(file for pattern in _CODE for file in _ROOT.glob(pattern)):
         digest.update(file.read_bytes())
     return digest.hexdigest()[:12]
+
+
+_CODE_DIGEST = _hash_code()  # at the start: an upgrade may replace the files while this code runs

@@ -127,7 +127,7 @@ def test_a_second_recipient_gets_the_same_file_with_only_their_own_pages_painted
     site.through("doc-1", "REVIEWER")
     partner = share(site, "PARTNER")
     assert painted == [1, 2, 3, 2]
-    monkeypatch.setattr(build_caches, "_hash_code", lambda: "other-code")
+    monkeypatch.setattr(build_caches, "_CODE_DIGEST", "other-code")
     panel = share(site, "PANEL")
     assert painted[4:] == [1, 2, 3]
     assert proofs[0] == proofs[2] == proofs[1] + 2
