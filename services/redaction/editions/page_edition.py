@@ -114,7 +114,9 @@ def _build_pages(
 ) -> Iterator[tuple[Page, BuiltPage]]:
     from services.redaction.editions.painting import paint_pages  # noqa: PLC0415 - loads OpenCV
 
-    keys = hash_pages(reading, replacements, segmenter, regions, is_figure=is_figure)
+    keys = (
+        hash_pages(reading, replacements, segmenter, regions, is_figure=is_figure) if cache else {}
+    )
     fetched = cache.fetch(keys.values()) if cache else ()
     skipped = {number for number, key in keys.items() if key in fetched}
     painted = paint_pages(reading, pages, segmenter, regions, is_figure=is_figure, skipped=skipped)
