@@ -20,7 +20,7 @@ _NEXT = re.compile(
     r"(?<![.,;:!?'()])"
 )
 _ESCAPE = re.compile(r"%(?:[2357][0-9A-Fa-f]|40)")  # of a sign, not a letter
-_QUERY = re.compile(rf"(?<!\d){_ESCAPE.pattern}|[A-Za-z]\S*{_ESCAPE.pattern}|[?&][\w.-]+=")
+_QUERY = re.compile(rf"(?:(?<!\d)|\A[^A-Za-z]*[A-Za-z]\S*){_ESCAPE.pattern}|[?&][\w.-]+=")
 _OPEN = re.compile(r"(?:%(?:25)?(?:\w?|20|2B)|[&_+-])\Z")
 _ANOTHER = re.compile(r"(?i)\(?(?:[a-z]+://|www\.)|[\w.'+-]+@[\w-]+\.|\d\d?[/.-]\w+[/.-]\d+\Z")
 _JOINT = re.compile(r"[/=&?#_+.%-]+")
