@@ -202,6 +202,29 @@ def follow_decisions(
     return len(changed)
 
 
+def end_outdated_keeps(review: Review, at: datetime, uow: UnitOfWork, vault: Vault) -> None:
+    """Take out what a new version inherited as kept, if its row was taken out since that Keep.
+
+    The table cannot reach a document while it is corrected or read again. Words of the register
+    are never kept as a row, so their Keeps are exceptions and stay.
+    """
+    kept = uow.find(Proposal, document=review.id, state=_KEPT)
+    if not kept or not uow.find(TermDecision, case=review.case, take_out=True, limit=1):
+        return
+    case = load_terms(review.case, uow, vault)
+    latest = {
+        term.id: case.decisions.made.get(term.id, row.made[0])
+        for row in case.rows
+        if row.made and not row.registered
+        for term in row.terms
+    }
+    for mark in kept:
+        term = case.terms.find(mark) if mark.detector != BY_HAND else None
+        made = latest.get(term.id) if term else None
+        if made and made.take_out and mark.decided_at and mark.decided_at < made.decided_at:
+            _set_for_case(mark, _OUT, at, uow)
+
+
 def _plan_following(loaded: CaseTerms, uow: UnitOfWork) -> dict[Marks, ProposalState]:
     """The marks that are to change, each with its new state."""
     wanted: dict[Marks, ProposalState] = {}

@@ -56,7 +56,7 @@ from services.redaction.handlers.deciding.case_terms import store_words
 from services.redaction.handlers.deciding.checked_pages import reopen_twins
 from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
 from services.redaction.handlers.deciding.secret_search import search_files
-from services.redaction.handlers.deciding.term_decisions import follow_decisions
+from services.redaction.handlers.deciding.term_decisions import end_outdated_keeps, follow_decisions
 from services.redaction.handlers.deciding.withholding import carried_passages
 from services.redaction.handlers.reading.ambiguous_names import add_candidates
 from services.redaction.handlers.reading.carrying_over import carry_over
@@ -243,6 +243,8 @@ def on_document_accepted(
             carry_over(comparison.copies, comparison.words, uow)
             for (item, _), reading in readable:
                 store_words(item, reading.text, uow, vault)
+            if review.replaces or review.version > 1:
+                end_outdated_keeps(review, event.occurred_at, uow, vault)
             follow_decisions(event.case, event.occurred_at, uow, vault)
         if withheld or get_version(event.case, uow) != version:
             announce_secrets(event.case, uow)

@@ -78,6 +78,25 @@ def test_a_keep_also_ends_for_a_form_that_stands_in_no_document_just_then(table,
     assert table.states("three", "Mrs Crabtree") == ["open" if op == "disagree" else "accepted"]
 
 
+@pytest.mark.parametrize("words", ["Edith Crabtree", "Dewsbury"])
+def test_a_keep_on_a_page_ends_though_its_document_was_being_corrected(table, words):
+    """The table could not reach that place. An exception made afterwards is carried over."""
+    site, form = table.site, words.replace("Edith", "Mrs")
+    table.do("keep", words)
+    bench = _Bench(site, "two")
+    bench.decide(bench.marks(form), "rejected", scope="case")
+    site.withdraw("two")
+    site.clock.forward(60)
+    table.do("take-out", words)
+    site.accept("three", SECOND.encode(), replaces="two")
+    assert table.states("three", form) == ["accepted"]
+    site.clock.forward(60)
+    bench = _Bench(site, "three")
+    bench.decide(bench.marks(form), "rejected", scope="here")
+    site.accept("four", SECOND.encode(), replaces="three")
+    assert table.states("four", form) == ["rejected"]
+
+
 def test_a_kept_person_who_is_taken_out_on_a_page_is_so_in_every_form(table):
     """Also in those that the page does not have; one Undo brings the Keep back."""
     table.keep("Edith Crabtree")
