@@ -11,6 +11,7 @@ import sys
 from collections.abc import Mapping
 from typing import Any, cast
 
+from shared.heap import give_back
 from shared.ports.program import Asking, Emit, ProgramSource
 
 PAGE = struct.Struct(">IIdB")
@@ -21,7 +22,9 @@ def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None
     """Emit ``lines`` for each page, until the caller has none."""
     os.environ["OPENBLAS_NUM_THREADS"] = "1"
     while page := cast("Asking", source).ask(b""):
-        emit({"lines": read_page(page)})
+        lines = read_page(page)
+        give_back()  # or the process would wait with the models' working memory, half its size
+        emit({"lines": lines})
 
 
 def read_page(page: bytes) -> list[dict[str, Any]]:
