@@ -21,11 +21,11 @@ def name_place(document: str) -> str:
 
 
 def select_like_copy(officer: Player, clash: Mapping[str, Any]) -> Iterator[Change]:
-    """Take out the words that stand where a near copy has words taken out under this label."""
+    """Take out the words that stand where a near copy has words of this category taken out."""
     hidden, shown = clash["hidden"], clash["open"]
     words, marks = _read_file(officer, hidden, hidden["page"])
     others, done = _read_file(officer, shown, 0)
-    taken = [(one["start"], one["end"]) for one in marks if one["label"] == clash["label"]]
+    taken = [(one["start"], one["end"]) for one in marks if one["category"] == clash["category"]]
     texts = ([word for word, _, _ in some] for some in (words, others))
     for kind, at, end, first, last in SequenceMatcher(None, *texts, autojunk=False).get_opcodes():
         alike = kind == "equal" or (kind == "replace" and last - first <= 2 * (end - at))
