@@ -15,7 +15,7 @@ from services.redaction.domain.records import Item, Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
 from services.redaction.domain.term_records import FOR_CASE
 
-_CONTEXT = 3  # equal words on each side of what was kept
+_CONTEXT, _MOST_CONTEXT = 3, 30  # equal words on each side of what was kept
 _GIVEN = "label entry candidates reason detector confidence state decided_by decided_at".split()
 
 
@@ -62,7 +62,7 @@ class DecidedFile:
     def take_decisions(self, source: DecidedFile, run: Run) -> Iterator[tuple[Proposal, bool]]:
         """Decide a run of words as in ``source``; yields each change, and whether it is new.
 
-        What a person decided here stays. What was kept there is kept only in the same surroundings.
+        What a person decided here stays. What was kept there is kept only in the same sentence.
         """
         for theirs, place in self._find_decided(source, run):
             if place is None or theirs.detector == BY_SENDER:
@@ -108,8 +108,9 @@ class DecidedFile:
         if begin < 0:
             return None
         after = begin + len(theirs.reading.text[theirs.starts[begin] : mark.end].split())
-        around = _CONTEXT if mark.state is ProposalState.REJECTED else 0
-        low, high = max(begin - around, 0), min(after + around, len(theirs.words))
+        low, high = begin, min(after, len(theirs.words))
+        if mark.state is ProposalState.REJECTED:
+            low, high = _widen_to_sentence(theirs.words, low, high)
         if not begin < after <= high or low + shift < 0:
             return None
         if self.words.words[low + shift : high + shift] != theirs.words[low:high]:
@@ -119,6 +120,16 @@ class DecidedFile:
         said = theirs.reading.text[mark.start : mark.end].split()
         fits = end <= len(self.words.reading.text)
         return (start, end) if fits and self.words.reading.text[start:end].split() == said else None
+
+
+def _widen_to_sentence(words: Sequence[str], begin: int, after: int) -> tuple[int, int]:
+    """A range of words with the rest of its sentence, and at least a few words on each side."""
+    low, high = max(begin - _CONTEXT, 0), min(after + _CONTEXT, len(words))
+    first, last = max(begin - _MOST_CONTEXT, 0), min(after + _MOST_CONTEXT, len(words))
+    ends = [at + 1 for at in range(first, last) if words[at].endswith((".", "!", "?"))]
+    start = max((one for one in ends if one <= begin), default=first)
+    end = min((one for one in ends if one >= after), default=last)
+    return min(low, start), max(high, end)
 
 
 def _decide_alike(own: Proposal, theirs: Proposal) -> Proposal:

@@ -111,6 +111,10 @@ KNOWN = {
         "upload A word red; read A; submit A; approve A father; build A father; approve A mother; "
         "begin-building A mother; upload B photo red; read B; withhold B whole mother"
     ),
+    "a Keep on one page, and another sentence that begins alike": (
+        "upload A letter red; read A; on-page A harold keep here; submit A; upload C letter red; "
+        f"read C; {share('C')}"
+    ),
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
         f"send-back A; {share('A')}"

@@ -95,6 +95,14 @@ def test_a_near_copy_takes_the_decisions_but_must_be_seen(first):
     assert (copy.states("Carol"), copy.states("Sally")) == (["accepted"], ["open"])
 
 
+def test_a_keep_does_not_pass_into_a_sentence_that_differs_further_on(first):
+    """The three words on each side of it are the same."""
+    copy = first.another("doc-2", LETTER.replace("Aunt Carol came", "Aunt Carol never came"))
+    first.decide(first.marks("Sally"), "rejected", scope="here")
+    submit(first)
+    assert (copy.states("Carol"), copy.states("Sally")) == (["accepted"], ["open"])
+
+
 def test_a_decision_in_the_copy_stays(first):
     """And a page on which less is hidden than in the first must be seen."""
     copy = first.another("doc-2", LETTER)
