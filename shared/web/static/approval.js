@@ -249,7 +249,8 @@ function closeQuestion() {
 }
 
 // --- deciding ----------------------------------------------------------------------------------
-// The page does not move after an answer: the rest of the screen may not be read yet.
+// While a page is unseen, nothing moves after an answer: the rest of the screen may not be read yet.
+// An answer never leads to Approve, where a key that was meant to go on would approve.
 function save(answers) {
   saver.answers.push(...answers);
   saver.flush();
@@ -257,7 +258,9 @@ function save(answers) {
   questions.show(null);
   showLeft();
   bench.guide.stay(answered);
-  if (!questions.current) announce(`Answered. ${describeLeft() || "Nothing is left"}.`);
+  if (questions.current) return;
+  announce(`Answered. ${describeLeft() || "Nothing is left"}.`);
+  if (!unseen.size && questions.open.length) goOn();
 }
 
 function withhold(fields) {
