@@ -9,6 +9,7 @@ from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 from hatchling.metadata.plugin.interface import MetadataHookInterface
+from packaging.version import Version
 
 HERE = Path(__file__).resolve().parent
 REQUIREMENTS = HERE.parents[1] / "requirements"
@@ -17,8 +18,12 @@ _LOCKED = re.compile(r"^([a-z0-9][a-z0-9.-]*)(?:\[\w+\])?==(\S+)", re.MULTILINE)
 
 
 def required(name: str, operator: str) -> list[str]:
-    """What ``requirements/NAME.in`` asks for, each compared to the version that is locked."""
-    locked = dict(_LOCKED.findall((REQUIREMENTS / f"{name}.txt").read_text(encoding="utf-8")))
+    """What ``requirements/NAME.in`` asks for, each compared to the version that is locked.
+
+    Where each Python has a version of its own, that is the oldest.
+    """
+    pins = _LOCKED.findall((REQUIREMENTS / f"{name}.txt").read_text(encoding="utf-8"))
+    locked = dict(sorted(pins, key=lambda pin: Version(pin[1]), reverse=True))
     found = []
     for line in (REQUIREMENTS / f"{name}.in").read_text(encoding="utf-8").splitlines():
         if package := _NAME.match(line):

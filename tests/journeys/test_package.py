@@ -10,6 +10,7 @@ import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from email import message_from_bytes
+from importlib.metadata import version
 from pathlib import Path
 
 import pytest
@@ -64,6 +65,8 @@ def test_the_wheel_holds_every_file_the_command_and_the_version(tmp_path: Path) 
         "transformers",
     }
     assert all(">=" in str(Requirement(one).specifier) for one in needs)
+    too_new = [one for one in map(Requirement, always) if version(one.name) not in one.specifier]
+    assert too_new == []
 
 
 @pytest.fixture
