@@ -42,7 +42,7 @@ def _open_next(person: Visitor, state: str, look: str) -> bool:
 
 def _open(person: Visitor, place: str | None) -> None:
     with person.page.expect_navigation():
-        person.page.locator(f"main a[href='{place}']").click()
+        person.page.locator(f"main td a[href='{place}']").click()
 
 
 def wait_for_queue(officer: Visitor, count: int) -> None:
@@ -154,6 +154,7 @@ def approve_all(approver: Visitor, count: int) -> None:
     approver.page.evaluate("document.querySelector('details:has([name=audience])').open = true")
     for box in approver.page.locator("[name=audience]").all():
         box.uncheck()
+        approval_steps.settle(approver.page)
     approval_steps.press(approver.page, "Approve")
     approver.refuses("audience", says="Choose at least one recipient")
     approval_steps.tick(approver.page, RECIPIENTS)
