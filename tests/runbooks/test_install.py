@@ -168,7 +168,7 @@ def set_up_people(administrator: Player, mail: Relay) -> Story:
 
 
 def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tmp_path):
-    """And doctor finds it ready for real records, whichever libheif the machine has."""
+    """And doctor finds it ready but for the name model, which tests never fetch, and libheif."""
     first = follow_step("3.", shell)
     unit = dict(systemd.parsed(systemd.HERE / "units" / "lockgate.service")["Service"])
     command = [sys.executable, "-m", "services.cli", *unit["ExecStart"].split()[1:]]
@@ -178,7 +178,8 @@ def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tm
         follow_step("4.", shell)
         group = follow_step("5.", shell).partition("\nready for real records\n")[2]
         assert "ok        newest backup" in group
-        assert set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE)) <= {"HEIC pictures"}
+        noted = set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE))
+        assert noted - {"HEIC pictures"} == {"name model"}
         story = set_up_people(accept_invitation(first, "pat@example.org"), mail)
         story.fill_register()
         story.write_decision()
