@@ -208,7 +208,8 @@ def end_outdated_keeps(review: Review, at: datetime, uow: UnitOfWork, vault: Vau
     The table cannot reach a document while it is corrected or read again. Words of the register
     are never kept as a row, so their Keeps are exceptions and stay.
     """
-    kept = uow.find(Proposal, document=review.id, state=_KEPT)
+    inherits = review.replaces or review.version > 1
+    kept = uow.find(Proposal, document=review.id, state=_KEPT) if inherits else []
     if not kept or not uow.find(TermDecision, case=review.case, take_out=True, limit=1):
         return
     case = load_terms(review.case, uow, vault)

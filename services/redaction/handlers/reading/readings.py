@@ -213,8 +213,9 @@ def on_document_accepted(
     comparison = Comparison(review, readable, secrets.salt, vault)
     comparison.add_files(others)
     due = {item: known for item, _ in texts}
-    tree = [one.item for one in found]
-    store_secrets = search_files(event.case, due, dict(texts).__getitem__, units, vault, tree)
+    store_secrets = search_files(
+        event.case, due, dict(texts).__getitem__, units, vault, [one.item for one in found]
+    )
 
     def start(decided: Sequence[Proposal]) -> list[Proposal]:
         chosen = case_decisions.selected_words(
@@ -243,8 +244,7 @@ def on_document_accepted(
             carry_over(comparison.copies, comparison.words, uow)
             for (item, _), reading in readable:
                 store_words(item, reading.text, uow, vault)
-            if review.replaces or review.version > 1:
-                end_outdated_keeps(review, event.occurred_at, uow, vault)
+            end_outdated_keeps(review, event.occurred_at, uow, vault)
             follow_decisions(event.case, event.occurred_at, uow, vault)
         if withheld or get_version(event.case, uow) != version:
             announce_secrets(event.case, uow)
