@@ -147,11 +147,12 @@ def has_faint_marks(page: Image.Image, found: Iterable[Found], words: Sequence[R
     return sum(dense) >= _LEAST_CELLS
 
 
-def is_unread(page: Image.Image, found: Sequence[Found], words: Sequence[RawWord]) -> bool:
+def is_unread(page: Image.Image, found: Iterable[Found], words: Sequence[RawWord]) -> bool:
     """Whether what the page shows is a region rather than words: then no machine has read it.
 
     A box of one shade has nothing in it to read. A lone sign on a face is the face, read as "O".
     """
+    found = list(found)
     faces = [box for box, kind in found if kind is SpotKind.FACE]
     lone = (one for one in words if len(one.text) == 1)
     on_faces = [w for w in lone if any(_gap((w.x0, w.y0, w.x1, w.y1), box) < 0 for box in faces)]
