@@ -158,8 +158,7 @@ def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, re
     assert served.faults == []
     # Beside its answers, a report takes Next to its first question, Next to Approve, and Approve.
     assert DOCUMENTS <= clicks + keys - to_first - sum(questions) <= 3 * DOCUMENTS
-    if clicks + keys > 200:
-        pytest.xfail(f"{clicks + keys} actions for {sum(questions)} questions")
+    assert sum(questions) + DOCUMENTS <= clicks + keys <= 200
 
 
 @pytest.mark.slow
