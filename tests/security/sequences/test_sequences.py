@@ -113,7 +113,8 @@ KNOWN = {
     ),
     "a Keep on one page, and another sentence that begins alike": (
         "upload A letter red; read A; on-page A harold keep here; submit A; upload C letter red; "
-        f"read C; {share('C')}"
+        f"read C; {share('C')}; send-back A; on-page A harold take-out here; submit A; "
+        "approve C father; build C father"  # in some cases the Keep blocks the first approval
     ),
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
