@@ -202,3 +202,14 @@ def test_a_name_at_the_end_of_a_line_takes_only_a_surname_from_the_next(tmp_path
     copy = release(tmp_path, draw([[(50, 750 - 14 * n, one) for n, one in enumerate(lines)]]))
     assert "about [Child A] Please give" in copy
     assert "Pickersgill" not in copy
+
+
+@pytest.mark.usefixtures("without_ocr")
+def test_a_link_that_a_page_break_cuts_takes_no_everyday_word_from_other_lines(tmp_path):
+    """Any word could go on a link, so the hyphen alone does not say which line does."""
+    lines = ["max99 was the page that she used", "before she left and", "after she came back."]
+    first = [(60, 750, "A call was taken."), (60, 735, "She gave www.example.com/u/mad-")]
+    second = [(60, 750 - 15 * n, one) for n, one in enumerate(lines)]
+    copy = release(tmp_path, draw([first, second]))
+    assert "max99" not in copy
+    assert "used before she left and after she" in copy

@@ -27,6 +27,7 @@ _BATCH = 5000  # seams
 _SHORTEST = 5  # letters and digits; pieces spell fewer by chance
 _JOINTS = {"-": "\n", "\u00ad": "", "/": "", "@": ""}
 _AMID_NUMBER = re.compile(r"(?<=\d)[/.:-]?\d|(?<=\d[/.:-])\d")
+_OPEN_ENDED = frozenset({Category.URL, Category.HANDLE})  # any word may go on them
 _YEAR = re.compile(r"\d{4}")
 _PART_OF_BIRTH = "date of birth (part)"
 """Of a label with a remark no month is shown: half a date may be misread."""
@@ -90,7 +91,7 @@ def _read_seams(
         announced &= span.category not in READ_BY_SOME and sources[first][0] not in known
         if seam is not sources[last][2] or (first == last and (seam.heading or not announced)):
             continue
-        if _is_credible(joined, span, seam.fit):
+        if _is_credible(joined, span, seam.fit, joined[starts[last] : span.end]):
             for at in range(first, last + 1):
                 start, end, _ = sources[at]
                 shift = start - starts[at]
@@ -101,10 +102,11 @@ def _read_seams(
                     yield piece
 
 
-def _is_credible(joined: str, span: Span, fit: Fit) -> bool:
-    """Whether a finding is more than what unrelated pieces may spell."""
+def _is_credible(joined: str, span: Span, fit: Fit, tail: str) -> bool:
+    """Whether a finding, whose last piece is ``tail``, is more than unrelated pieces may spell."""
     value = joined[span.start : span.end]
-    if span.confidence < SURE or sum(map(str.isalnum, value)) < _SHORTEST:
+    guessed = span.category in _OPEN_ENDED and not span.entry and fit < Fit.SURE and ordinary(tail)
+    if guessed or span.confidence < SURE or sum(map(str.isalnum, value)) < _SHORTEST:
         return False
     if _AMID_NUMBER.match(joined, span.start) or _AMID_NUMBER.match(joined, span.end):
         return False

@@ -12,6 +12,7 @@ from secrets import token_bytes
 
 from services.redaction.domain.decisions import is_given, is_unsure
 from services.redaction.domain.found_names import INDEX_PURPOSE, IndexKey, shorten_fingerprint
+from services.redaction.domain.groups import NAMED
 from services.redaction.domain.records import Proposal, ProposalState, Review
 from services.redaction.domain.spans import (
     BY_EVERYDAY,
@@ -127,7 +128,8 @@ def _load_marked(
     found = {}
     for document, its in files.items():
         if read := [item.id for _, item in its if item.id in noted]:
-            taken = (_describe(*mark, noted[item]) for item in read for mark in marks[item])
+            every = ((_describe(k, why, noted[one]), k) for one in read for k, why in marks[one])
+            taken = (one for one, key in every if not _is_piece(one, key))
             found[document] = its[0][0].number, _merge((one.parts, one) for one in taken)
     return found
 
@@ -142,6 +144,12 @@ def _describe(key: MarkKey, reason: Reason, noted: FileWords) -> Taken:
     )  # fmt: skip
     written = frozenset(() if everyday else [words])
     return Taken(shorten_fingerprint(key.fingerprint), words, like, written)
+
+
+def _is_piece(taken: Taken, key: MarkKey) -> bool:
+    """Whether a detector's mark is a lower-case everyday word and no name: the end of a link."""
+    lone = taken.words.isalpha() and taken.words.islower() and key.category not in NAMED
+    return lone and key.detector != BY_HAND and taken.is_everyday
 
 
 def _is_source(key: MarkKey, decided_by: str) -> bool:

@@ -101,6 +101,17 @@ def test_an_accepted_proposal_is_sought_and_follows_the_case(table):
     assert table.site.proposals("missed") == []
 
 
+def test_an_everyday_word_that_only_ends_a_link_is_not_sought(table):
+    """It would be proposed on every page of the case."""
+    cut = "See www.example.com/u/mad-\n\nPage 1\n\fabout and no more."
+    table.upload(source=cut, other="It was about noon.")
+    bench = _Bench(table.site, "source")
+    assert bench.marks("about")
+    bench.ask("POST", "/decisions/rest")
+    table.site.work()
+    assert _list_spread(table, "other") == []
+
+
 def test_a_program_that_accepts_the_rest_can_submit_at_once(table):
     """What that proposes in the same document is accepted with it, doubts too."""
     table.upload(source=SOURCE, other=f"{OTHER} She wore a golden anchor.")
