@@ -77,6 +77,10 @@ class Taken:
 
     def describe(self) -> str:
         """All that its proposals follow from."""
+        return self._description
+
+    @cached_property
+    def _description(self) -> str:
         written = sorted(self.written) if self.is_everyday else ()
         return repr((self.key, self.parts, self.like[2:], written, self.from_list))
 

@@ -32,7 +32,7 @@ class _Derived:
     whole: Any = None
 
 
-_DERIVED: Cache[list[_Derived]] = Cache(None, _LIFETIME, _MOST_FACTS)
+_DERIVED: Cache[list[_Derived]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=True)
 _PROPOSALS: Cache[tuple[Proposal, ...]] = Cache(
     None, _LIFETIME, _MOST_PROPOSALS, lambda found: 10 + len(found)
 )
@@ -59,7 +59,9 @@ def derive_from_documents(
         same = {document for document, _ in tokens.items() & (known.tokens or {}).items()}
         parts = {document: part for document, part in known.parts.items() if document in same}
         parts |= load(tuple(sorted(tokens.keys() - same)))
-        known = latest[0] = _Derived(tokens, parts, join(dict(sorted(parts.items()))))
+        unchanged = known.tokens is not None and parts == known.parts
+        whole = known.whole if unchanged else join(dict(sorted(parts.items())))
+        known = latest[0] = _Derived(tokens, parts, whole)
     return cast(W, known.whole)
 
 

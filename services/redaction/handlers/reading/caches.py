@@ -21,6 +21,7 @@ class Cache(Generic[T]):
     """Values for ``lifetime``; beyond ``room``, the least recently used go first.
 
     Without a ``clock``, time is the machine's. Expired values are dropped even if nobody asks.
+    With ``sliding`` expiry, each use begins the lifetime again.
     """
 
     def __init__(
@@ -29,7 +30,10 @@ class Cache(Generic[T]):
         lifetime: timedelta,
         room: int,
         size: Callable[[T], int] = lambda _: 1,
+        *,
+        sliding: bool = False,
     ) -> None:
+        self._sliding = sliding
         self._clock, self._lifetime, self._room, self._size = clock, lifetime, room, size
         self._kept: OrderedDict[Hashable, tuple[float, int, T]] = OrderedDict()
         self._taken = 0
@@ -69,6 +73,8 @@ class Cache(Generic[T]):
         found = self._kept.get(key)
         if found is None or found[0] <= self._now():
             return None
+        if self._sliding:
+            self._kept[key] = (self._now() + self._lifetime.total_seconds(), *found[1:])
         self._kept.move_to_end(key)
         return found
 

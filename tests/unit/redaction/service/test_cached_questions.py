@@ -148,13 +148,13 @@ def test_showing_answering_and_approving_compute_once_and_are_each_logged(site, 
 
 
 def test_only_a_changed_document_is_loaded_again(site):
-    """Each of them the first time, and none while nothing changes."""
-    loaded = []
+    """Each of them the first time, and none while nothing changes. Equal parts are joined once."""
+    loaded, joined = [], []
 
     def derive():
         with site.units() as uow:
             by_document.derive_from_documents(
-                CASE, uow, site.units, lambda some: loaded.append(some) or {}, dict
+                CASE, uow, site.units, lambda some: loaded.append(some) or {}, joined.append
             )
 
     derive()
@@ -162,6 +162,7 @@ def test_only_a_changed_document_is_loaded_again(site):
     site.decide_all("two")
     derive()
     assert loaded == [("asked", "one", "two"), ("two",)]
+    assert joined == [{}]
 
 
 def test_nothing_cached_is_used_once_the_keys_are_destroyed(site):
@@ -184,3 +185,12 @@ def test_a_cache_lets_go_of_what_is_too_much_or_too_old(clock):
     cache.sweep()
     gc.collect(0)
     assert [value() for value in held.values()] == [None] * 3
+
+
+def test_with_sliding_expiry_a_value_stays_only_while_it_is_used(clock):
+    """A case at work is not loaded anew every few minutes."""
+    cache, found = Cache(clock, MINUTE, 2, sliding=True), []
+    for seconds in (0, 40, 40, 61):
+        clock.forward(seconds)
+        found.append(cache.get("key", lambda: len(found)))
+    assert found == [0, 0, 0, 3]
