@@ -139,12 +139,18 @@ class TakenWords:
             for key in keys:
                 self._by_key[key].append((one, keys))
         self._keys = {key + more for key in self._by_key for more in (0, _COVERED)}
+        self._selected: dict[bytes, list[Taken]] = {}
 
     def select_for(self, index: bytes) -> list[Taken]:
         """Those that a file with this index may hold unproposed, the longest first.
 
         One without an index may hold any.
         """
+        if index not in self._selected:
+            self._selected[index] = self._select(index)
+        return list(self._selected[index])
+
+    def _select(self, index: bytes) -> list[Taken]:
         there = self._keys.intersection(array("I", index)) if self._keys else set()
         found = {
             one
