@@ -31,12 +31,13 @@ MANY = 100 if WIDE else 5
 
 
 class Work:
-    """Accepts an upload every few milliseconds and has each take effect once."""
+    """Accepts an upload every few milliseconds and has each take effect once, after ``pause``."""
 
     def __init__(self, database_url: str, bus: Any) -> None:
         self.bus = bus
         self.units = open_units(database_url)
         self.accepted: list[str] = []
+        self.pause = 0.0
         self._stop, self._enough = threading.Event(), threading.Event()
         self._running: Running | None = None
 
@@ -55,6 +56,9 @@ class Work:
             self.wait_for(MANY)
             yield
             self.wait_for(MANY)
+        except BaseException:
+            self._stop.set()  # or these workers would take the next test's messages
+            raise
         finally:
             self._enough.set()
             hand.join()
@@ -83,6 +87,7 @@ class Work:
             self._enough.wait(0.02)
 
     def _effect(self, event: Any, uow: Any) -> None:
+        time.sleep(self.pause)  # real time: what is simulated is a slow service
         row = new_id("row")
         uow.add(Plain(row, event.body["upload"], row))
 

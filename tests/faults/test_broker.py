@@ -1,6 +1,6 @@
 """RabbitMQ struck while work goes on: one node, and a cluster of three.
 
-Wide, every fault; in the gate the one that needs no restart. The brokers are the tests' own.
+Wide, every fault; otherwise the one that needs no restart. The brokers are the tests' own.
 """
 
 from __future__ import annotations
@@ -65,16 +65,10 @@ def cleared(url: str) -> None:
 @contextmanager
 def full_of_work(work: Work) -> Iterator[None]:
     """Messages wait on the broker: the service is too slow for them."""
-    plain = work.bus._work
-
-    def slow(received: object, handle: object) -> None:
-        time.sleep(0.5)  # real time: what is simulated is a slow service
-        plain(received, handle)
-
-    work.bus._work = slow
+    work.pause = 0.5
     assert until(lambda: work.bus.depth(QUEUE) > 10, 300)
     yield
-    work.bus._work = plain
+    work.pause = 0.0
 
 
 def wiped(node: RabbitMQ, work: Work) -> None:
