@@ -113,9 +113,9 @@ def read_case(tree: Path, data: Path, register: Register, papers: Sequence[Paper
 
 
 def wait_until_idle() -> None:
-    """Return once this process and all that it started have next to nothing to do."""
+    """Return once all that this process started has next to nothing to do."""
     before = -1.0
-    while (now := spent()) - before > _IDLE_SHARE * _IDLE_SECONDS:
+    while (now := _count_served()) - before > _IDLE_SHARE * _IDLE_SECONDS:
         before = now
         time.sleep(_IDLE_SECONDS)
 
