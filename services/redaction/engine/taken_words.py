@@ -75,12 +75,9 @@ class Taken:
     def _keys(self) -> dict[bytes, list[int]]:
         return {}
 
-    def describe(self) -> str:
-        """All that its proposals follow from."""
-        return self._description
-
     @cached_property
-    def _description(self) -> str:
+    def description(self) -> str:
+        """All that its proposals follow from."""
         written = sorted(self.written) if self.is_everyday else ()
         return repr((self.key, self.parts, self.like[2:], written, self.from_list))
 

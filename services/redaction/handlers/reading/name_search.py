@@ -144,7 +144,7 @@ def _find_names(reading: Reading, keys: frozenset[int], salt: bytes) -> list[Spa
 
 def _hash_taken(taken: Sequence[Taken], own: Iterable[str], open_salt: Callable[[], bytes]) -> str:
     """What a search depends on: the words, and the file's ``own`` marks that may cover some."""
-    said = repr(([one.describe() for one in taken], sorted(own)))
+    said = repr(([one.description for one in taken], sorted(own)))
     return hmac.digest(open_salt(), said.encode(), "sha256").hex()[:32] if taken else ""
 
 
