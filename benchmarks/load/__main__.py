@@ -1,6 +1,7 @@
 """``make load``: every scenario on one installation, one table each, and docs/load.md.
 
-Some of them measured again (``--only``) take the place of their old figures on the page.
+As each ends, its figures take the place of its old ones on the page, so that a later failure loses
+none of them.
 """
 
 from __future__ import annotations
@@ -8,13 +9,13 @@ from __future__ import annotations
 import argparse
 import json
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 from benchmarks.load import backlog, board, cost, dashboard, growth, soak, uploads
 from benchmarks.load.estate import Estate, estate
-from benchmarks.load.people import browsers, give_cases
+from benchmarks.load.people import browsers, give_cases, keep_signed_in
 from benchmarks.load.report import COMMIT, OBJECTS, page
 from benchmarks.page import name_commit
 
@@ -57,22 +58,27 @@ def main() -> int:
     parser.add_argument("--rate", type=float, help="files a second, for receipts and uploads")
     given = parser.parse_args()
     chosen = given.only or list(SCENARIOS)
+    found = Found()
     with estate() as running:
-        found = _play(running, chosen, quick=given.quick, rate=given.rate)
-    if not given.quick:
-        kept = json.loads(FIGURES.read_text()) if given.only and FIGURES.exists() else {}
-        found = kept | found
-    written = page(found)
-    print(written)
-    if not given.quick:
-        FIGURES.write_text(json.dumps(found, indent=1) + "\n")
-        PAGE.write_text(written)
+        for name, figures in _play(running, chosen, quick=given.quick, rate=given.rate):
+            print(name, figures, file=sys.stderr, flush=True)
+            found[name] = figures
+            if not given.quick:
+                _write_figures(found)
+    print(page(found))
     return int(any(one.get("failed") or one.get("lost") for one in found.values()))
 
 
-def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None) -> Found:
+def _write_figures(found: Found) -> None:
+    every = (json.loads(FIGURES.read_text()) if FIGURES.exists() else {}) | found
+    FIGURES.write_text(json.dumps(every, indent=1) + "\n")
+    PAGE.write_text(page(every))
+
+
+def _play(
+    running: Estate, chosen: list[str], *, quick: bool, rate: float | None
+) -> Iterator[tuple[str, dict[str, Any]]]:
     size = _QUICK if quick else _WHOLE
-    found = Found()
     people = browsers(running.lockgate, _people(chosen, size["people"]))
     documents, cases = list[str](), list[str]()
 
@@ -110,10 +116,9 @@ def _play(running: Estate, chosen: list[str], *, quick: bool, rate: float | None
                 running, cases=size["cases"], documents=many, first=_FEW, reviews=True
             )
         running.settle()
-        found[name] = plays[name]() | {OBJECTS: "SeaweedFS" if running.store else "a folder"}
-        found[name][COMMIT] = name_commit()
-        print(name, found[name], file=sys.stderr, flush=True)
-    return found
+        objects = "SeaweedFS" if running.store else "a folder"
+        yield name, plays[name]() | {OBJECTS: objects, COMMIT: name_commit()}
+        keep_signed_in(running.lockgate, people)
 
 
 def _people(chosen: list[str], most: int) -> int:

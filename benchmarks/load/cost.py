@@ -31,7 +31,7 @@ def run(estate: Estate, *, count: int) -> dict[str, float]:
         _send(load, estate, count)
         seconds, after = time.monotonic() - began, _spent(estate)
         load.receipts()
-    each = {name: (after[name] - before[name]) / count for name in after}
+    each = {name: (after[name] - before.get(name, 0)) / count for name in after}
     every = sum(spent for name, spent in each.items() if name.startswith("CPU seconds"))
     return {
         "files": count,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import secrets
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from itertools import cycle
 from typing import Any
@@ -51,6 +51,12 @@ def browsers(lockgate: Apart, count: int) -> list[requests.Session]:
     for number, session in enumerate(found):
         session.mount("http://", FromAddress(number))
     return found
+
+
+def keep_signed_in(lockgate: Apart, people: Iterable[requests.Session]) -> None:
+    """Let everybody open a page, because half an hour without one ends a session."""
+    for one in people:
+        one.get(f"{lockgate.settings.base_url}/cases", timeout=60).raise_for_status()
 
 
 def give_cases(lockgate: Apart, count: int) -> list[str]:
