@@ -181,6 +181,7 @@ class Visitor:
     # --- looking ------------------------------------------------------------------------------
     def look(self, name: str = "") -> None:
         """Judge the present page on a wide and on a narrow screen, and by every rule of axe."""
+        self.page.wait_for_load_state()  # a click returns before the next page is whole
         kept = self.page.viewport_size
         for width in (DESKTOP, PHONE) if kept["width"] == PHONE else (PHONE, DESKTOP):
             self.page.set_viewport_size({"width": width, "height": 800})
