@@ -130,16 +130,19 @@ class Keyring:
 
     def __init__(self) -> None:
         self._keys = {name: Ed25519PrivateKey.generate() for name in SERVICES}
+        # The same few tokens are signed and verified thousands of times.
+        self._signers = {name: functools.cache(key.sign) for name, key in self._keys.items()}
+        self.verify = functools.cache(self._verify)
 
     def signer(self, service: str) -> Callable[[bytes], bytes]:
         """The service's signing function."""
-        return self._keys[service].sign
+        return self._signers[service]
 
     def private(self, service: str) -> Ed25519PrivateKey:
         """The service's key itself, for a bootstrap."""
         return self._keys[service]
 
-    def verify(self, service: str, message: bytes, signature: bytes) -> bool:
+    def _verify(self, service: str, message: bytes, signature: bytes) -> bool:
         """Whether the service's key made the signature."""
         try:
             self._keys[service].public_key().verify(signature, message)
@@ -165,6 +168,7 @@ class Tested:
     digest: Callable[[], str]
     details: Mapping[str, str] = field(default_factory=dict)
     enrolled: set[str] = field(default_factory=set)
+    _forms: dict[str, tuple[str, str]] = field(default_factory=dict, init=False)
     __test__: ClassVar[bool] = False
 
     def routes(self) -> Iterator[tuple[Rule, str, Mark]]:
@@ -253,11 +257,14 @@ class Tested:
 
     def form_token(self, client, session_id: str) -> str:
         """A form token bound to this client's form cookie and sign-in."""
-        with client.session_transaction() as session:
-            session["csrf_token"] = "0" * 40
-            session["sign-in"] = session_id
-        signer = URLSafeTimedSerializer(self.app.secret_key, salt="wtf-csrf-token")
-        return signer.dumps("0" * 40)
+        if session_id not in self._forms:
+            cookies = self.app.session_interface.get_signing_serializer(self.app)
+            tokens = URLSafeTimedSerializer(self.app.secret_key, salt="wtf-csrf-token")
+            session = {"csrf_token": "0" * 40, "sign-in": session_id}
+            self._forms[session_id] = cookies.dumps(session), tokens.dumps("0" * 40)
+        cookie, token = self._forms[session_id]
+        client.set_cookie(self.app.config["SESSION_COOKIE_NAME"], cookie)
+        return token
 
     def without_views(self) -> None:
         """Replace every view by one that only says it was reached, so that nothing has effects."""
