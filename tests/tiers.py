@@ -15,6 +15,8 @@ IN_MAKE_TEST = (
     "tests/journeys/test_story.py",
 )
 """Tests elsewhere, and all that need a server, are marked `gate` here."""
+LONGEST = "tests/security/canary/test_canary.py"
+"""One test, about twice as long as any other in the gate."""
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -22,6 +24,11 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     mark_needs(item)
     if item.get_closest_marker("server") or not item.nodeid.startswith(IN_MAKE_TEST):
         item.add_marker(pytest.mark.gate)
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Start the longest test first, or it runs alone at the end while the other workers wait."""
+    items.sort(key=lambda item: not item.nodeid.startswith(LONGEST))
 
 
 @pytest.hookimpl(wrapper=True)

@@ -14,7 +14,7 @@ from tests.browser.cast import Cast
 from tests.browser.visitor import Visitor
 from tests.builders.files import pdf_text
 
-pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+pytestmark = [pytest.mark.server, pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 
 PAGES = (
     "Officers called at the house and found the rooms warm and clean.",

@@ -18,7 +18,7 @@ from services.commands.demo.story import Story
 from tests.browser.cast import Cast
 from tests.unit.notification.mailbox_kit import pages
 
-pytestmark = [pytest.mark.server, pytest.mark.slow]
+pytestmark = [pytest.mark.server, pytest.mark.long]
 
 
 def _hospital_with_a_sentence():

@@ -42,7 +42,7 @@ from tests.installations import Apart, Lockgate, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate
 from tests.unit.notification.mailbox_kit import ADDRESS, attachments, pages, parsed, to_panel
 
-pytestmark = [pytest.mark.server, pytest.mark.slow]
+pytestmark = [pytest.mark.server, pytest.mark.long]
 
 CHILD, RELATIVE = "Tilly Doyle", "Joan Ashworth"
 FAMILY = (("Child A", "child", CHILD), ("Grandmother", "relative", RELATIVE))
@@ -76,7 +76,7 @@ class Days:
         return re.search(rf"{self.people.base}/\S+", mails[0].get_body().get_content())[0]
 
 
-@pytest.fixture(params=["embedded", pytest.param("apart", marks=pytest.mark.long)])
+@pytest.fixture(params=["embedded", "apart"])
 def days(request, browser, tmp_path: Path, without_ocr) -> Iterator[Days]:
     """An installation that has the Panel's mailbox and a mail server with a certificate."""
     trusted = write_certificate(tmp_path / "relay.pem")

@@ -11,7 +11,7 @@ from tests.unit.redaction.service.test_withholding import words_of
 
 
 @pytest.mark.server
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("without_ocr")
 @pytest.mark.parametrize("installation", ["apart"], indirect=True)
 def test_a_passage_withheld_later_leaves_the_copy_that_a_father_already_has(installation):
