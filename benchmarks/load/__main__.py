@@ -107,18 +107,18 @@ def _play(
         "receipts": receipts,
     }
     for name in (one for one in SCENARIOS if one in chosen):
-        if name == "board":
-            growth.fill(running, cases=_FEW, documents=_FEW * 100)
-            cases += give_cases(running.lockgate, len(people))
-        if name in {"growth", "dashboard", "backlog"} and not documents:
-            many = size["documents" if {"growth", "backlog"} & {*chosen} else "cases"]
-            documents += growth.fill(
-                running, cases=size["cases"], documents=many, first=_FEW, reviews=True
-            )
-        running.settle()
+        with keep_signed_in(running.lockgate.settings.base_url, people):
+            if name == "board":
+                growth.fill(running, cases=_FEW, documents=_FEW * 100)
+                cases += give_cases(running.lockgate, len(people))
+            if name in {"growth", "dashboard", "backlog"} and not documents:
+                many = size["documents" if {"growth", "backlog"} & {*chosen} else "cases"]
+                documents += growth.fill(
+                    running, cases=size["cases"], documents=many, first=_FEW, reviews=True
+                )
+            running.settle()
         objects = "SeaweedFS" if running.store else "a folder"
         yield name, plays[name]() | {OBJECTS: objects, COMMIT: name_commit()}
-        keep_signed_in(running.lockgate, people)
 
 
 def _people(chosen: list[str], most: int) -> int:

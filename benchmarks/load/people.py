@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import os
 import secrets
-from collections.abc import Iterable, Iterator
+import threading
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from itertools import cycle
 from typing import Any
@@ -53,10 +55,29 @@ def browsers(lockgate: Apart, count: int) -> list[requests.Session]:
     return found
 
 
-def keep_signed_in(lockgate: Apart, people: Iterable[requests.Session]) -> None:
-    """Let everybody open a page, because half an hour without one ends a session."""
-    for one in people:
-        one.get(f"{lockgate.settings.base_url}/cases", timeout=60).raise_for_status()
+@contextmanager
+def keep_signed_in(
+    base: str, people: Sequence[requests.Session], every: float = 600.0
+) -> Iterator[None]:
+    """Let everybody open a page now and at intervals: half an hour without ends a session."""
+    stop = threading.Event()
+
+    def open_pages() -> None:
+        for one in people:
+            one.get(f"{base}/cases", timeout=60).raise_for_status()
+
+    def repeat() -> None:
+        while not stop.wait(every):
+            open_pages()
+
+    open_pages()
+    with ThreadPoolExecutor(1) as beside:
+        repeating = beside.submit(repeat)
+        try:
+            yield
+        finally:
+            stop.set()
+    repeating.result()
 
 
 def give_cases(lockgate: Apart, count: int) -> list[str]:

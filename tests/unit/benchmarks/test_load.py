@@ -4,6 +4,7 @@ import math
 import random
 import threading
 from dataclasses import asdict
+from types import SimpleNamespace
 
 import pytest
 from hypothesis import given
@@ -12,6 +13,7 @@ from hypothesis import strategies as st
 from benchmarks.load.arrivals import failures, open_loop, poisson
 from benchmarks.load.estate import waiting
 from benchmarks.load.figures import percentile, slope
+from benchmarks.load.people import keep_signed_in
 from benchmarks.load.report import COMMIT, OBJECTS, page
 from shared.observe.metrics import Metrics
 
@@ -111,3 +113,22 @@ def test_the_page_shows_every_scenario_with_its_aim():
     assert "| CPU seconds | 0.200 |" in written
     assert "proxy" not in written
     assert "| intake web | 80.0 | 81.0 | 0 | 0 | no |" in written
+
+
+def test_people_open_pages_while_a_scenario_is_prepared():
+    """They do so again and again, and a refusal in between is raised at the end."""
+    opened, refused = [], threading.Event()
+
+    def check():
+        if len(opened) == 3:
+            refused.set()
+            raise RuntimeError("signed out")
+
+    def get(address, timeout):
+        opened.append(address)
+        return SimpleNamespace(raise_for_status=check)
+
+    people = [SimpleNamespace(get=get)]
+    with pytest.raises(RuntimeError, match="signed out"), keep_signed_in("", people, every=0.01):
+        assert refused.wait(60)
+    assert opened == ["/cases"] * 3
