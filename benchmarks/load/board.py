@@ -46,7 +46,7 @@ def run(
         path = path.format(cases[who]) if cases else path
         answer = people[who].get(f"{base}{path}", timeout=30)
         if not answer.ok or says not in answer.text:
-            raise RuntimeError(f"GET {answer.status_code}")
+            raise RuntimeError(f"GET {choose_page(number)} {answer.status_code}")
 
     for number in range(len(people)):
         look(0, number)

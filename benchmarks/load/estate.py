@@ -26,8 +26,10 @@ from tests.server_processes.rabbitmq import RabbitMQ
 from tests.server_processes.seaweedfs import SeaweedFS
 
 _PATIENCE = 1500.0
-"""Seconds; whoever does nothing for half an hour is signed out."""
+"""Seconds that the services have to come to rest."""
 _MOST_ERRORS = 20
+_ERROR = re.compile(r'"level": "error"|(?:ERROR|FATAL):  (?!could not serialize)')
+"""A lost race in the database is tried again, and is no error."""
 _TICKS = os.sysconf("SC_CLK_TCK")
 _PAGE = os.sysconf("SC_PAGE_SIZE")
 _ANSWERED = re.compile(
@@ -177,16 +179,15 @@ def estate() -> Iterator[Estate]:
             settings |= on_servers(folder, store.place)
         lockgate = Apart(folder / "l", postgres.url, rabbitmq.url, settings)
         stack.callback(lockgate.stop)
-        stack.callback(_tell_errors, lockgate)
+        stack.callback(_tell_errors, lockgate, postgres)
         yield Estate(postgres, rabbitmq, store, lockgate)
 
 
-def _tell_errors(lockgate: Apart) -> None:
-    """Print what the services logged as errors: their logs go with the folder."""
-    for process in lockgate.running.values():
-        with process.log.open(errors="replace") as lines:
-            errors = (line for line in lines if '"level": "error"' in line)
-            sys.stderr.writelines(islice(errors, _MOST_ERRORS))
+def _tell_errors(lockgate: Apart, postgres: Postgres) -> None:
+    """Print the errors that services and database logged: their logs go with the folder."""
+    for log in (*(one.log for one in lockgate.running.values()), *postgres.folder.glob("*.log")):
+        with log.open(errors="replace") as lines:
+            sys.stderr.writelines(islice(filter(_ERROR.search, lines), _MOST_ERRORS))
 
 
 def _below(root: int) -> Iterator[tuple[int, float, int]]:
