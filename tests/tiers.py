@@ -16,7 +16,7 @@ IN_MAKE_TEST = (
 )
 """Tests elsewhere, and all that need a server, are marked `gate` here."""
 LONGEST = "tests/security/canary/test_canary.py"
-"""One test, about twice as long as any other in the gate."""
+"""The file of the longest test in the gate."""
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
