@@ -12,7 +12,6 @@ import os
 import shutil
 import subprocess
 import sys
-import tarfile
 import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -48,8 +47,8 @@ def extract_release(commit: str, tmp_path: Path) -> Path:
     if taken.returncode:
         absent(f"the repository's history, with commit {commit}")
     folder = tmp_path / "release"
-    with tarfile.open(fileobj=io.BytesIO(taken.stdout)) as archive:
-        archive.extractall(folder, filter="data")
+    folder.mkdir()
+    subprocess.run([program("tar"), "-x", "-C", folder], input=taken.stdout, check=True)
     shutil.copytree(assets.FOLDER / "govuk", folder / "shared" / "web" / "static" / "govuk")
     return folder
 

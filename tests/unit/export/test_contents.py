@@ -5,7 +5,6 @@ from __future__ import annotations
 import csv
 import json
 import subprocess
-import tarfile
 from pathlib import Path
 
 import lxml.html
@@ -180,8 +179,8 @@ def test_damaged_lines_cost_only_their_own_rows(place, story):
 def test_an_export_of_0_3_0_passes_the_checks_of_the_format_page(tmp_path):
     """That release made it of the short story. A changed file fails them."""
     program("openssl")
-    with tarfile.open(Path(__file__).with_name("export-0.3.0.tar.gz")) as archive:
-        archive.extractall(tmp_path, filter="data")
+    archive = Path(__file__).with_name("export-0.3.0.tar.gz")
+    subprocess.run([program("tar"), "-xzf", archive, "-C", tmp_path], check=True)
     page = (Path(__file__).parents[3] / "docs/formats/export.md").read_text()
     script = page.partition("```sh\n")[2].partition("```")[0]
     kit.check_manifest(tmp_path)
