@@ -340,7 +340,11 @@ def _unavailable(error: Exception) -> Unavailable:
         return Unavailable(
             "database-unavailable", f"The database cannot be written. {advised}", errno=disk
         )
-    return Unavailable("database-unavailable", "The database does not answer. Try again later.")
+    return Unavailable(
+        "database-unavailable",
+        "The database does not answer. Try again later.",
+        cause=type(cause).__name__,  # its message can quote what was stored
+    )
 
 
 def _disk_error(cause: object) -> int:

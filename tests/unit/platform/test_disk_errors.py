@@ -10,6 +10,7 @@ from pathlib import Path
 import psycopg.errors
 import pytest
 from sqlalchemy.exc import InternalError, OperationalError
+from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 
 from shared.adapters.db import database_errors, open_engine, scrub, writing
 from shared.domain.errors import Unavailable
@@ -46,6 +47,21 @@ def test_what_postgresql_says(kind: type[OperationalError], cause: Exception, nu
     with pytest.raises(Unavailable, match="database-unavailable") as raised, database_errors():
         raise kind("INSERT", {}, cause)
     assert raised.value.facts == {"errno": number}
+
+
+@pytest.mark.parametrize(
+    ("error", "cause"),
+    [
+        (OperationalError("SELECT", {}, psycopg.errors.OutOfMemory("Tilly")), "OutOfMemory"),
+        (OperationalError("SELECT", {}, psycopg.errors.ConnectionTimeout()), "ConnectionTimeout"),
+        (PoolTimeoutError(), "TimeoutError"),
+    ],
+)
+def test_another_failure_names_its_cause(error: Exception, cause: str):
+    """By the name of the driver's error alone: its message can quote what was stored."""
+    with pytest.raises(Unavailable, match="database-unavailable") as raised, database_errors():
+        raise error
+    assert raised.value.facts == {"cause": cause}
 
 
 def test_what_sqlite_says(tmp_path: Path):
