@@ -25,7 +25,7 @@ def records(text: str, delimiter: str) -> Iterator[list[str]]:
     """
     text = _LINE_END.sub("\n", TOLD.sub("", text, count=1))
     end = re.escape(delimiter) + r"\n"
-    cell = re.compile(rf'(?: *+"((?:[^"]++|"")*+)" *+|([^{end}]*+))([{end}]|\Z)')
+    cell = re.compile(rf'(?: *+"((?>[^"]++|"")*+)" *+|([^{end}]*+))([{end}]|\Z)')
     at = 0
     while at < len(text):
         stop = text.find("\n", at)

@@ -359,7 +359,7 @@ def find_signed(text: str, sign: str) -> Iterator[tuple[int, int]]:
         text = text.replace(other, "")
     gap = r"[^\S\t]" if sign == BLACKED else r"[^\S\t\n]"
     done = end = 0
-    for found in re.finditer(rf"[^\s{sign}]{sign}+(?:{gap}*+\S{sign}+)*+", text):
+    for found in re.finditer(rf"[^\s{sign}]{sign}+(?>{gap}*+\S{sign}+)*+", text):
         start = end + found.start() - done - text.count(sign, done, found.start())
         done, end = found.end(), start + len(found[0]) - found[0].count(sign)
         yield start, end

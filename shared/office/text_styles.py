@@ -16,7 +16,7 @@ STYLE_SIGNS = f"{chr(_FIRST)}-{chr(_OVERFLOW)}"
 LOOK_SIGNS = f"{BLACKED}{BOLD}{STYLE_SIGNS}"
 """Both are for character classes."""
 _STYLE = re.compile(f"[{STYLE_SIGNS}]")
-_STRETCH = re.compile(rf"[^\s{STYLE_SIGNS}]([{STYLE_SIGNS}])(?:[^\S\t\n]*+\S\1)*+")
+_STRETCH = re.compile(rf"[^\s{STYLE_SIGNS}]([{STYLE_SIGNS}])(?>[^\S\t\n]*+\S\1)*+")
 
 
 class TextStyle(NamedTuple):

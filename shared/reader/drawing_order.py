@@ -18,7 +18,7 @@ from pdfminer.pdfpage import PDFPage
 from pdfminer.pdftypes import PDFStream, stream_value
 
 _LEFTWARD = re.compile("[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3]")
-_OUTLINE = re.compile(rb"(?<=\s)(?:[-.\d ]++[mlc]\s|h\s){8,}+")  # slow to parse, and holds no text
+_OUTLINE = re.compile(rb"(?<=\s)(?>[-.\d ]++[mlc]\s|h\s){8,}+")  # slow to parse, and holds no text
 _GAP, _NEXT_LINE = 1.0, 6.0  # points
 
 

@@ -15,7 +15,7 @@ Range = tuple[int, int]
 
 _COLOUR = r"(?:light |dark )?(?:red|amber|yellow|green|blue|purple|pink|grey|filled black)"
 _LOOK = rf"(?:highlighted(?: {_COLOUR})?|boxed|bold|underlined|in {_COLOUR})"
-_WORDS = r"(?P<words>(?:[^\[\]\n]|\[[^\[\]\n]*\])*+)"
+_WORDS = r"(?P<words>(?>[^\[\]\n]|\[[^\[\]\n]*\])*+)"
 _NOTE = re.compile(
     rf"\[{_LOOK}(?:, in part|, [a-z]+ word)?: {_WORDS}\]"
     rf"| ?\[(?:{_COLOUR}(?: row)?|drawn (?:ring|box|arrow|line|shape), position not shown"

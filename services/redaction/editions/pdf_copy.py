@@ -13,7 +13,7 @@ from pikepdf import Dictionary, Object, Pdf, Stream
 from services.redaction.editions.pdf_objects import PdfObjects
 
 # As the library spells them: brackets inside a string are escaped, and a string points nowhere.
-_STRING_OR_REFERENCE = re.compile(rb"\((?:[^\\)]|\\.)*+\)|(?<!\S)(\d++) 0 R", re.DOTALL)
+_STRING_OR_REFERENCE = re.compile(rb"\((?>[^\\)]|\\.)*+\)|(?<!\S)(\d++) 0 R", re.DOTALL)
 
 
 class Copy:

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from functools import lru_cache
 
 WORD = re.compile(
-    r"(?P<number>\d++(?:[-/.:,]\d++)*+(?!\w))|(?P<sign>[^\w \u00a0\u200b]|_)(?P=sign)*+"
-    r"|[\u3400-\u9fff]|(?:[^\W_\u3400-\u9fff]|[\u0300-\u036f\u00ad\u200b])++"
+    r"(?P<number>\d++(?>[-/.:,]\d++)*+(?!\w))|(?P<sign>[^\w \u00a0\u200b]|_)(?P=sign)*+"
+    r"|[\u3400-\u9fff]|(?>[^\W_\u3400-\u9fff]|[\u0300-\u036f\u00ad\u200b])++"
 )
 """A word, a number with its strokes and stops, or a sign however often it is repeated."""
 _LONGEST = 40  # letters; anything longer is a code

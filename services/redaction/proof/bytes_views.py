@@ -17,13 +17,13 @@ from services.redaction.proof.syntax import without_syntax
 
 _CHARACTER = rb"[\t\x20-\x7e]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}"
 # Possessive: a way back from each character takes a hundred times the memory of a long text.
-_STRINGS = re.compile(rb"(?:" + _CHARACTER + rb"){6,}+")
-_SURE = re.compile(rb"(?:" + _CHARACTER + rb"|[\r\n]){24,}+")
+_STRINGS = re.compile(rb"(?>" + _CHARACTER + rb"){6,}+")
+_SURE = re.compile(rb"(?>" + _CHARACTER + rb"|[\r\n]){24,}+")
 _LATIN = re.compile(rb"[\t\x20-\x7e\xa0-\xff]{6,}")
 # In pixels a run counts that has as many letters and digits as the shortest value looked for there.
 _LETTERS, _SIGNS = rb"[A-Za-z0-9\xc0-\xd6\xd8-\xf6\xf8-\xfe]", rb"[\t\x20-/:-@[-`{-~\xa0-\xbf]"
 _LETTER = _LETTERS + _SIGNS + rb"{0,8}+"
-_DENSE_LATIN = re.compile(_LETTER + rb"(?:" + _LETTER + rb"){5,}+")
+_DENSE_LATIN = re.compile(_LETTER + rb"(?>" + _LETTER + rb"){5,}+")
 # Runs of one shade are most of a page and no value. Each is looked for by itself: a beginning that
 # is always the same is found many times faster than one of several.
 _ONE_SHADE = [re.compile(shade * 4 + shade + b"*") for shade in (b"\xff", b"\0", b"\x55", b"\xaa")]

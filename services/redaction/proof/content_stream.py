@@ -23,11 +23,11 @@ Matrix = tuple[float, float, float, float, float, float]
 Fonts = Callable[[bytes], Font]
 
 _STRING = rb"\([^()]*+\)|<[^<>]*+>"
-_ARRAY = rb"\[(?:[^\[\]()<>]*+(?:" + _STRING + rb"))*+[^\[\]()<>]*+\]"
+_ARRAY = rb"\[(?>[^\[\]()<>]*+(?:" + _STRING + rb"))*+[^\[\]()<>]*+\]"
 _NAME = rb"/[^\s/<>\[\]()%{}]*+"
 _WORD = rb"[A-Za-z'\"][A-Za-z0-9*'\"]*+"
 _ONE = (
-    rb"((?:[^A-Za-z'\"%(<\[/]++|<<|" + _ARRAY + rb"|" + _STRING + rb"|" + _NAME + rb")*+)"
+    rb"((?>[^A-Za-z'\"%(<\[/]++|<<|" + _ARRAY + rb"|" + _STRING + rb"|" + _NAME + rb")*+)"
     rb"(" + _WORD + rb"|%[^\r\n]*+|\Z)"
 )
 # What writers of text repeat most is taken in one step: a line or a shape with its own place and
@@ -38,7 +38,7 @@ _TEXT = (
     rb"BT\s++(?:\d\s++Tr\s*+)?(/\w++)\s++([\d.]++)\s++Tf\s++(" + _NUMBERS + rb")Tm\s*+"
     rb"(\[\([^()]*+\)\]|" + _ARRAY + rb"|" + _STRING + rb")\s*+T[jJ]\s++ET"
 )
-_SHAPE = rb"((?:(?:" + _NUMBERS + rb"[mlc]|h)\s++)++[fS])"
+_SHAPE = rb"((?>(?:" + _NUMBERS + rb"[mlc]|h)\s++)++[fS])"
 _SAVED = (
     rb"((?:\s*+EMC)?(?:\s*+" + _MARK + rb")?\s*+q\s++(" + _NUMBERS + rb")cm\s*+(/\w++)\s++cs\s++"
     rb"" + _NUMBERS + rb"scn\s++(?:" + _TEXT + rb"|" + _SHAPE + rb")\s++Q(?=\s))"
@@ -56,7 +56,7 @@ _KERNED = re.compile(rb"\)\s*-?\d{1,2}(?:\.\d*)?\s*\(")
 _INLINE_IMAGE = re.compile(rb"\bBI\b[^()]*?\bID\s.*?\sEI\b", re.DOTALL)
 _ODD = re.compile(rb"\\(?:[^0-7nrtbf]|[4-7][0-7][0-7])")
 _INNER = re.compile(rb"\([^()]*+\(")
-_NESTED = re.compile(rb"\(([^()]*+(?:\((?:[^()]*+(?:\([^()]*+\)[^()]*+)*+)\)[^()]*+)++)\)")
+_NESTED = re.compile(rb"\(([^()]*+(?>\((?:[^()]*+(?>\([^()]*+\)[^()]*+)*+)\)[^()]*+)++)\)")
 _APART, _BACK = -180.0, 300.0  # adjustments inside an array beyond which a piece ends
 _LINE = 0.4  # of the font size: base lines nearer than this are one
 _GAP = 0.18  # of the font size: more than this between two pieces is a space

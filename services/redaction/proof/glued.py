@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 
-_GAP = r"(?:[^\w',;:!?()\[\]]|_)*+"  # what ends a clause or a label is inside no name
+_GAP = r"(?>[^\w',;:!?()\[\]]|_)*+"  # what ends a clause or a label is inside no name
 _AFFIX = 2  # letters that make another word of a name: "carried", "tomorrow"
 _WORD = 14  # letters of the longest word that holds one in its middle: "paediatrician"
 _BEFORE, _AFTER = re.compile(r"[^\W\d_]*$"), re.compile(r"[^\W\d_]*")

@@ -18,8 +18,8 @@ _REACH = 8  # characters beside a value that are looked at
 
 _ANY_GAP = r"[\W_]*+"
 _NARROW_GAP = r"[\W_]{0,3}+"
-_MEDIUM_GAP = r"(?:[^\w\[\]]|_){0,3}+"  # not out of a label: "[Day 0 - 14] 0930"
-_SHORT_GAP = r"(?:[^\w\[\]:\r\n\t]|_)?+"  # nor across a time of day, a line or a cell
+_MEDIUM_GAP = r"(?>[^\w\[\]]|_){0,3}+"  # not out of a label: "[Day 0 - 14] 0930"
+_SHORT_GAP = r"(?>[^\w\[\]:\r\n\t]|_)?+"  # nor across a time of day, a line or a cell
 _PDF_DATE = re.compile(r"D:\d{14}")
 _WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+")  # "atHX" and "QPand" are two
 _SIGNS = re.compile(r"[\W_]+")

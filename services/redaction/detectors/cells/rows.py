@@ -10,7 +10,7 @@ from services.redaction.domain.reading import Block, BlockKind, Page, Reading
 Range = tuple[int, int]
 
 _APART = re.compile(r"\t| \| ")
-_LINES = re.compile(r"^(?:[^\S\n]*+\S[^\n]*?(?:\t| \| )[^\n]*+(?:\n|\Z)){2,}+", re.MULTILINE)
+_LINES = re.compile(r"^(?>[^\S\n]*+\S[^\n]*?(?:\t| \| )[^\n]*+(?:\n|\Z)){2,}+", re.MULTILINE)
 _LINE = re.compile(r"[^\n]+")
 _SHEET = re.compile(r"(?:Hidden s|S)heet \d+")
 TYPED = -2

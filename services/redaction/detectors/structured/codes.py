@@ -18,7 +18,7 @@ from services.redaction.domain.spans import Category, Reason, Span
 
 NAME = "codes"
 _PIECE = r"(?:[A-Z]{1,5}|[A-Za-z]{0,4}[0-9][A-Za-z0-9]{0,24}+)(?![A-Za-z0-9])"
-_FROM_FIGURE = re.compile(rf"[0-9][A-Za-z0-9]{{0,24}}+(?:[-/._]{_PIECE}){{1,12}}+(?!:[0-9])")
+_FROM_FIGURE = re.compile(rf"[0-9][A-Za-z0-9]{{0,24}}+(?>[-/._]{_PIECE}){{1,12}}+(?!:[0-9])")
 _LED = re.compile(r"(?<![A-Za-z0-9])(?:[A-Z]{1,5}[-/._]){0,2}[A-Za-z]{0,4}\Z")
 # what a narrow cell shows of a number or a day: "07700 9...", "04/05/2..."
 _CUT_OFF = re.compile(r"[0-9](?:[ /-]?[0-9]){4,12}(?=[ /-]?\.\.\.(?!\.))")

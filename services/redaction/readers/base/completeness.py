@@ -30,7 +30,7 @@ _PART = BlockKind.PART
 _TOLERATED = 1  # word: a symbol font may show three letters as three signs
 _UNSHOWN_HTML = re.compile(
     r"<!--.*?(?:-->|\Z)|<(script|style|template|svg|iframe|object)\b.*?(?:</\1|\Z)[^<>]*>?"
-    r"""|<[a-z/!?](?:=\s*"[^"]*"|=\s*'[^']*'|[^>])*+>?""",
+    r"""|<[a-z/!?](?>=\s*"[^"]*"|=\s*'[^']*'|[^>])*+>?""",
     re.IGNORECASE | re.DOTALL,
 )
 _SHOWN_PARTS = re.compile(

@@ -10,7 +10,7 @@ import re
 
 _TAG = re.compile(
     rb"<(/?)text:(section|p|h|hidden-paragraph|hidden-text)(?=[\s/>])"
-    rb"""((?:[^<>"']|"[^<"]*+"|'[^<']*+')*+)>"""
+    rb"""((?>[^<>"']|"[^<"]*+"|'[^<']*+')*+)>"""
 )
 _HIDES = re.compile(rb"""\stext:(?:display\s*=\s*["']none|is-hidden\s*=\s*["']true)""")
 _VALUE = re.compile(rb"""\stext:string-value\s*=\s*(["'])(.*?)\1""", re.DOTALL)

@@ -7,7 +7,7 @@ import re
 from services.redaction.readers.base.pictures_inside import Placement, crop_picture
 
 _HEAD = re.compile(
-    rb"\\pict\b((?:\s|\\(?!bin)[a-zA-Z]+-?\d*|\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*+\})*+\})*+)"
+    rb"\\pict\b((?>\s|\\(?!bin)[a-zA-Z]+-?\d*|\{(?>[^{}]|\{(?>[^{}]|\{[^{}]*\})*+\})*+\})*+)"
     rb"(?:\\bin(\d{1,9}) ?|([0-9a-fA-F\s]*))"
 )
 _NUMBER = re.compile(rb"\\pic([a-z]+)(-?\d{1,9})")

@@ -16,7 +16,7 @@ from services.redaction.readers.office.hidden_sections import with_hidden_marked
 from shared.ports.program import ProgramSource
 
 _RTF = re.compile(
-    rb"(\\fldinst(?:[\s{}]|\\[a-z]+-?\d*+)*+)(?:(?:CREATE|SAVE|PRINT)?DATE|TIME|FILENAME)\b",
+    rb"(\\fldinst(?>[\s{}]|\\[a-z]+-?\d*+)*+)(?:(?:CREATE|SAVE|PRINT)?DATE|TIME|FILENAME)\b",
     re.IGNORECASE,
 )
 _OPENDOCUMENT = re.compile(
