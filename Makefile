@@ -72,7 +72,7 @@ $(AXE): tests/browser/package-lock.json | assets
 	@PATH="$$PATH:$(abspath $(BIN))" npm ci --prefix tests/browser --ignore-scripts --no-audit --no-fund --silent
 	@touch $@
 
-test: dev assets check ## Run the checks, the unit tests and the story; needs no server (MARKER=server: those only)
+test: dev assets check ## Run the checks and the unit tests; needs no server (MARKER=server: those only)
 	@$(PYTEST) --dist worksteal -m "$(IN_GATE) and ($(or $(MARKER),not gate))"
 
 gate: dev assets check ## Run `make test` and the tests of servers, browser, guarantees and upgrades

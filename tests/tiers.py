@@ -8,13 +8,10 @@ import pytest
 
 from tests.servers import mark_needs
 
-IN_MAKE_TEST = (
-    "tests/architecture/",
-    "tests/unit/",
-    "tests/security/test_leak_vectors.py",
-    "tests/journeys/test_story.py",
-)
-"""Tests elsewhere, and all that need a server, are marked `gate` here."""
+LEAK_VECTORS = "tests/security/test_leak_vectors.py"
+"""Its cases carry their own marks."""
+IN_MAKE_TEST = ("tests/architecture/", "tests/unit/", LEAK_VECTORS)
+"""Tests elsewhere, those that need a server, and slow ones that use a program are marked `gate`."""
 LONGEST = "tests/security/canary/test_canary.py"
 """The file of the longest test in the gate."""
 
@@ -22,7 +19,10 @@ LONGEST = "tests/security/canary/test_canary.py"
 def pytest_itemcollected(item: pytest.Item) -> None:
     """Mark the test before ``-m`` chooses."""
     mark_needs(item)
-    if item.get_closest_marker("server") or not item.nodeid.startswith(IN_MAKE_TEST):
+    marks = {one.name for one in item.iter_markers()}
+    # CI would run such a test twice: without the programs, and with them.
+    costly = marks >= {"outside", "slow"} and not item.nodeid.startswith(LEAK_VECTORS)
+    if "server" in marks or costly or not item.nodeid.startswith(IN_MAKE_TEST):
         item.add_marker(pytest.mark.gate)
 
 

@@ -19,7 +19,7 @@ from tests.browser.cast import Cast
 from tests.browser.visitor import Visitor
 from tests.unit.notification.mailbox_kit import pages
 
-pytestmark = [pytest.mark.server, pytest.mark.slow]
+pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 
 
 def days(ahead: int) -> datetime:

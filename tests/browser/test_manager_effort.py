@@ -29,7 +29,7 @@ from tests.installations import Lockgate, fresh_settings
 from tests.simulators.notify import NotifySimulator
 from tests.unit.notification.mailbox_kit import pages
 
-pytestmark = [pytest.mark.server, pytest.mark.slow]
+pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 
 MOST_LOADS, MOST_CLICKS = 25, 35
 CHILD, MOTHER, HOME = "Tilly Doyle", "Erin Ashworth", "9 Quarry Rise, HX1 5ZZ"
@@ -89,9 +89,7 @@ def running(tmp_path: Path, notify, without_ocr) -> Iterator[Lockgate]:
     started.stop()
 
 
-@pytest.mark.parametrize(
-    "keyboard", [False, pytest.param(True, marks=pytest.mark.long)], ids=["mouse", "keyboard"]
-)
+@pytest.mark.parametrize("keyboard", [False, True], ids=["mouse", "keyboard"])
 def test_a_second_case_takes_25_loads_and_35_clicks(
     running, notify, browser, keyboard, record_property
 ):

@@ -132,6 +132,7 @@ def test_unknown_fields_are_refused_by_name(service: Tested):
 
 
 @pytest.mark.slow
+@pytest.mark.long
 def test_each_description_is_true_of_where_its_service_stands(lockgate):
     """On a running site each service is described under its mount, and asked there it answers."""
     base = lockgate.settings.base_url

@@ -13,7 +13,7 @@ from services.commands.demo.story import READERS, SEATS, Story
 from tests.journeys.test_own_documents import text_of
 from tests.unit.intake.review_kit import TERMS
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+pytestmark = [pytest.mark.slow, pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 
 SECOND = "family-two"  # an account that has no part in this case
 WORK = {"sort": "review-meeting", "held_at": "2027-02-01T10:00:00Z", "purpose": "To plan the work."}

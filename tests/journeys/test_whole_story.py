@@ -9,7 +9,7 @@ from services.commands.demo.command import write_received
 from services.commands.demo.whole_story import WholeStory
 from tests.unit.notification.mailbox_kit import pages
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 
 def test_the_whole_story_publishes_two_reviews_that_name_nobody(

@@ -115,6 +115,7 @@ def test_a_killed_worker_loses_nothing_and_comes_back(reading: Reading) -> None:
     assert "redaction ready" in reading.ask_manager("ready")
 
 
+@pytest.mark.long
 def test_the_worker_ends_with_lockgate_however_that_ends(reading: Reading) -> None:
     """SIGKILL leaves no process, Ctrl-C lets work finish, and a lost worker ends the site."""
     lockgate = reading.lockgate

@@ -629,6 +629,7 @@ def test_poison_that_kills_its_consumers_harms_no_other(bus, kit):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("deliveries", [6])
+@pytest.mark.long
 def test_a_file_that_kills_its_process_takes_no_other_with_it(bus, kit, tmp_path):
     """Three consumers of a process die together again and again: only the cause is given up."""
     done = tmp_path / "done"

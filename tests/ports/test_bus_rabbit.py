@@ -375,6 +375,7 @@ def test_delay_is_rounded_up(wish, seconds):
     assert topology.rounded_delay(wish) == seconds
 
 
+@pytest.mark.long
 def test_retry_survives_a_broker_restart(bus, kit, rabbitmq):
     """A delayed message is as durable as a waiting one."""
     heard = Heard(Outcome(Verdict.RETRY, "busy", 4))

@@ -12,13 +12,15 @@ import flask
 import pytest
 
 from shared.contracts.events import SERVICES
-from shared.domain.policy import Action
+from shared.domain.policy import Action, Role
 from shared.web.app import UnguardedRouteError
 from tests.security.matrix import REACHED, Tested, Whose, crossed, straight, visitors
 from tests.security.route_objects import BUILDERS
 from tests.unit.intake.people.kit import Site
 
 _VOLATILE = {"X-Request-Id", "Date"}
+_THREE = (f"everywhere {Role.AGENCY_OFFICER}", f"on the case {Role.MANAGER}", "owner")
+"""One visitor for each thing that rights follow from: an agency, a case and owning."""
 
 
 def test_every_service_that_can_start_is_in_the_matrix():
@@ -72,17 +74,20 @@ def test_each_view_is_reached_by_exactly_those_the_policy_names(service: Tested)
 
 
 @pytest.mark.slow
-def test_what_is_elsewhere_and_what_is_missing_look_the_same(service: Tested):
+@pytest.mark.parametrize(
+    "everybody", [False, pytest.param(True, marks=pytest.mark.long)], ids=["three", "everybody"]
+)
+def test_what_is_elsewhere_and_what_is_missing_look_the_same(service: Tested, everybody):
     """Every refusal on one route has the same bytes for one visitor, and changes nothing."""
     _enrol_all(service)
     before = service.digest()
     different = []
     compared = 0
+    people = {one.name: one for one in visitors() if one.person and one.active}
+    chosen = [people[name] for name in (people if everybody else _THREE)]
     for rule, method, mark in service.routes():
         named = bool(rule.arguments - service.details.keys())
-        for visitor in visitors():
-            if not visitor.person or not visitor.active:
-                continue
+        for visitor in chosen:
             seen = {
                 _shown(service.visit(visitor, method, service.address(rule, whose)))
                 for whose in straight(service, rule)

@@ -110,6 +110,7 @@ def bundle_of(reader: Player) -> bytes:
 
 
 @pytest.mark.slow
+@pytest.mark.long
 def test_the_data_folder_of_the_first_release_opens_whole(release: Path, tmp_path: Path) -> None:
     """It migrates, is accounted for, its log verifies, and the reviewer gets the same bytes."""
     settings = fresh_settings(tmp_path / "data")

@@ -26,6 +26,7 @@ from tests.upgrade.test_data_folder import (
 
 
 @pytest.mark.slow
+@pytest.mark.long
 def test_no_guest_stays_under_the_directorys_key(tmp_path: Path, monkeypatch) -> None:
     """Not the contact details of a link that was renewed either; nothing is lost."""
     release, settings = extract_release("76543d53", tmp_path), fresh_settings(tmp_path / "data")

@@ -142,8 +142,15 @@ def check_board(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
 
 
 @pytest.mark.slow
-def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    "ocr", [False, pytest.param(True, marks=pytest.mark.long)], ids=["without-ocr", "ocr"]
+)
+def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
+    ocr, request: pytest.FixtureRequest, tmp_path: Path
+) -> None:
     """Users read what they read, its export verifies, and only the team's doubtful places close."""
+    if not ocr:
+        request.getfixturevalue("without_ocr")
     release, export = extract_release(RELEASE, tmp_path), tmp_path / "export"
     settings = fresh_settings(tmp_path / "data")
     assert lockgate(release, settings, "--version").split()[-1] == "0.3.0"

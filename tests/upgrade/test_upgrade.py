@@ -146,6 +146,7 @@ def _counted(tables: dict[str, list[dict]]) -> Counter[tuple[str, str]]:
 
 @each_service
 @pytest.mark.slow
+@pytest.mark.long
 def test_every_step_keeps_what_was_there(service: str, url: str) -> None:
     """Up and down again over each step, the rows of before are the same."""
     engine = open_engine(url, service)

@@ -210,6 +210,7 @@ def check_passage_is_the_cases(story: ReviewStory, note: str) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.long
 def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path: Path) -> None:
     """Users read what they read, its passages are the case's, and the log and fsck are clean."""
     release = extract_release(RELEASE, tmp_path)
