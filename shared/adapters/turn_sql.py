@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 from sqlalchemy import Engine, text
 
-from shared.adapters.db import reading
+from shared.adapters.db import read_committed, reading
 
 
 @contextmanager
@@ -20,6 +20,7 @@ def in_turn(engine: Engine, name: str) -> Iterator[bool]:
     if engine.dialect.name != "postgresql":
         yield True
         return
-    with reading(engine) as connection:
+    # Behind a serializable transaction, others' predicate locks pile up until memory runs out.
+    with reading(read_committed(engine)) as connection:
         key = text("SELECT pg_try_advisory_xact_lock(hashtext(current_schema() || '.' || :name))")
         yield bool(connection.scalar(key, {"name": name}))
