@@ -20,6 +20,7 @@ from tests.journeys.watching import (
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.long
 def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) -> None:
     """From the agencies' uploads to the Panel's receipt, and every promise checked on the result.
 
