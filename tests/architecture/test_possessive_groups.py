@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import ast
 import re
-from pathlib import Path
 
 import pytest
 
-PROJECT = Path(__file__).resolve().parents[2]
+from tests.architecture.test_house import CODE
+
 _TOKEN = re.compile(
     r"\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|(?P<opens>\((?:\?>|\?P=)?)"
     r"|(?P<closes>\))(?P<possessive>(?:[*+?]|\{[\d,]*\})\+)?"
@@ -48,8 +48,7 @@ def find_unsafe_lines(source: str) -> set[int]:
 
 def test_every_possessive_group_is_atomic():
     """In all of the source."""
-    files = [one for top in ("services", "shared") for one in (PROJECT / top).rglob("*.py")]
-    sources = {one: one.read_text(encoding="utf-8") for one in files}
+    sources = {one: one.read_text(encoding="utf-8") for one in CODE}
     suspect = {one: text for one, text in sources.items() if re.search(r"[*+?}]\+", text)}
     assert suspect
     assert not [f"{one}:{n}" for one, text in suspect.items() for n in find_unsafe_lines(text)]

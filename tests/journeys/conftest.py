@@ -51,10 +51,7 @@ def clustered(
 KINDS = os.environ.get("JOURNEYS", "one-machine postgresql apart").split()
 
 
-ONCE_MORE = {"postgresql": pytest.mark.long, "apart": pytest.mark.long}
-
-
-@pytest.fixture(params=[pytest.param(kind, marks=ONCE_MORE.get(kind, ())) for kind in KINDS])
+@pytest.fixture(params=KINDS)
 def installation(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Lockgate | Apart]:
     """The same product three ways: files, PostgreSQL alone, and services apart on servers.
 
