@@ -70,7 +70,11 @@ def fake_verify(producer: str, data: bytes, signature: bytes) -> bool:
 
 @contextmanager
 def served(app: Flask) -> Iterator[str]:
-    """The application on a free port of this machine; the value is its address."""
+    """The application on a free port of this machine; the value is its address.
+
+    Use this for pages. Werkzeug's server leaves a file open when a browser resets the connection,
+    and the warning about it fails whichever test runs next.
+    """
     server = make_server("127.0.0.1", 0, app, _THREADS)
     thread = threading.Thread(target=server.serve)
     thread.start()

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import io
 import random
-import threading
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
@@ -18,12 +17,12 @@ from docx import Document
 from werkzeug.exceptions import NotFound
 from werkzeug.middleware.dispatcher import DispatcherMiddleware
 from werkzeug.middleware.shared_data import SharedDataMiddleware
-from werkzeug.serving import make_server
 
 from services.commands.demo.cast import REGISTER
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.handlers.deciding.page_views import unseen
 from shared.web import assets
+from tests import platform_kit
 from tests.browser import approval_steps
 from tests.browser.review_steps import give_all
 from tests.browser.visitor import DESKTOP, Visitor
@@ -77,13 +76,8 @@ def served(make_database, clock, without_ocr, browser) -> Iterator[Served]:
         DispatcherMiddleware(NotFound(), {"/redaction": site.app}),
         {assets.asset(""): str(assets.FOLDER)},
     )
-    server = make_server("127.0.0.1", 0, whole, threaded=True)
-    thread = threading.Thread(target=server.serve_forever)
-    thread.start()
-    yield Served(site, f"http://127.0.0.1:{server.server_port}", browser)
-    server.shutdown()
-    thread.join()
-    server.server_close()
+    with platform_kit.served(whole) as address:
+        yield Served(site, address, browser)
 
 
 def counted(person: Visitor) -> tuple[int, int]:

@@ -1,13 +1,11 @@
 """A published report is read as a web page, on a wide screen and on a phone."""
 
-import threading
-
 import pytest
-from werkzeug.serving import make_server
 
 from shared.domain.policy import Role
 from tests.browser.visitor import DESKTOP, PHONE, Visitor
 from tests.builders import word_report
+from tests.platform_kit import served
 from tests.unit.intake.room import MANAGER
 from tests.unit.intake.web_page_kit import PAGE, WebPublishing
 from tests.unit.redaction.editions.test_paper_edition import build, read
@@ -19,11 +17,8 @@ def at(tmp_path):
     at = WebPublishing(tmp_path)
     at.copied(data=build(read(word_report.build_report(pictures=False))))
     at.on(2027, 4, 7)
-    server = make_server("localhost", 0, at.app, threaded=True)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    at.base = f"http://localhost:{server.server_port}"
-    yield at
-    server.shutdown()
+    with served(at.app) as at.base:
+        yield at
     at.close()
 
 

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import threading
-
 import pytest
-from werkzeug.serving import make_server
 
 from services.commands.demo import files
 from services.commands.demo.cast import REGISTER
@@ -26,6 +23,7 @@ from tests.browser.workbench_steps import (
 )
 from tests.builders.files import docx, pdf_text, zip_of
 from tests.builders.marked_files import line
+from tests.platform_kit import served
 from tests.unit.redaction.service.room import CASE
 from tests.unit.redaction.service.site import OFFICER, make_site
 
@@ -45,11 +43,8 @@ def site(make_database, clock):
     made = make_site(make_database, clock)
     made.open_case(REGISTER | {"case": CASE})
     made.app.register_blueprint(assets.blueprint())
-    server = make_server("localhost", 0, made.app, threaded=True)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    made.base = f"http://localhost:{server.server_port}"
-    yield made
-    server.shutdown()
+    with served(made.app) as made.base:
+        yield made
 
 
 def sign_in(officer, site, person=OFFICER):
