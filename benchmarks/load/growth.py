@@ -13,16 +13,18 @@ from services.hosting.standalone import open_people
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, Guidance
 from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.documents import Document, DocumentProgress, WorkStage
+from services.intake.domain.documents import Document, DocumentName, DocumentProgress, WorkStage
 from services.intake.domain.requests import LEGAL_BASIS_VERSION, AgencyRequest, RequestState
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.people.records import Agency
 from services.intake.review.handlers import learning
 from shared.domain.calendar import local_date
+from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWorkFactory
 
 _BATCH = 2_000
 _YEARS = 4
+_PURPOSE = "health"
 _REVIEW = (
     FactKind.LCSPR_DECIDED,
     FactKind.PANEL_ANSWERED,
@@ -107,7 +109,12 @@ def _case(key: str, share: float, name: bytes, plan: _Plan) -> dict[type, list[o
     documents = [_document(key, n, began, name, plan) for n in range(plan.documents)]
     stage = WorkStage.PROVED if done else WorkStage.PROPOSED
     progress = [DocumentProgress(one.id, key, stage, began) for one in documents]
-    found = (facts, requests, documents, progress)
+    # Without references, intake would name them as after an upgrade, while pages are timed.
+    names = [
+        DocumentName(one.id, key, PURPOSES[_PURPOSE][0], n, _PURPOSE)
+        for n, one in enumerate(documents, 1)
+    ]
+    found = (facts, requests, documents, progress, names)
     return {type(one[0]): list(one) for one in found if one}
 
 
