@@ -2,34 +2,19 @@
 
 from __future__ import annotations
 
-import threading
 import uuid
-from contextlib import contextmanager
 from dataclasses import replace
 
 import pytest
 from flask import Flask, request
-from werkzeug.serving import make_server
 
 from services.commands.doctor import ATTENTION, BROKEN, OK
 from services.commands.doctor.readiness import check_readiness
 from shared.settings import load_settings
+from tests.platform_kit import served
 from tests.server_processes.glewlwyd import Glewlwyd
 from tests.servers import started
 from tests.simulators.notify import WORDS, NotifySimulator
-
-
-@contextmanager
-def serve_app(app):
-    """The address of an application on loopback."""
-    server = make_server("127.0.0.1", 0, app)
-    thread = threading.Thread(target=server.serve_forever, args=(0.01,))
-    thread.start()
-    try:
-        yield f"http://127.0.0.1:{server.server_port}"
-    finally:
-        server.shutdown()
-        thread.join()
 
 
 def find_check(name, **given):
@@ -87,7 +72,7 @@ def test_a_secret_is_accepted_only_where_it_was_looked_at(tmp_path, kind, secret
             return {"access_token": "opaque"}
         return {"error": "invalid_grant"}, 503 if kind == "busy" else 400
 
-    with serve_app(app) as url:
+    with served(app) as url:
         found = check_client(tmp_path, url, "lockgate", secret)
     assert (found.verdict, says in found.finding) == (verdict, True), found
 
@@ -117,7 +102,7 @@ def test_notify_is_only_asked_for_the_template(tmp_path, fault, says):
         status = fault.get("status", 200) if template == notify.template else 404
         return {"type": "sms", "body": WORDS, **fault}, status
 
-    with NotifySimulator() as notify, serve_app(app) as url:
+    with NotifySimulator() as notify, served(app) as url:
         file.write_text(fault.get("key", notify.api_key))
         template = fault.get("id", notify.template)
         found = find_check("Notify", notify_url=url, notify_template=template, notify_key_file=file)

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import threading
 from collections.abc import Iterator
 from dataclasses import asdict
 
 import pytest
 import requests
-from werkzeug.serving import WSGIRequestHandler, make_server
 
 from services.storage.bootstrap import build
 from services.storage.domain.records import LogLeaf
@@ -18,21 +16,12 @@ from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailabl
 from shared.ports.vault import LogEntry
 from shared.web.settings import WebSettings
 from shared.web.tokens import service_token
-from tests.platform_kit import fake_sign, fake_verify
+from tests.platform_kit import fake_sign, fake_verify, served
 from tests.unit.storage.builders import ACTOR, ORIGIN, READER, Room, context
 
 pytestmark = pytest.mark.slow
 
 DATA = bytes(range(256)) * 5000
-
-
-class _Quiet(WSGIRequestHandler):
-    """Speaks HTTP/1.1 and says nothing on the terminal."""
-
-    protocol_version = "HTTP/1.1"
-
-    def log(self, *_arguments: object) -> None:
-        """Say nothing."""
 
 
 @pytest.fixture
@@ -45,13 +34,8 @@ def url(room: Room) -> Iterator[str]:
         web=WebSettings(secret_key=b"k" * 32, rate_limit=""), verify=fake_verify,
         serve_vault=True,
     )  # fmt: skip
-    server = make_server("127.0.0.1", 0, service.web, threaded=True, request_handler=_Quiet)
-    thread = threading.Thread(target=server.serve_forever)
-    thread.start()
-    yield f"http://127.0.0.1:{server.server_port}"
-    server.shutdown()
-    thread.join()
-    server.server_close()
+    with served(service.web) as address:
+        yield address
 
 
 @pytest.fixture
