@@ -23,6 +23,8 @@ help: ## Show this list
 $(VENV)/.made:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
 	  { echo "Lockgate needs Python 3.11 to 3.14; try: make PYTHON=python3.11 ..."; exit 1; }
+	@$(PYTHON) -c 'import os, sys; sys.exit(not hasattr(os, "memfd_create"))' || \
+	  { echo "This Python lacks os.memfd_create, so it cannot build copies. Use your Linux distribution's: make PYTHON=/usr/bin/python3 ..."; exit 1; }
 	@echo "Making the virtual environment in $(VENV)"
 	@$(PYTHON) -m venv $(VENV)
 	@touch $@
