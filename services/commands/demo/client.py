@@ -42,6 +42,10 @@ class NotNow(Exception):
     """Lockgate does not answer, or asks to come again."""
 
 
+class RecordBarred(StoryError, NotNow):
+    """A record cannot be added yet. Intake may still have to hear what another service has done."""
+
+
 @dataclass(slots=True)
 class Player:
     """A signed-in person."""
@@ -63,7 +67,8 @@ class Player:
         """Call the API; raises StoryError for a refusal and NotNow to come again."""
         answer = self.attempt(method, path, **given)
         if answer.status_code >= requests.codes.bad_request:
-            raise StoryError(f"{method} {path}: {answer.status_code} {answer.text[:300]}")
+            refusal = RecordBarred if '"record-barred"' in answer.text else StoryError
+            raise refusal(f"{method} {path}: {answer.status_code} {answer.text[:300]}")
         return answer
 
     def attempt(self, method: str, path: str, **given: Any) -> requests.Response:
@@ -167,13 +172,13 @@ def wait_for(what: str, look: Callable[[], T | None], patience: float = 0.0) -> 
     end = time.monotonic() + (patience or PATIENCE)
     while True:
         try:
-            found = look()
-        except NotNow:
-            found = None
+            found, reason = look(), ""
+        except NotNow as error:
+            found, reason = None, str(error)
         if found:
             return found
         if time.monotonic() > end:
-            raise StoryError(f"waited in vain for: {what}")
+            raise StoryError(f"waited in vain for: {what} {reason}".rstrip())
         time.sleep(PAUSE)
 
 
