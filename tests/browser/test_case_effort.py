@@ -57,7 +57,7 @@ def test_the_second_reader_has_no_more_questions_than_in_the_release(name, folde
     assert counts.everybody["questions"] <= counts.old_everybody["questions"]
 
 
-@pytest.mark.xfail(raises=AssertionError, strict=True, reason="they fall to 0.28")
+@pytest.mark.xfail(raises=AssertionError, strict=True, reason="they fall to 0.27")
 def test_the_officers_decisions_fall_to_a_fifth(lot):
     """The table's rows count as decisions."""
     assert 5 * count_decisions(lot.officer) <= count_decisions(lot.old_officer)
