@@ -72,6 +72,7 @@ class _Connection(HTTPConnection):
 
     def close(self) -> None:
         """Close it, without a reset for a client that has not read its answer yet."""
+        self.wfile.raw.close()  # else what is unsent is tried again when the writer is collected
         super().close()
         if self.linger:
             self.linger = False

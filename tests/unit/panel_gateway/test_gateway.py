@@ -25,6 +25,7 @@ from shared.crypto.receipts import verify_receipt
 from shared.crypto.recipients import Recipient
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.source import BytesSource
+from shared.web.server import make_server
 from tests.platform_kit import START, FakeClock
 
 PACK = "pack-0123456789abcdef"
@@ -63,8 +64,7 @@ def serve() -> Iterator[Callable]:
     running: list[tuple[Server, threading.Thread]] = []
 
     def start(app) -> str:
-        server = Server(("127.0.0.1", 0), app, numthreads=2)
-        server.prepare()
+        server = make_server("127.0.0.1", 0, app, 2)
         thread = threading.Thread(target=server.serve, daemon=True)
         thread.start()
         running.append((server, thread))

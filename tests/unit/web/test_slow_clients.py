@@ -148,6 +148,21 @@ def test_a_slot_is_free_again_however_its_transfer_ended(shop):
                     pass
 
 
+def test_an_answer_that_nobody_took_ends_with_its_connection(shop):
+    """Left open, it is sent once more when it is collected, and Python 3.13 prints that error."""
+    connections = []
+    with visits(shop) as visit:
+
+        class Watched(visit.served.server.ConnectionClass):
+            def close(self):
+                super().close()
+                connections.append(self)
+
+        visit.served.server.ConnectionClass = Watched
+        visit("file", shop.person).close()
+    assert [connection.wfile.closed for connection in connections] == [True]
+
+
 def test_a_form_that_broke_off_is_not_taken_for_a_whole_one(shop):
     """Half of what was typed is not saved as all of it."""
     with visits(shop) as visit:
