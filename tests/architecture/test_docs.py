@@ -84,7 +84,7 @@ def commands(group: click.Command, before: str = "") -> Iterator[str]:
 
 def targets() -> set[str]:
     """Every target of the Makefile."""
-    return set(re.findall(r"^([a-z]+):", (PROJECT / "Makefile").read_text(), re.MULTILINE))
+    return set(re.findall(r"^([a-z-]+):", (PROJECT / "Makefile").read_text(), re.MULTILINE))
 
 
 # --- what the code knows stands in the documents ------------------------------------------------
@@ -210,7 +210,9 @@ def test_the_rules_can_find(rule: re.Pattern[str], text: str) -> None:
 
 def find_unknown_targets(page: Path) -> Iterator[str]:
     """Whoever follows a page finds every make target it names."""
-    named = set(re.findall(r"(?:^|`)make ([a-z]+)", page.read_text(encoding="utf-8"), re.MULTILINE))
+    named = set(
+        re.findall(r"(?:^|`)make ([a-z-]+)", page.read_text(encoding="utf-8"), re.MULTILINE)
+    )
     yield from sorted(named - targets())
 
 
