@@ -8,11 +8,11 @@ import subprocess
 import sys
 import threading
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from hashlib import sha256
 from pathlib import Path
 
 import pytest
-from cheroot.wsgi import Server
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.panel_gateway.app import create_app
@@ -25,8 +25,8 @@ from shared.crypto.receipts import verify_receipt
 from shared.crypto.recipients import Recipient
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.source import BytesSource
-from shared.web.server import make_server
 from tests.platform_kit import START, FakeClock
+from tests.slow_clients import Served
 
 PACK = "pack-0123456789abcdef"
 
@@ -61,19 +61,8 @@ def kept(receiver: Receiver) -> list[str]:
 @pytest.fixture
 def serve() -> Iterator[Callable]:
     """Serve a WSGI application on this machine; gives its address."""
-    running: list[tuple[Server, threading.Thread]] = []
-
-    def start(app) -> str:
-        server = make_server("127.0.0.1", 0, app, 2)
-        thread = threading.Thread(target=server.serve, daemon=True)
-        thread.start()
-        running.append((server, thread))
-        return f"http://127.0.0.1:{server.bind_addr[1]}"
-
-    yield start
-    for server, thread in running:
-        server.stop()
-        thread.join(10)
+    with ExitStack() as running:
+        yield lambda app: f"http://127.0.0.1:{running.enter_context(Served(app, 2)).port}"
 
 
 def test_a_pack_is_decrypted_kept_and_receipted(receiver, sender):
