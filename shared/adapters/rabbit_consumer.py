@@ -1,10 +1,11 @@
 """One worker on some parts of a queue of the routing table, one message in hand at a time.
 
-The broker lets one worker at a time have a part, through a channel of its own. Measured on 3.10:
-when a worker leaves, the next in line is handed the following message before what the former had
-not finished is back. So a worker that stops, or gives back a part because it had messages of more
-than its share, finishes what it was handed and leaves between two messages. Where it cannot (it
-died, or the work in hand takes long), the next in line hands the first message back once: what came
+The broker lets one worker at a time have a part, through a channel of its own. Measured on 3.10 and
+4.2: when a channel ends, the next in line is first handed what it held; when a consumer cancels,
+the next is handed the following message at once. So a worker cancels only when all that it holds is
+done, and otherwise just ends the channel. What it held then counts as failed, so one that stops, or
+gives back a part because it had messages of more than its share, first tries to finish it. A worker
+of release 0.3.0 always cancels, so the next in line hands its first message back once: what came
 back meanwhile then goes first, and a case keeps its order. A part that keeps no order is every
 worker's at once, so a worker that is busy with one of its messages is handed no other of them.
 There one case's backlog gives way to other cases (``rabbit_backlog``).
@@ -202,6 +203,7 @@ class Consumption:
     def _take(self, number: int) -> None:
         channel: BlockingChannel = self._connection.channel()
         channel.add_on_cancel_callback(self._on_cancel)
+        _skip_cancel_on_close(channel)
         self._parts[number] = _Part(number, channel, time.monotonic(), self._crowd > 1)
         self._listen(self._parts[number], 1)
 
@@ -294,8 +296,9 @@ class Consumption:
 
     def _release(self, part: _Part) -> None:
         """Give a part back and, unless this worker stops, go to the end of its line."""
-        if part.done > part.told:  # cancelled first: to acknowledge would bring the next message
-            part.channel.basic_cancel(part.channel.consumer_tags[0])
+        if part.done > part.told:
+            if not part.waiting:  # to acknowledge would bring the next message
+                part.channel.basic_cancel(part.channel.consumer_tags[0])
             part.channel.basic_ack(part.done, multiple=True)
         part.channel.close()
         self._isolation.release(part)
@@ -425,6 +428,12 @@ class Consumption:
         else:  # not a nack: RabbitMQ documents that from 4.3 only a reject is counted
             part.channel.basic_reject(held.tag, requeue=True)
             part.done = part.told = held.tag
+
+
+def _skip_cancel_on_close(channel: Any) -> None:
+    """Make a channel close without cancelling its consumers first, for which pika has no option."""
+    cancelled = channel._impl._cancelled  # noqa: SLF001
+    channel._cancel_all_consumers = lambda: cancelled.update(channel.consumer_tags)  # noqa: SLF001
 
 
 def _is_well(held: _Held) -> bool:

@@ -12,6 +12,7 @@ from itertools import count, islice
 import pika
 import pytest
 
+from shared.adapters import rabbit_consumer
 from shared.adapters import rabbit_topology as topology
 from shared.adapters.bus_rabbit import Limits, RabbitBus
 from shared.adapters.rabbit_consumer import Consumption
@@ -423,6 +424,39 @@ def test_messages_of_a_case_come_in_order_whoever_works(rabbitmq):
 
     assert (handle.together, dead, len(handle.seen)) == ([], [], len(sent))
     assert in_order(handle, sent), [received.message.id for received in handle.seen]
+
+
+@pytest.mark.parametrize("fails", [False, True], ids=["stops", "fails"])
+def test_the_next_in_line_is_first_handed_what_a_leaver_held(
+    bus, kit, operator, monkeypatch, fails
+):
+    """The broker hands it over so by itself: the order rests on nobody's waiting long enough."""
+    holds, goes = threading.Event(), threading.Event()
+
+    def hold_unbegun(one):
+        if any(part.waiting for part in one._parts.values()):
+            holds.set()
+            if fails and goes.is_set():
+                raise Unavailable("bus-unavailable", "no")
+
+    monkeypatch.setattr(Consumption, "_begin", hold_unbegun)
+    monkeypatch.setattr(rabbit_consumer, "_LEAVE", 0)
+    bus.publish([msg(number) for number in (1, 2, 3)])
+    handed = []
+    operator.basic_qos(prefetch_count=1)
+
+    def await_first():
+        assert eventually(lambda: operator.connection.process_data_events() or handed)
+
+    with consuming(bus, kit.work, Heard()):
+        assert holds.wait(PATIENCE)
+        operator.basic_consume(part_of_case_1(kit), lambda *got: handed.append(got[2].message_id))
+        goes.set()
+        if fails:
+            await_first()
+    await_first()
+
+    assert handed == ["evt-1"]
 
 
 def test_order_is_kept_when_the_one_before_is_no_longer_counted(bus, kit, operator, monkeypatch):
