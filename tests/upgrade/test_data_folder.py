@@ -29,6 +29,7 @@ from tests.servers import absent, program
 
 RELEASE = "2006008"
 COMMAND = (sys.executable, "-m", "services.cli")
+PATIENT_COMMAND = (sys.executable, str(Path(__file__).with_name("patient_demo.py")))
 
 
 @pytest.fixture
@@ -65,14 +66,20 @@ def environment(source: Path, settings: Settings) -> dict[str, str]:
     }
 
 
-def lockgate(source: Path, settings: Settings, *words: str) -> str:
+def lockgate(source: Path, settings: Settings, *words: str, command=COMMAND) -> str:
     """What the command of the code in ``source`` prints; it must end well."""
     done = subprocess.run(
-        [*COMMAND, *words],
+        [*command, *words],
         cwd=source, env=environment(source, settings), capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     return done.stdout
+
+
+def play_whole_story(source: Path, settings: Settings) -> None:
+    """Have the code in ``source`` play its whole story at its running site."""
+    demo = ("demo", "--story", "whole", "--url", settings.base_url, "--out", "received")
+    lockgate(source, settings, *demo, command=PATIENT_COMMAND)
 
 
 def await_rest(source: Path, settings: Settings) -> None:

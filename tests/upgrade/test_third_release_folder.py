@@ -26,7 +26,7 @@ from tests.unit.export import kit
 from tests.unit.intake.start_kit import boxes
 from tests.upgrade import test_whole_story_folder as whole
 from tests.upgrade.snapshot import find_losses, read_answer
-from tests.upgrade.test_data_folder import extract_release, lockgate, run_site
+from tests.upgrade.test_data_folder import extract_release, lockgate, play_whole_story, run_site
 
 RELEASE = "c3768a0e"
 EXPORT = "/library/export"
@@ -155,8 +155,7 @@ def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
     settings = fresh_settings(tmp_path / "data")
     assert lockgate(release, settings, "--version").split()[-1] == "0.3.0"
     with run_site(release, settings):
-        demo = ("demo", "--story", "whole", "--url", settings.base_url, "--out", "received")
-        lockgate(release, settings, *demo)
+        play_whole_story(release, settings)
         story = whole.resume_story(settings)
         story._of_case("manager", "POST", "seats/name", json=whole.SEAT)
         guests, note = whole.invite_guests(story), whole.withhold_passage(story)

@@ -27,7 +27,7 @@ from services.storage.fsck.public import LogKey, reader, verify_public
 from shared.settings import Settings
 from tests.installations import PROJECT, fresh_settings
 from tests.upgrade.snapshot import find_losses, list_paths, read_answer
-from tests.upgrade.test_data_folder import extract_release, lockgate, run_site
+from tests.upgrade.test_data_folder import extract_release, lockgate, play_whole_story, run_site
 
 RELEASE = "76543d53"
 FATHER = "FAMILY:Father A"
@@ -217,8 +217,7 @@ def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path:
     settings = fresh_settings(tmp_path / "data")
     assert lockgate(release, settings, "--version").split()[-1] == "0.2.0"
     with run_site(release, settings):
-        demo = ("demo", "--story", "whole", "--url", settings.base_url, "--out", "received")
-        lockgate(release, settings, *demo)
+        play_whole_story(release, settings)
         story = resume_story(settings)
         story._of_case("manager", "POST", "seats/name", json=SEAT)
         guests, note = invite_guests(story), withhold_passage(story)
