@@ -7,6 +7,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import partial
 from hashlib import sha256
+from random import Random
+from unittest.mock import patch
 
 from services.redaction.bootstrap import RECORDS
 from services.redaction.domain.pagination import Pagination
@@ -204,7 +206,7 @@ class Room:
         self.consumers = {
             **projection.consumers(),
             "membership.granted": waiting_work.on_membership_granted,
-            "case.opened": partial(registers.on_case_opened, vault=self.vault),
+            "case.opened": partial(_open_case_with_seeded_salt, vault=self.vault),
             "document.accepted": partial(
                 readings.on_document_accepted,
                 units=self.units, vault=self.vault, read=self.read, detect=fake_detect,
@@ -435,6 +437,12 @@ class Room:
         place = editions.edition_context(edition)
         source = self.vault.open(edition.object, place, Actor("test", "test"))
         return b"".join(source.chunks())
+
+
+def _open_case_with_seeded_salt(event: Event, uow, *, vault) -> None:
+    """The same salt in every run: it decides whether two short texts count as near copies."""
+    with patch.object(registers, "secrets", token_bytes=Random(event.case).randbytes):
+        registers.on_case_opened(event, uow, vault=vault)
 
 
 def make_room(make_database, clock) -> Room:
