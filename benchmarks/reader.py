@@ -31,8 +31,8 @@ from services.storage.domain.reader_records import IndexState, SearchIndex
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.web.server import make_server
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_web import Site, release_of
+from tests.builders.storage.room import Room
+from tests.builders.storage.site import Site, release_of
 
 _LINES, _LINES_TO_A_PARAGRAPH = 2400, 5
 _RUNS = 5
@@ -60,7 +60,7 @@ peak, indexing included, without the sandbox.
 def _edition() -> bytes:
     """In a process of its own, whose memory is not the server's."""
     from services.redaction.editions.text_edition import build_text_edition  # noqa: PLC0415
-    from tests.unit.redaction.service.room import paragraphs  # noqa: PLC0415
+    from tests.builders.redaction.room import paragraphs  # noqa: PLC0415
 
     lines = list(islice(material.lines(), _LINES))
     starts = range(0, _LINES, _LINES_TO_A_PARAGRAPH)

@@ -19,6 +19,7 @@ from tests.environment import RULES_ALONE
 from tests.faults.frame import Report
 from tests.platform_kit import FakeClock, fake_sign
 
+pytest.register_assert_rewrite("tests.builders")
 os.environ.update(RULES_ALONE)
 settings.load_profile("ci")  # the same examples each time, however long one takes
 

@@ -24,7 +24,7 @@ from services.storage.fsck.tables import open_tables
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.blobs_s3 import S3Blobs, S3Place
 from shared.ports.blobs import Blobs
-from tests.unit.storage.builders import ACTOR, Room, context, sqlite_url
+from tests.builders.storage.room import ACTOR, Room, context, sqlite_url
 
 _SMALL = 20_000
 

@@ -22,7 +22,7 @@ from shared.adapters.vault_http import HttpVault
 from shared.web.server import make_server
 from shared.web.settings import WebSettings
 from shared.web.tokens import service_token
-from tests.unit.storage.builders import ACTOR, ORIGIN, Room, StillClock, context
+from tests.builders.storage.room import ACTOR, ORIGIN, Room, StillClock, context
 
 _THREADS = 4
 

@@ -9,10 +9,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from shared.domain import errors
+from tests.builders.project import CODE, PROJECT
 from tests.servers import absent, program
 
-PROJECT = Path(__file__).resolve().parents[2]
-CODE = sorted([*(PROJECT / "services").rglob("*.py"), *(PROJECT / "shared").rglob("*.py")])
 MAY_READ_ENVIRONMENT = {
     "shared/settings.py",
     "shared/adapters/sandbox_process.py",

@@ -11,7 +11,7 @@ import re
 
 import pytest
 
-from tests.architecture.test_house import CODE
+from tests.builders.project import CODE
 
 _TOKEN = re.compile(
     r"\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|(?P<opens>\((?:\?>|\?P=)?)"

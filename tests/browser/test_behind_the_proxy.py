@@ -12,10 +12,10 @@ import pytest
 
 from services.intake.domain.uploads import PART_SIZE, Upload, UploadState
 from shared.domain.policy import Role
-from tests.browser.test_sending_again import open_page, send
+from tests.builders.browser.uploads import open_page, send
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
 from tests.slow_clients import PATIENCE, Served, answer_of, begin, proxied
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 

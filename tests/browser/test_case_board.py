@@ -3,9 +3,9 @@
 import pytest
 
 from tests.browser.approval_steps import tab_to
-from tests.browser.test_effort import BOARD, served
-from tests.unit.redaction.service.site import APPROVER, OFFICER
-from tests.unit.redaction.service.test_board import COLLEAGUE, MOTHER, join, name, write
+from tests.builders.browser.redaction import BOARD, served
+from tests.builders.redaction.board import COLLEAGUE, MOTHER, join, name, write
+from tests.builders.redaction.site import APPROVER, OFFICER
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.browser import approval_steps
-from tests.browser.test_effort import served
-from tests.unit.redaction.service.site import APPROVER, OFFICER
+from tests.builders.browser.redaction import served
+from tests.builders.redaction.site import APPROVER, OFFICER
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]

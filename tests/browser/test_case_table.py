@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.browser.test_effort import served
-from tests.unit.readers.test_spots import draw_framed
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import APPROVER, OFFICER
-from tests.unit.redaction.service.test_case_table import FIRST, SECOND
-from tests.unit.redaction.service.test_taken_words import MISSED
+from tests.builders.browser.redaction import served
+from tests.builders.drawn_pages import draw_framed
+from tests.builders.redaction.case_names import MISSED
+from tests.builders.redaction.case_table import FIRST, SECOND
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import APPROVER, OFFICER
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]

@@ -16,7 +16,7 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
 from tests.browser.cast import Cast
-from tests.unit.notification.mailbox_kit import pages
+from tests.builders.notification.mailbox import pages
 
 pytestmark = [pytest.mark.server, pytest.mark.long]
 

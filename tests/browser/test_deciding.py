@@ -8,7 +8,7 @@ from services.commands.demo.story import Story
 from services.intake.domain.decisions import Criterion
 from services.intake.domain.sections import SECTIONS
 from tests.browser.visitor import Visitor, arrive
-from tests.journeys.test_own_documents import approve, proposed, submit
+from tests.builders.journeys.own_documents import approve, proposed, submit
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 

@@ -8,10 +8,10 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
 from services.intake.review.handlers.word_files import Passage, word_file
-from tests.browser.test_link_and_code import NO_ACCOUNT, mails_to
 from tests.browser.visitor import Visitor, arrive
+from tests.builders.browser.emailed_links import NO_ACCOUNT, mails_to
+from tests.builders.journeys.own_documents import approve, proposed, submit, text_of
 from tests.installations import Lockgate, fresh_settings
-from tests.journeys.test_own_documents import approve, proposed, submit, text_of
 
 pytestmark = pytest.mark.long
 

@@ -10,9 +10,9 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
 from tests.browser.guest_steps import come_in, invite_relative
-from tests.browser.test_link_and_code import NO_ACCOUNT, RELATIVE, emailed_link, mails_to
 from tests.browser.visitor import Visitor, arrive
-from tests.journeys.test_own_documents import approve, letter_to, sent_letter
+from tests.builders.browser.emailed_links import NO_ACCOUNT, RELATIVE, emailed_link, mails_to
+from tests.builders.journeys.own_documents import approve, letter_to, sent_letter
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 

@@ -38,9 +38,9 @@ from tests.browser.task_steps import (
     returns_are,
 )
 from tests.browser.visitor import PHONE
+from tests.builders.notification.mailbox import ADDRESS, attachments, pages, parsed, to_panel
 from tests.installations import Apart, Lockgate, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate
-from tests.unit.notification.mailbox_kit import ADDRESS, attachments, pages, parsed, to_panel
 
 pytestmark = [pytest.mark.server, pytest.mark.long]
 

@@ -6,9 +6,6 @@ simulator.
 
 from __future__ import annotations
 
-import email
-import email.policy
-import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -19,14 +16,19 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
 from tests.browser.visitor import Visitor, arrive
+from tests.builders.browser.emailed_links import (
+    COLLEAGUE,
+    NO_ACCOUNT,
+    OFFICER,
+    RELATIVE,
+    emailed_link,
+    mails_to,
+)
+from tests.builders.journeys.own_documents import approve, letter_to, sent_letter
 from tests.installations import Apart, Lockgate, fresh_settings
-from tests.journeys.test_own_documents import approve, letter_to, sent_letter
 from tests.simulators.notify import NotifySimulator
 
 pytestmark = [pytest.mark.long, pytest.mark.server]
-
-RELATIVE, OFFICER, COLLEAGUE = "joan@example.org", "surgery@example.org", "nadia@example.org"
-NO_ACCOUNT = {"password": "", "totp": ""}
 
 
 @pytest.fixture
@@ -54,21 +56,6 @@ def running(request, tmp_path, notify) -> Iterator[Lockgate | Apart]:
         yield made
     finally:
         made.stop()
-
-
-def mails_to(address: str, data: Path) -> list[str]:
-    """The words of every email to an address."""
-    found = [
-        email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
-        for path in (data / "mail").glob("*.eml")
-    ]
-    return [one.get_body().get_content() for one in found if address in one["To"]]
-
-
-def emailed_link(address: str, data: Path) -> str:
-    """The link in the first email that somebody gets."""
-    first = wait_for("an email", lambda: mails_to(address, data))[0]
-    return re.search(r"Open your link: (\S+)", first)[1]
 
 
 def test_a_letter_and_a_request_are_reached_with_a_link_and_a_code_only(running, browser, notify):

@@ -3,10 +3,10 @@
 import pytest
 
 from tests.browser import approval_steps
-from tests.browser.test_effort import served
 from tests.browser.workbench_steps import settle
-from tests.unit.redaction.service.site import APPROVER, OFFICER
-from tests.unit.redaction.service.written_model import FOUND, MISSED
+from tests.builders.browser.redaction import served
+from tests.builders.detectors.written_model import FOUND, MISSED
+from tests.builders.redaction.site import APPROVER, OFFICER
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]

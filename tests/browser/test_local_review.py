@@ -17,7 +17,7 @@ from services.commands.demo.story import SEATS
 from shared.domain.calendar import LONDON
 from tests.browser.cast import Cast
 from tests.browser.visitor import Visitor
-from tests.unit.notification.mailbox_kit import pages
+from tests.builders.notification.mailbox import pages
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 

@@ -23,11 +23,11 @@ from services.commands.demo.people import AGENCIES, sign_ins
 from services.commands.demo.story import DECISION, SEATS, Story
 from shared.domain.calendar import LONDON
 from tests.browser.counted_visitor import CountedVisitor, split_date
-from tests.browser.test_link_and_code import emailed_link
 from tests.browser.visitor import arrive
+from tests.builders.browser.emailed_links import emailed_link
+from tests.builders.notification.mailbox import pages
 from tests.installations import Lockgate, fresh_settings
 from tests.simulators.notify import NotifySimulator
-from tests.unit.notification.mailbox_kit import pages
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 

@@ -11,11 +11,11 @@ import pytest
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
 from tests.browser.visitor import Visitor
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.site import Site
+from tests.builders.notification.mailbox import ADDRESS, FILES, MAILBOX, MailSite
+from tests.builders.notification.room import CASE, make_room
 from tests.platform_kit import served
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.site import Site
-from tests.unit.notification.mailbox_kit import ADDRESS, FILES, MAILBOX, MailSite
-from tests.unit.notification.room import CASE, make_room
 
 pytestmark = pytest.mark.long
 

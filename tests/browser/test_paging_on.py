@@ -7,10 +7,10 @@ import pytest
 from services.redaction.domain.records import ReviewState
 from services.redaction.domain.second_reading import NamedPlace
 from services.redaction.handlers.approving import approvals
-from tests.browser.test_effort import served
-from tests.browser.test_workbench import find, keys
 from tests.browser.workbench_steps import decide_all, offered, saved, send_on, settle
-from tests.unit.redaction.service.site import APPROVER, OFFICER
+from tests.builders.browser.redaction import served
+from tests.builders.browser.workbench import find, keys
+from tests.builders.redaction.site import APPROVER, OFFICER
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]

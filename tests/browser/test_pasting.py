@@ -9,11 +9,11 @@ import pytest
 from services.commands.demo.pack import arrivals
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import DECISION, Story
-from tests.browser.test_writing import site, visitor  # noqa: F401 - a fixture
 from tests.browser.visitor import arrive
+from tests.builders.browser.writing import site, visitor  # noqa: F401 - a fixture
+from tests.builders.intake.writers import OpenPage
+from tests.builders.journeys.own_documents import approve, proposed, submit, text_of
 from tests.builders.word_texts import STYLE_SHEET, TEXTS
-from tests.journeys.test_own_documents import approve, proposed, submit, text_of
-from tests.unit.intake.writers import OpenPage
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 

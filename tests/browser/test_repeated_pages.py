@@ -6,8 +6,8 @@ from random import Random
 
 import pytest
 
-from tests.browser.test_workbench import opened, site  # noqa: F401 - fixtures
 from tests.browser.workbench_steps import decide_all, send_on, settle
+from tests.builders.browser.workbench import opened, site  # noqa: F401 - fixtures
 from tests.builders.files import pdf_text
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]

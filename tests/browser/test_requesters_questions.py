@@ -6,13 +6,13 @@ import pytest
 
 from services.redaction.domain.records import RiskAnswer
 from tests.browser import approval_steps
-from tests.browser.test_workbench import opened, rows, sign_in, site
-from tests.unit.redaction.service.site import APPROVER
-from tests.unit.redaction.service.test_schedules import locate_page
-from tests.unit.redaction.service.test_subject_access import (
+from tests.builders.browser.workbench import opened, rows, sign_in, site
+from tests.builders.redaction.site import APPROVER
+from tests.builders.redaction.subject_access import (
     HER,
     PATH,
     RECORD,
+    locate_page,
     make_register,
     read_copy,
     set_request,

@@ -10,11 +10,11 @@ from playwright.sync_api import expect
 from services.commands.demo import files
 from services.redaction.domain.second_reading import Reopening
 from tests.browser import approval_steps
-from tests.browser.test_effort import TELLING, served
 from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import offered, saved, settle
+from tests.builders.browser.redaction import TELLING, served
 from tests.builders.files import pdf_text, zip_of
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, submitted
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, submitted
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]

@@ -8,12 +8,12 @@ import pytest
 from playwright.sync_api import expect
 
 from services.intake.domain.uploads import PART_SIZE, Upload, UploadState
-from shared.domain.policy import Role
 from shared.ports.scanner import ScanResult
 from tests.browser.visitor import Visitor
+from tests.builders.browser.uploads import open_page, send
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
 from tests.platform_kit import served
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 
@@ -39,17 +39,6 @@ def request_id(site):
     return site.ask(site.open_case(aware_at=START))[0]
 
 
-def open_page(site, browser):
-    """A browser that knows nothing but who the officer is."""
-    agency = site.agencies[0]
-    access = site.token(f"per-{agency}", Role.AGENCY_OFFICER, agency=agency)
-    page = browser.new_page(base_url=site.address)
-    page.set_default_timeout(300_000)
-    page.route("**/session/refresh**", lambda route: route.fulfill(status=204))  # has no session
-    page.context.add_cookies([{"name": "lockgate-access", "value": access, "url": site.address}])
-    return page
-
-
 def cut_off(page, after=0):
     """Lose the connection once so many parts were sent."""
     sent = []
@@ -63,13 +52,6 @@ def cut_off(page, after=0):
             route.continue_()
 
     page.route("**/api/v1/uploads/*", pass_on)
-
-
-def send(page, request_id, *files):
-    """Choose files on the page of the request and press the button."""
-    page.goto(f"/requests/{request_id}")
-    page.set_input_files("#file", files)
-    page.get_by_role("button", name="Send", exact=True).click()
 
 
 def test_a_file_chosen_again_on_another_day_goes_on_where_it_stopped(

@@ -7,7 +7,7 @@ import pytest
 from services.commands.demo.people import PLAYERS, sign_ins
 from shared.domain.calendar import LONDON
 from tests.browser.visitor import arrive
-from tests.unit.intake.start_kit import REFERRAL, THRESHOLD
+from tests.builders.intake.case_start import REFERRAL, THRESHOLD
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 

@@ -12,8 +12,8 @@ from services.commands.demo.story import Story
 from tests.browser import approval_steps, workbench_steps
 from tests.browser.guest_steps import come_in
 from tests.browser.review_steps import open_board
-from tests.browser.test_link_and_code import NO_ACCOUNT, RELATIVE, emailed_link
 from tests.browser.visitor import Visitor, arrive
+from tests.builders.browser.emailed_links import NO_ACCOUNT, RELATIVE, emailed_link
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 

@@ -5,10 +5,10 @@ import pytest
 from shared.domain.policy import Role
 from tests.browser.visitor import DESKTOP, PHONE, Visitor
 from tests.builders import word_report
+from tests.builders.editions.papers import build, read
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.web_pages import PAGE, WebPublishing
 from tests.platform_kit import served
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.web_page_kit import PAGE, WebPublishing
-from tests.unit.redaction.editions.test_paper_edition import build, read
 
 
 @pytest.fixture

@@ -2,17 +2,17 @@
 
 import pytest
 
-from tests.browser.test_effort import served
-from tests.unit.redaction.service.site import APPROVER, OFFICER
-from tests.unit.redaction.service.test_withheld_files import (
+from tests.builders.browser.redaction import served
+from tests.builders.redaction.site import APPROVER, OFFICER
+from tests.builders.redaction.withheld_files import (
     BEGINS,
     ENDS,
     check_pictures,
     make_note,
     make_photo,
 )
-from tests.unit.redaction.service.test_withholding import text_of
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.withholding import text_of
+from tests.builders.redaction.workbench import Bench
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.long]
@@ -62,7 +62,7 @@ def test_a_passage_is_lifted_for_a_requester_who_came_later(served):
     item = site.items("doc-1")[0]
     text = text_of(site, item)
     place = {"item": item.id, "start": text.index(BEGINS), "end": text.index(ENDS) + len(ENDS)}
-    _Bench(site).do("withhold", **place, audiences=["FAMILY:Father B"], reason="informant")
+    Bench(site).do("withhold", **place, audiences=["FAMILY:Father B"], reason="informant")
     site.hear("requester.changed", request="ask-1", audience=requester, open=True)
     officer = served.visit(OFFICER, "/documents/doc-1/withhold")
     officer.look("withheld from somebody who came later")

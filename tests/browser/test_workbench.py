@@ -9,8 +9,6 @@ from services.commands.demo.cast import REGISTER
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import ProposalState, Region, Review, ReviewState
 from services.redaction.handlers.deciding.proposals import decide
-from shared.web import assets
-from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import (
     decide_all,
     keep_all,
@@ -21,15 +19,23 @@ from tests.browser.workbench_steps import (
     send_on,
     settle,
 )
+from tests.builders.browser.workbench import (
+    COLLEAGUE,
+    PATH,
+    find,
+    keys,
+    opened,
+    rows,
+    sign_in,
+    site,
+)
 from tests.builders.files import docx, pdf_text, zip_of
 from tests.builders.marked_files import line
-from tests.platform_kit import served
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import OFFICER, make_site
+
+__all__ = ["opened", "site"]
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 
-PATH, COLLEAGUE = "/documents/doc-1", "per-colleague"
 NOTE = (
     "Seen 😀 <b>today</b> by Priya Raman on 4 March 2026. Priya Raman rang 07700 900123.\n\n"
     "The lodger keeps pigeons. Kofi said that he was afraid at night. Nothing else was said."
@@ -37,69 +43,9 @@ NOTE = (
 READ = NOTE.decode().replace("\n\n", "\n")
 
 
-@pytest.fixture
-def site(make_database, clock):
-    """The service with one case, answering on a port of its own."""
-    made = make_site(make_database, clock)
-    made.open_case(REGISTER | {"case": CASE})
-    made.app.register_blueprint(assets.blueprint())
-    with served(made.app) as made.base:
-        yield made
-
-
-def sign_in(officer, site, person=OFFICER):
-    """Give the browser somebody's access."""
-    cookie = {"name": "lockgate-access", "value": site.token(person), "url": site.base}
-    officer.page.context.add_cookies([cookie])
-
-
-@pytest.fixture
-def opened(site, browser):
-    """Gives the officer at the workbench of a new document; any fault of a page fails the test."""
-    faults = []
-
-    def open_document(data, **how):
-        site.accept("doc-1", data)
-        size = {"width": 1280, "height": 800}
-        page = browser.new_context(base_url=site.base, viewport=size, **how).new_page()
-        officer = Visitor(page, "officer", "", "", faults)
-        page.set_default_timeout(120_000)
-        sign_in(officer, site)
-        page.goto(PATH)
-        if not how:
-            settle(page)
-        return officer
-
-    yield open_document
-    wrong = [one for one in faults if "ERR_INTERNET_DISCONNECTED" not in one]
-    assert not wrong, "\n".join(dict.fromkeys(wrong))
-
-
-def rows(site, kind):
-    """What is stored."""
-    with site.units() as uow:
-        return uow.find(kind)
-
-
 def states(site, words):
     """How the proposals for these words of the note stand."""
     return [one.state for one in site.proposals("doc-1") if READ[one.start : one.end] == words]
-
-
-def keys(page, *names):
-    """Press them one after the other."""
-    for name in names:
-        page.keyboard.press(name)
-
-
-def find(page, words):
-    """Select the first place of some words by searching for them."""
-    keys(page, "/", "Backspace")
-    page.keyboard.type(f"{words}\n")
-    # What was selected before may hold the same words, so the card alone says too little.
-    page.locator("#workbench-found", has_text=" of ").wait_for()
-    page.locator("#workbench-card h2", has_text=words).wait_for()
-    keys(page, "Escape")
 
 
 def test_text_is_decided_selected_and_withheld_by_keyboard(site, opened):

@@ -6,34 +6,16 @@ import pytest
 from playwright.sync_api import expect
 
 from shared.domain.policy import Role
-from tests.browser.visitor import Visitor
-from tests.platform_kit import served
-from tests.unit.intake.room import LA, MANAGER
-from tests.unit.intake.test_family import FATHER, Family
-from tests.unit.intake.test_rapid_review import ACTION
+from tests.builders.browser.writing import site, visitor
+from tests.builders.intake.family import FATHER
+from tests.builders.intake.rapid_review import ACTION
+from tests.builders.intake.room import LA
+
+__all__ = ["site"]
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 
 WAIT = 60_000
-
-
-@pytest.fixture
-def site(tmp_path):
-    """Intake with a case and its family, served on a port of its own."""
-    made = Family(tmp_path / "database")
-    made.review = f"/cases/{made.case}/rapid-review"
-    with served(made.app) as made.address:
-        yield made
-    made.close()
-
-
-def visitor(site, browser, person=MANAGER, role=Role.MANAGER) -> Visitor:
-    """Somebody who is signed in."""
-    page = browser.new_page(base_url=site.address)
-    page.route("**/session/refresh**", lambda route: route.fulfill(status=204))  # has no session
-    cookie = {"name": "lockgate-access", "value": site.token(person, role), "url": site.address}
-    page.context.add_cookies([cookie])
-    return Visitor(page, person, "", "", [])
 
 
 def types(page, text: str, says: str) -> None:

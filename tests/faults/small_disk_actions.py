@@ -39,8 +39,8 @@ from shared.domain.errors import Unavailable
 from shared.ports.vault import LogEntry
 from shared.runtime import compose
 from shared.settings import Settings
+from tests.builders.backups import CASES, Installation
 from tests.faults.small_disk import code_of, full, mounted, read_only
-from tests.unit.backup.kit import CASES, Installation
 
 MEGABYTES = 24
 _PAGES = (0, 8, 32, 128, 512, 2048)

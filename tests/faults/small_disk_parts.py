@@ -17,8 +17,8 @@ from services.storage.maintenance.scrubbing import Scrubber
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.sealed_files import open_file, seal_file
 from shared.ports.vault import LogEntry
+from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 from tests.faults.small_disk import code_of, files_of, full, mounted, read_only
-from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
 
 KEY = bytes(range(32))
 SMALL = os.urandom(200_000)

@@ -23,8 +23,8 @@ from shared.domain.errors import Unavailable
 from shared.ports.bus import Message
 from shared.ports.mail import Mail
 from shared.ports.source import BytesSource
+from tests.builders.kills import Traffic
 from tests.faults.frame import WIDE, Outcome, Report
-from tests.faults.test_system_calls import Traffic
 from tests.faults.world import World
 from tests.platform_kit import FakeClock
 

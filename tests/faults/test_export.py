@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.builders import exports as kit
+from tests.builders.backups import Installation
 from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.small_disk import found_in_namespace, full, mounted
-from tests.unit.backup.kit import Installation
-from tests.unit.export import kit
 
 pytestmark = pytest.mark.long
 

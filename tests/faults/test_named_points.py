@@ -8,38 +8,12 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo.client import StoryError
+from tests.builders.kills import ROUNDS, laps_under_fire
 from tests.faults import points
-from tests.faults.frame import SEED, WIDE, Outcome, Report
-from tests.faults.world import DEAD_LETTERS, World
+from tests.faults.frame import WIDE, Report
+from tests.faults.world import World
 
 pytestmark = pytest.mark.slow
-
-ROUNDS = 6
-"""Over how many laps the points are spread. A point that its lap did not reach stays armed."""
-
-
-def laps_under_fire(world: World, rounds: int, parts: int) -> Outcome:
-    """Lap after lap in which processes die at the points of one part after another.
-
-    There are more than ``rounds`` laps only while nobody has died: the way of a lap need not lead
-    over a small part.
-    """
-    before = len(world.keeper.killed())
-    for turn in range(parts):
-        if turn >= rounds and len(world.keeper.killed()) > before:
-            break
-        world.keeper.arm(parts=parts, part=SEED % parts, width=turn + 1)
-        try:
-            world.lap().play()
-        except StoryError as error:  # the broker parks a message without a line in any log
-            world.keeper.untell("kill")
-            error.add_note(
-                f"dead letters: {world.people['administrator'].api('GET', DEAD_LETTERS)}"
-            )
-            raise
-    world.keeper.untell("kill")
-    return world.settled(len(world.keeper.killed()) - before)
 
 
 def test_one_machine_dies_at_every_named_point(one_machine: World, faults: Report) -> None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from tests.builders.kills import ROUNDS, laps_under_fire
 from tests.faults.frame import WIDE, Report
-from tests.faults.test_named_points import ROUNDS, laps_under_fire
 from tests.faults.world import World
 
 

@@ -14,11 +14,11 @@ from services.commands.audit import _store_blobs
 from services.notification.domain.backoff import STEPS
 from shared.adapters.blobs_s3 import S3Place
 from shared.runtime import compose
+from tests.builders.kills import Traffic
 from tests.faults.checker import Place
 from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.kept import KeptLockgate
 from tests.faults.store import BadStore, Mood
-from tests.faults.test_system_calls import Traffic
 from tests.faults.world import World
 
 pytestmark = [pytest.mark.long, pytest.mark.skipif(not WIDE, reason="minutes; make faults")]

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.builders.kills import Traffic, kills
 from tests.faults.frame import WIDE, Report
 from tests.faults.syscalls import GROUPS
-from tests.faults.test_system_calls import Traffic, kills
 from tests.faults.world import World
 from tests.servers import program
 

@@ -5,9 +5,9 @@ from itertools import permutations
 
 import pytest
 
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import Manager, boxes, summary
+from tests.builders.intake.case_start import Manager, boxes, summary
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
 
 INCIDENT = date(2026, 11, 27)
 

@@ -7,10 +7,10 @@ import pytest
 from services.intake.domain.decisions import Seat, Signature
 from services.intake.handlers import deadlines
 from services.intake.review.handlers import signing
-from tests.unit.intake.decision_kit import Deciding
-from tests.unit.intake.room import ICB, LA, MANAGER
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import Manager, boxes
+from tests.builders.intake.case_start import Manager, boxes
+from tests.builders.intake.decisions import Deciding
+from tests.builders.intake.room import ICB, LA, MANAGER
+from tests.builders.intake.site import Site
 
 pytestmark = pytest.mark.slow
 

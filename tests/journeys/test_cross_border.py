@@ -3,10 +3,10 @@
 import pytest
 
 from services.intake.domain.decisions import DecisionState
+from tests.builders.intake.decisions import Deciding
+from tests.builders.intake.room import ICB, LA, POLICE
+from tests.builders.intake.site import Site
 from tests.plain_words import said
-from tests.unit.intake.decision_kit import Deciding
-from tests.unit.intake.room import ICB, LA, POLICE
-from tests.unit.intake.site import Site
 
 pytestmark = pytest.mark.slow
 

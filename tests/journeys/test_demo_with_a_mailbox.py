@@ -9,8 +9,8 @@ import pytest
 
 from services.commands.demo import cast
 from services.redaction.proof.verify import verify_files
+from tests.builders.notification.mailbox import ADDRESS, attachments, pages, to_panel
 from tests.installations import PROJECT, Lockgate, fresh_settings
-from tests.unit.notification.mailbox_kit import ADDRESS, attachments, pages, to_panel
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 

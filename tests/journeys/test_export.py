@@ -14,11 +14,11 @@ import pytest
 from services.commands.demo.whole_story import WholeStory
 from services.commands.export import command
 from shared.ports.vault import LogEntry
+from tests.builders import exports as kit
+from tests.builders.backups import Installation
 from tests.installations import Apart
 from tests.security.canary.site import open_site
 from tests.security.canary.story import Story
-from tests.unit.backup.kit import Installation
-from tests.unit.export import kit
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 

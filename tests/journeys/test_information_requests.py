@@ -7,7 +7,7 @@ import re
 import pypdf
 import pytest
 
-from tests.journeys.test_own_documents import text_of
+from tests.builders.journeys.own_documents import text_of
 from tests.security.canary.site import open_site
 from tests.security.canary.story import FATHER_A, Story
 

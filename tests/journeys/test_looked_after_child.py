@@ -5,9 +5,9 @@ from datetime import UTC, datetime
 import pytest
 
 from shared.domain.errors import Conflict
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import THRESHOLD, Manager, boxes
+from tests.builders.intake.case_start import THRESHOLD, Manager, boxes
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
 
 
 def test_looked_after_child_dies_of_natural_causes(tmp_path, request):

@@ -15,10 +15,10 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.command import players, wait_until_up
 from services.commands.demo.story import Story
 from services.redaction.proof.verify import verify_files
+from tests.builders.notification.mailbox import ADDRESS, attachments, pages, to_panel
 from tests.environment import clear_settings
 from tests.installations import PROJECT, fresh_settings
 from tests.simulators.smtp import Relay, relay, write_certificate
-from tests.unit.notification.mailbox_kit import ADDRESS, attachments, pages, to_panel
 
 pytestmark = pytest.mark.slow
 

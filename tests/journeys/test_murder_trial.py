@@ -10,13 +10,13 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
 from shared.domain.calendar import add_months
 from tests.builders import files
+from tests.builders.intake.case_start import Manager, boxes, summary
+from tests.builders.intake.publications import BY_EMAIL, CHECKS, FIRST, Publishing
+from tests.builders.intake.reviews import REVIEWER
+from tests.builders.notification.mailbox import attachments, smtp
+from tests.builders.notification.notices import Posting, notices_in, subjects_for_manager
 from tests.plain_words import jargon_in, said
 from tests.simulators.smtp import relay, write_certificate
-from tests.unit.intake.publication_kit import BY_EMAIL, CHECKS, FIRST, Publishing
-from tests.unit.intake.review_kit import REVIEWER
-from tests.unit.intake.start_kit import Manager, boxes, summary
-from tests.unit.notification.mailbox_kit import attachments, smtp
-from tests.unit.notification.notice_kit import Posting, notices_in, subjects_for_manager
 
 pytestmark = pytest.mark.slow
 

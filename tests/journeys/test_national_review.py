@@ -10,9 +10,9 @@ from services.commands.demo import cast
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
 from shared.domain.calendar import local_date
-from tests.journeys.test_own_documents import page, text_of
-from tests.journeys.test_taken_down import proved_for_the_public
-from tests.unit.intake.publication_kit import CHECKS
+from tests.builders.intake.publications import CHECKS
+from tests.builders.journeys.own_documents import page, text_of
+from tests.builders.journeys.publications import proved_for_the_public
 
 
 def national_review_of_one_case(lockgate) -> tuple[Story, Story]:

@@ -13,12 +13,12 @@ from services.intake.domain.documents import DeliveryNote
 from services.notification.domain.records import DeliveryState
 from shared.contracts.envelope import from_bytes
 from shared.domain.policy import Role
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
+from tests.builders.intake.site import Site
+from tests.builders.notification.mailbox import MailSite, pages, parsed, smtp, to_panel
+from tests.builders.notification.room import make_room
 from tests.platform_kit import FakeClock
 from tests.simulators.smtp import relay, write_certificate
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
-from tests.unit.intake.site import Site
-from tests.unit.notification.mailbox_kit import MailSite, pages, parsed, smtp, to_panel
-from tests.unit.notification.room import make_room
 
 TEN_TO_FIVE = datetime(2026, 12, 21, 16, 50, tzinfo=UTC)
 

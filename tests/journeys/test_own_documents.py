@@ -2,24 +2,29 @@
 
 from __future__ import annotations
 
-import html
 import io
 import re
 import zipfile
 from collections.abc import Iterator
-from dataclasses import replace
-from typing import Any
 
-import pypdf
 import pytest
 
 from services.commands.demo import cast
 from services.commands.demo.client import Player, wait_for
 from services.commands.demo.story import Story
-from services.intake.domain.letters import TELEPHONE, Letterhead, suggested
 from services.intake.domain.sections import SECTIONS
+from tests.builders.journeys.own_documents import (
+    CONTACT,
+    PARTNERSHIP,
+    approve,
+    letter_to,
+    page,
+    proposed,
+    sent_letter,
+    submit,
+    text_of,
+)
 from tests.installations import Lockgate, fresh_settings
-from tests.unit.intake.room import CONTENT
 
 pytestmark = pytest.mark.long
 
@@ -28,8 +33,6 @@ TYPED = (
     "A neighbour, Priyanka Oyelaran, of 41 Wharfedale Terrace, Ilkley LS29 8QJ, rang from "
     "07700 900313 because Tilly Doyle was crying."
 )
-CONTACT = "01632 960555"
-PARTNERSHIP = "Kirklees Safeguarding Children Partnership"
 
 
 @pytest.fixture(scope="module")
@@ -47,47 +50,6 @@ def story(tmp_path_factory) -> Iterator[Story]:
         yield made
     finally:
         running.stop()
-
-
-def page(player: Player, path: str) -> str:
-    """The words of a page."""
-    return html.unescape(player.browser().get(player.base + path, timeout=60).text)
-
-
-def proposed(story: Story, listed_on: str, count: int = 1) -> tuple[str, Any]:
-    """The address and the view of the last document on a page, once redaction has read it."""
-    link = re.compile(r"/redaction/documents/([\w-]+)/read")
-    found = wait_for(
-        "a document", lambda: link.findall(page(story.players["manager"], listed_on))[count - 1 :]
-    )
-    place = f"/redaction/api/v1/documents/{found[0]}"
-
-    def read() -> Any:
-        answer = story.players["redaction-officer"].attempt("GET", place)
-        return answer.ok and answer.json()["review"]["state"] == "proposed" and answer.json()
-
-    return place, wait_for("proposals", read)
-
-
-def submit(story: Story, place: str) -> None:
-    """The officer takes out whatever is still open."""
-    story.players["redaction-officer"].api("POST", f"{place}/decisions/rest")
-    story.players["redaction-officer"].api("POST", f"{place}/submission")
-
-
-def approve(player: Player, place: str, audience: str) -> Any:
-    """Answer for what remains visible, and approve."""
-    risks = player.api("GET", f"{place}/risks", params={"audience": audience})["risks"]
-    answers = [{"risk": one["id"], "reason": "needed-for-learning"} for one in risks]
-    if answers:
-        player.attempt("POST", f"{place}/risks", json={"audiences": [audience], "answers": answers})
-    return player.attempt("POST", f"{place}/approvals", json={"audiences": [audience]})
-
-
-def text_of(pdf: bytes) -> str:
-    """Its words, with single spaces."""
-    pages = pypdf.PdfReader(io.BytesIO(pdf)).pages
-    return " ".join(" ".join(one.extract_text() for one in pages).split())
 
 
 def test_unregistered_details_in_a_section_do_not_reach_the_panel(story) -> None:
@@ -115,27 +77,6 @@ def test_unregistered_details_in_a_section_do_not_reach_the_panel(story) -> None
     assert [one.heading for one in SECTIONS if one.heading not in read] == []
     for words in ("A neighbour", "was crying", "Child A", "Sibling 1", "Team manager"):
         assert words in read
-
-
-def sent_letter(story: Story, label: str, letter: str, count: int) -> str:
-    """A letter as the officer hands it on: the greeting, and whoever is not registered, kept."""
-    manager, officer = story.players["manager"], story.players["redaction-officer"]
-    here = f"/cases/{story.case}/family"
-    (path,) = re.findall(f'href="([^"]+)">Write the letter to {label}', page(manager, here))
-    manager.submit(path, path, text=letter, then="send")
-    place, seen = proposed(story, here, count)
-    greeting = letter.index("\n", letter.index("Dear "))
-    kept = [one["id"] for one in seen["proposals"] if not one["entry"] or one["end"] <= greeting]
-    officer.api("POST", f"{place}/decisions", json={"proposals": kept, "state": "rejected"})
-    submit(story, place)
-    return place
-
-
-def letter_to(name: str) -> str:
-    """The suggested letter, finished."""
-    head = Letterhead(PARTNERSHIP, name, "Helen Whitaker")
-    signed = replace(CONTENT, rationale="We want to know why worries about Tilly were missed.")
-    return suggested(head, signed).replace(TELEPHONE, CONTACT)
 
 
 def read_by(player: Player) -> list[str]:

@@ -11,10 +11,10 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
 from shared.domain.calendar import local_date
 from tests.builders import word_report
+from tests.builders.editions.papers import NAME, list_pages, list_tags
+from tests.builders.intake.publications import CHECKS
+from tests.builders.journeys.publications import commissioned
 from tests.installations import Lockgate, fresh_settings
-from tests.journeys.test_taken_down import commissioned
-from tests.unit.intake.publication_kit import CHECKS
-from tests.unit.redaction.editions.test_paper_edition import NAME, list_pages, list_tags
 
 pytestmark = pytest.mark.long
 FAMILY = word_report.Family("Tilly Doyle", "Rebecca Ashworth", "Liam Doyle")

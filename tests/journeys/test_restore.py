@@ -20,14 +20,13 @@ from services.commands.demo.whole_story import WholeStory
 from shared.adapters.blobs_s3 import S3Blobs
 from shared.contracts.events import SERVICES
 from shared.settings import Settings
+from tests.builders.backups import Installation, killed
+from tests.builders.intake.publications import BLOG
+from tests.builders.upgrade import releases as released
+from tests.builders.upgrade import whole_story as whole
+from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.installations import Lockgate, fresh_settings, keep_password, on_servers
 from tests.servers import program
-from tests.unit.backup.kit import Installation
-from tests.unit.backup.test_hard_times import killed
-from tests.unit.intake.publication_kit import BLOG
-from tests.upgrade import test_data_folder as released
-from tests.upgrade import test_whole_story_folder as whole
-from tests.upgrade.snapshot import find_losses, read_answer
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

@@ -9,31 +9,14 @@ from typing import Any
 import pytest
 
 from services.commands.demo.client import Player, wait_for
-from services.commands.demo.story import READERS, SEATS, Story
-from tests.journeys.test_own_documents import text_of
-from tests.unit.intake.review_kit import TERMS
+from services.commands.demo.story import SEATS
+from tests.builders.intake.reviews import TERMS
+from tests.builders.journeys.own_documents import text_of
+from tests.builders.journeys.reviewers import SECOND, commissioned
 
 pytestmark = [pytest.mark.slow, pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 
-SECOND = "family-two"  # an account that has no part in this case
 WORK = {"sort": "review-meeting", "held_at": "2027-02-01T10:00:00Z", "purpose": "To plan the work."}
-
-
-def commissioned(lockgate: Any, monkeypatch: pytest.MonkeyPatch) -> Story:
-    """A case whose partners have signed for a review; its reviewers are known from another."""
-    for key in list(READERS):
-        monkeypatch.delitem(READERS, key)
-    story = Story(lockgate.players(), lambda _: None, audiences=("REVIEWER",))
-    for step in (story.open_case, story.invite, story.fill_register):
-        step()
-    story.write_decision()
-    story.sign_decision()
-    manager = story.players["manager"]
-    other = manager.api("POST", "/api/v1/cases", json={})["id"]
-    for key in ("reviewer", SECOND):
-        role = {"person": story.people[key], "role": "reviewer"}
-        manager.api("POST", f"/api/v1/cases/{other}/members", json=role)
-    return story
 
 
 def bundle_of(reader: Player) -> tuple[str, list[Any]]:

@@ -6,11 +6,11 @@ from datetime import UTC, datetime
 import pytest
 
 from services.intake.domain.clocks import ClockFact, FactKind
+from tests.builders.intake.case_start import Manager
+from tests.builders.intake.decisions import Deciding
+from tests.builders.intake.room import ICB, LA, POLICE
+from tests.builders.intake.site import Site
 from tests.plain_words import said
-from tests.unit.intake.decision_kit import Deciding
-from tests.unit.intake.room import ICB, LA, POLICE
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import Manager
 
 pytestmark = pytest.mark.slow
 

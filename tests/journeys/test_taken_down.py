@@ -9,11 +9,11 @@ import requests
 from services.commands.demo import cast
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
-from services.intake.review.handlers.word_files import Passage, word_file
 from shared.domain.calendar import local_date
-from tests.journeys.test_own_documents import approve, page, submit, text_of
-from tests.unit.intake.publication_kit import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
-from tests.unit.intake.room import POLICE
+from tests.builders.intake.publications import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
+from tests.builders.intake.room import POLICE
+from tests.builders.journeys.own_documents import text_of
+from tests.builders.journeys.publications import commissioned, proved_for_the_public
 
 REVISED = b"%PDF the revised version"
 FILE = "/public/reviews/2027-1/download"
@@ -63,34 +63,6 @@ def test_published_then_a_blogger_re_identifies(at):
     assert at.public.get(FILE).data == REVISED
     assert ("nspcc", (revised,)) in at.mailed("published")
     assert at.due("C12") == year == review["keep_until"] == "2028-04-07"
-
-
-def commissioned(story: Story, aware: datetime) -> None:
-    """The partners sign a decision to commission a review."""
-    story.open_case()
-    earlier = {"kind": "aware", "happened_at": aware.isoformat(), "reason": "Known earlier."}
-    story.players["manager"].api("POST", f"/api/v1/cases/{story.case}/facts", json=earlier)
-    for step in (story.invite, story.fill_register, story.write_decision, story.sign_decision):
-        step()
-
-
-def proved_for_the_public(story: Story, text: str) -> None:
-    """A report with these words goes through redaction, approval and proof."""
-    manager, path = story.players["manager"], f"/api/v1/cases/{story.case}"
-    report = word_file([Passage("Review report", text)])
-    made = manager.api("POST", f"{path}/papers?purpose=review-report&name=r.docx", data=report)
-    place = f"/redaction/api/v1/documents/{made['id']}"
-
-    def read():
-        answer = story.players["redaction-officer"].attempt("GET", place)
-        return answer.ok and answer.json()["review"]["state"] == "proposed"
-
-    wait_for("proposals", read)
-    submit(story, place)
-    approver = story.players["approver"]
-    assert 'value="PUBLIC"' in page(approver, f"/redaction/documents/{made['id']}/approval")
-    assert approve(approver, place, "PUBLIC").ok
-    wait_for("the edition", lambda: manager.api("GET", f"{path}/publishing")["sha256"])
 
 
 @pytest.mark.long

@@ -2,32 +2,27 @@
 
 from __future__ import annotations
 
-import html
 import re
-from typing import Any
 
 import pytest
 
 from services.commands.demo import cast
-from services.commands.demo.client import Player, wait_for
+from services.commands.demo.client import wait_for
 from services.commands.demo.story import READERS, Story
 from services.redaction.domain.records import EditionState
 from services.redaction.engine import pipeline
 from tests.builders import files
+from tests.builders.journeys.fathers import DISCLOSURE, OWN, B, read_by
+from tests.builders.redaction.site import make_site
+from tests.builders.redaction.withholding import found, proved, withhold, words_of
 from tests.installations import Lockgate, fresh_settings
-from tests.unit.redaction.service.site import make_site
-from tests.unit.redaction.service.test_withholding import found, proved, withhold, words_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 
-A, B, MOTHER, GRANDMOTHER = (
-    f"FAMILY:{one}" for one in ("Father A", "Father B", "Mother", "Grandmother")
-)
 ADOPTER = {
     "label": "Adopter 1", "kind": "person", "role": "other", "names": ["Imogen Verrall"],
     "addresses": ["5 Tenter Croft, Skipton BD23 1ZZ"],
 }  # fmt: skip
-DISCLOSURE = "Kofi told a teaching assistant that his mum had been crying behind a locked door."
 INFORMANT = "A neighbour reported shouting and breaking glass on most weekends."
 REPORT = files.pdf_text([[
     "The school has known the household for three years.",
@@ -41,23 +36,7 @@ REPORT = files.pdf_text([[
 ]])  # fmt: skip
 SPOKEN = {"teaching assistant", "locked door", "neighbour", "breaking glass"}
 PLACEMENT = {"Verrall", "Tenter Croft", "BD23 1ZZ"}
-OWN = {A: {"Mensah", "Corporation Street"}, B: {"Liam", "Quarry Rise"}, MOTHER: {"Rebecca"}}
-OWN[GRANDMOTHER] = set()
 PERSONAL = PLACEMENT.union(*OWN.values())
-
-
-def read_by(player: Player) -> tuple[str, bytes, str]:
-    """The address of somebody's release, its one file, and its page in the reader."""
-
-    def released() -> Any:
-        return [one for one in player.api("GET", "/library/api/v1/releases") if one["items"]]
-
-    (release,) = wait_for("a release", released)
-    api, item = f"/library/api/v1/releases/{release['id']}", release["items"][0]["id"]
-    shown = f"{player.base}/library/bundles/{release['id']}/read/{item}?view=text"
-    page = player.browser().get(shown, timeout=60)
-    assert page.status_code == 200
-    return api, player.call("GET", f"{api}/files/{item}").content, html.unescape(page.text)
 
 
 @pytest.mark.long

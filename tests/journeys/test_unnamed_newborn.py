@@ -1,16 +1,14 @@
 """A newborn is found after a concealed pregnancy, and identified three weeks later."""
 
-from io import BytesIO
-
 import pytest
-from pdfminer.high_level import extract_text
 
 from services.redaction.domain.records import EditionState
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import THRESHOLD, boxes, referred
-from tests.unit.redaction.service.room import CASE, OFFICER
-from tests.unit.redaction.service.site import make_site
+from tests.builders.intake.case_start import THRESHOLD, boxes, referred
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
+from tests.builders.journeys.own_documents import words_of
+from tests.builders.redaction.room import CASE, OFFICER
+from tests.builders.redaction.site import make_site
 
 pytestmark = pytest.mark.slow
 
@@ -74,8 +72,3 @@ def officer_sends(site, method, path, body):
         f"/api/v1{path}", method=method, json=body, headers=headers
     )
     assert answer.status_code == 200, answer.text
-
-
-def words_of(pdf):
-    """The text of a PDF, on one line."""
-    return " ".join(extract_text(BytesIO(pdf)).split())

@@ -6,8 +6,8 @@ import pytest
 
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import READERS, Story
-from tests.journeys.test_two_fathers import DISCLOSURE, B, read_by
-from tests.unit.redaction.service.test_withholding import words_of
+from tests.builders.journeys.fathers import DISCLOSURE, B, read_by
+from tests.builders.redaction.withholding import words_of
 
 
 @pytest.mark.server

@@ -16,8 +16,8 @@ from services.commands.demo import files
 from services.commands.demo.client import wait_for as patiently
 from services.commands.demo.story import Story
 from shared.domain.calendar import LONDON, in_words
+from tests.builders.intake.case_start import boxes
 from tests.plain_words import said
-from tests.unit.intake.start_kit import boxes
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 

@@ -23,9 +23,9 @@ from services.redaction.ner.published import DEFAULT, MODELS, STAND_IN, WEIGHTS,
 from shared.adapters import sandbox_landlock
 from shared.domain.errors import Unavailable
 from shared.settings import load_settings
+from tests.builders.detectors.tiny_model import list_process_ids
 from tests.installations import PROJECT, Lockgate, fresh_settings
 from tests.servers import absent
-from tests.unit.name_model.kit import list_process_ids
 
 SENTENCE = "The social worker visited Chao at school and then rang Fang about the visit."
 GRAPHS = {(DEFAULT.name, 1): "9392a808cc086d72", (STAND_IN.name, 1): "bf7e970354413631"}

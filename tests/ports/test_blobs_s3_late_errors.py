@@ -14,8 +14,8 @@ from shared.adapters.blobs_s3 import S3Blobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_stores import ErasableS3
 from shared.domain.errors import Corrupt, Invalid, Unavailable
+from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 from tests.simulators.s3 import LATE_ERROR, completing, every, s3_store
-from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
 
 PART = 5 << 20
 LARGE = b"x" * (PART + 1)

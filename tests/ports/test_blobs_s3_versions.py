@@ -21,9 +21,9 @@ from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters import blobs_s3
 from shared.runtime import compose
 from shared.settings import load_settings
+from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 from tests.server_processes.ceph import Ceph
 from tests.servers import started
-from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
 
 pytestmark = pytest.mark.server
 

@@ -18,7 +18,7 @@ from shared.adapters.bus_rabbit import Limits, RabbitBus
 from shared.adapters.rabbit_consumer import Consumption
 from shared.domain.errors import Unavailable
 from shared.ports.bus import Outcome, Verdict
-from tests.ports.test_bus import PATIENCE, Heard, consuming, eventually, msg
+from tests.builders.bus import PATIENCE, Heard, consuming, eventually, msg
 from tests.server_processes.bus_kits import BusKit
 
 ANSWER = 6

@@ -22,9 +22,9 @@ from services.commands.demo.story import Story
 from services.commands.prepare import broker
 from services.commands.prepare.database import OPERATOR
 from shared.contracts.events import SERVICES
+from tests.builders.runbooks import EVERY, blocks
 from tests.faults.broker_work import until
 from tests.installations import PROJECT, Apart
-from tests.runbooks.test_runbooks import EVERY, blocks
 from tests.server_processes.rabbitmq import RabbitMQ
 from tests.servers import started
 

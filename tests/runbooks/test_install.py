@@ -25,14 +25,14 @@ from services.commands.demo.free_port import free_port
 from services.commands.demo.story import SEATS, Story
 from services.commands.packages import keeping
 from shared.crypto.recipients import Suite
+from tests.builders.deploy import systemd
+from tests.builders.notification.mailbox import attachments, pages, parsed
+from tests.builders.project import typed
 from tests.environment import clear_settings
 from tests.installations import PROJECT
 from tests.server_processes.process import Process
 from tests.simulators.clamd import FakeClamd
 from tests.simulators.smtp import Relay, relay, write_certificate
-from tests.unit.deploy import test_systemd as systemd
-from tests.unit.deploy.test_guides import typed
-from tests.unit.notification.mailbox_kit import attachments, pages, parsed
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

@@ -9,7 +9,6 @@ LOCKGATE_TEST_RUNBOOKS=all follows every page (`make runbooks`); otherwise only 
 
 from __future__ import annotations
 
-import os
 import re
 import shutil
 import sqlite3
@@ -29,13 +28,11 @@ from shared.contracts.events import QUEUES
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.runtime.compose import open_bus, open_keys
 from shared.settings import Settings
+from tests.builders.runbooks import EVERY, PAGES, blocks
 from tests.environment import clear_settings
 from tests.installations import PROJECT, Lockgate, fresh_settings
 
-PAGES = PROJECT / "docs" / "runbooks"
-EVERY = os.environ.get("LOCKGATE_TEST_RUNBOOKS") == "all"
 IN_THE_GATE = {"dead-letters.md"}
-_BLOCK = re.compile(r"^ *```(\w+)\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
 _PATIENCE = 300
 
 
@@ -59,12 +56,6 @@ class Place:
             "BACKUPS": str(self.folder / "backups"),
             "PYTHONWARNINGS": "ignore",
         }
-
-
-def blocks(page: str, kind: str = "sh") -> list[str]:
-    """The blocks of a page, in order."""
-    text = (PAGES / page).read_text(encoding="utf-8")
-    return [block for found, block in _BLOCK.findall(text) if found == kind]
 
 
 def pages() -> list[str]:

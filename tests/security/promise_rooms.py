@@ -20,10 +20,10 @@ from shared.domain.errors import Corrupt, Unavailable
 from shared.ports.bus import Message, Received, Verdict
 from shared.runtime.consumer import ConsumerLoop
 from shared.service import Service
-from tests.unit.intake import room as intake_room
-from tests.unit.notification import room as notification_room
-from tests.unit.storage import builders
-from tests.unit.storage.builders import ACTOR, READER, context, sqlite_url
+from tests.builders.intake import room as intake_room
+from tests.builders.notification import room as notification_room
+from tests.builders.storage import room as builders
+from tests.builders.storage.room import ACTOR, READER, context, sqlite_url
 
 
 class Death(BaseException):

@@ -52,6 +52,9 @@ from shared.ports.bus import DeadLetter, Message
 from shared.service import Service
 from shared.web.projection import MembershipFact, PersonAccess
 from shared.web.settings import WebSettings
+from tests.builders.intake.people import CHEAP
+from tests.builders.redaction.room import SIGN_PDF
+from tests.builders.storage.room import MemoryBlobs, MemoryCopy
 from tests.platform_kit import FakeClock
 from tests.security.matrix import (
     AGENCY,
@@ -67,9 +70,6 @@ from tests.security.matrix import (
     thing_set,
 )
 from tests.simulators.vault import VaultSimulator
-from tests.unit.intake.people.kit import CHEAP
-from tests.unit.redaction.service.room import SIGN_PDF
-from tests.unit.storage.builders import MemoryBlobs, MemoryCopy
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from services.intake.people.handlers import directory, sign_in
 from services.intake.people.records import Person
 from services.intake.people.second_factor import totp_step
 from shared.domain.errors import Refused
-from tests.unit.intake.people.kit import PASSWORD, TOTP, Site
+from tests.builders.intake.people import PASSWORD, TOTP, Site
 
 GUESSES = 10_000
 ADDRESSES = [f"198.51.{high}.{low}" for high in (100, 101) for low in range(1, 251)]

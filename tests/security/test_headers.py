@@ -6,8 +6,8 @@ import re
 
 import pytest
 
+from tests.builders.intake.people import Site
 from tests.security.matrix import Tested, Visitor, Whose
-from tests.unit.intake.people.kit import Site
 
 ALWAYS = {
     "X-Content-Type-Options": "nosniff",

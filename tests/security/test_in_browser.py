@@ -10,8 +10,8 @@ import pytest
 
 from shared.domain.policy import Action
 from shared.web.guard import guarded
+from tests.builders.intake.people import PASSWORD, Site
 from tests.platform_kit import served
-from tests.unit.intake.people.kit import PASSWORD, Site
 
 CHROMIUM = shutil.which("chromium") or ""
 pytestmark = [pytest.mark.server, pytest.mark.slow]

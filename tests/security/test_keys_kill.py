@@ -25,7 +25,7 @@ from shared.adapters.keys_file import FileKeys
 from shared.crypto.passphrase import Cost
 from shared.domain.errors import Refused
 from shared.ports.vault import ObjectContext
-from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
+from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 
 COUNT = 4
 STEPS = {

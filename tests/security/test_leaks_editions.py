@@ -28,13 +28,7 @@ from services.redaction.editions.page_edition import build_page_edition
 from services.redaction.editions.table_edition import build_csv, build_xlsx
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.proof import ocr, verify_files
-from tests.unit.redaction.editions.making import (
-    ReadingBuilder,
-    line_pdf,
-    read_pdf,
-    render,
-    replace_all,
-)
+from tests.builders.editions.making import ReadingBuilder, line_pdf, read_pdf, render, replace_all
 
 NEEDLES = {
     "Amelia Rose Okafor": "Child A",

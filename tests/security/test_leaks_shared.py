@@ -20,7 +20,7 @@ from services.redaction.proof import ocr, sharing, verify_files
 from services.redaction.proof.evidence import Changes, Evidence, Seen, SourcePage, read_evidence
 from services.redaction.proof.report import Report
 from services.redaction.readers.host.client import RenderedPage
-from tests.unit.redaction.editions.making import line_pdf, read_pdf, render, replace_all
+from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all
 
 REGISTER = json.dumps({"entries": [{"kind": "person", "names": ["Amelia Rose Okafor"]}]})
 LABELS = {"Amelia Okafor": "Child A", "Amelia": "Child A"}

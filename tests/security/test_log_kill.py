@@ -16,7 +16,7 @@ from services.storage.fsck.tables import open_tables
 from services.storage.transparency.export import export_log
 from services.storage.transparency.log import receipt
 from services.storage.transparency.publishing import Publisher, Publishing
-from tests.unit.storage.builders import Room, sqlite_url
+from tests.builders.storage.room import Room, sqlite_url
 
 ROUNDS, WRITERS = 6, 8
 CHILD = """
@@ -24,7 +24,7 @@ import sys, threading
 from pathlib import Path
 from services.storage.transparency.publishing import Publisher, Publishing
 from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import Room, sqlite_url
+from tests.builders.storage.room import Room, sqlite_url
 base, turn = Path(sys.argv[1]), sys.argv[2]
 room = Room(sqlite_url(base / "database"))
 vault = room.fresh_vault()

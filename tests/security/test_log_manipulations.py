@@ -32,7 +32,7 @@ from shared.crypto.notes import (
     sign_checkpoint,
 )
 from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import ORIGIN, START, Room
+from tests.builders.storage.room import ORIGIN, START, Room
 
 SIZE, TIMES = 40, 100
 WITNESS = NoteSigner("agency.example/w1", Ed25519PrivateKey.from_private_bytes(b"\x09" * 32))

@@ -47,12 +47,12 @@ from shared.ports.scanner import ScanResult
 from shared.ports.vault import LogEntry
 from tests.build_once import SANDBOX
 from tests.builders import files
+from tests.builders.intake import room as intake_room
+from tests.builders.notification import room as notification_room
+from tests.builders.redaction import room as redaction_room
+from tests.builders.storage import room as builders
+from tests.builders.storage.room import ACTOR, READER, context, sqlite_url
 from tests.security.promise_rooms import PLAIN, Deadly, House, Panel, Raw, Strongroom, shared_blocks
-from tests.unit.intake import room as intake_room
-from tests.unit.notification import room as notification_room
-from tests.unit.redaction.service import room as redaction_room
-from tests.unit.storage import builders
-from tests.unit.storage.builders import ACTOR, READER, context, sqlite_url
 
 NAMES = ("Amelia", "Becky")
 TEXT = b"Amelia lives with Becky.\nAunt Carol came on Tuesday."

@@ -14,9 +14,9 @@ import pytest
 from shared.contracts.events import SERVICES
 from shared.domain.policy import Action, Role
 from shared.web.app import UnguardedRouteError
+from tests.builders.intake.people import Site
 from tests.security.matrix import REACHED, Tested, Whose, crossed, straight, visitors
 from tests.security.route_objects import BUILDERS
-from tests.unit.intake.people.kit import Site
 
 _VOLATILE = {"X-Request-Id", "Date"}
 _THREE = (f"everywhere {Role.AGENCY_OFFICER}", f"on the case {Role.MANAGER}", "owner")

@@ -19,8 +19,8 @@ from shared.crypto import sealed, stream
 from shared.crypto.wrap import wrap
 from shared.domain.errors import Corrupt, LockgateError
 from shared.ports.blobs import Blobs
-from tests.unit.crypto.support import CHUNK, Place, Ranges, flip, pattern
-from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
+from tests.builders.crypto import CHUNK, Place, Ranges, flip, pattern
+from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 
 KEY, OTHER, PLACE = bytes(range(32)), b"o" * 32, Place()
 TINY = b"".join(

@@ -17,7 +17,7 @@ from services.storage.fsck.tables import open_tables
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_stores import ErasableFolder
-from tests.unit.storage.builders import READER, Room, context, sqlite_url
+from tests.builders.storage.room import READER, Room, context, sqlite_url
 
 ROUNDS = 8
 CHILD = """
@@ -26,7 +26,7 @@ from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_stores import ErasableFolder
 from pathlib import Path
-from tests.unit.storage.builders import ACTOR, Room, context, sqlite_url
+from tests.builders.storage.room import ACTOR, Room, context, sqlite_url
 base, turn = Path(sys.argv[1]), sys.argv[2]
 room = Room(sqlite_url(base / "database"))
 room.blobs = FolderBlobs(base / "blobs", 0)

@@ -19,7 +19,7 @@ from services.storage.transparency.log import Log
 from services.storage.transparency.tiles import bundle_of, split
 from shared.crypto.notes import NoteSigner
 from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import ORIGIN, Room, sqlite_url
+from tests.builders.storage.room import ORIGIN, Room, sqlite_url
 
 SIZE = 30
 Change = Callable[[sqlite3.Connection], None]

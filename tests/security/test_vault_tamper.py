@@ -15,9 +15,9 @@ from shared.adapters.keyring_record import Entry, key_place
 from shared.domain.errors import Corrupt, LockgateError
 from shared.ports.source import Source
 from shared.ports.vault import ObjectContext
-from tests.unit.crypto.support import flip
-from tests.unit.storage.builders import ACTOR, READER, Room, sqlite_url
-from tests.unit.storage.builders import own_context as context
+from tests.builders.crypto import flip
+from tests.builders.storage.room import ACTOR, READER, Room, sqlite_url
+from tests.builders.storage.room import own_context as context
 
 DATA = bytes(range(256)) * 200  # more than three chunks
 

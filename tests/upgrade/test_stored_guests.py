@@ -12,17 +12,17 @@ import pytest
 
 from services.commands.demo.client import wait_for
 from services.commands.demo.command import players, wait_until_up
-from tests.installations import PROJECT, Lockgate, fresh_settings
-from tests.journeys.test_reviewer_removed import commissioned
-from tests.unit.intake.test_guests import MOTHER
-from tests.unit.intake.test_taking_part import ANN
-from tests.upgrade.test_data_folder import (
+from tests.builders.intake.guests import MOTHER
+from tests.builders.intake.taking_part import ANN
+from tests.builders.journeys.reviewers import commissioned
+from tests.builders.upgrade.releases import (
     COMMAND,
     await_rest,
     environment,
     extract_release,
     lockgate,
 )
+from tests.installations import PROJECT, Lockgate, fresh_settings
 
 
 @pytest.mark.slow

@@ -21,12 +21,12 @@ from services.commands.demo.people import PLAYERS
 from services.commands.demo.review_story import ReviewStory
 from services.storage.fsck.public import LogKey, reader, verify_public
 from shared.settings import Settings
+from tests.builders import exports as kit
+from tests.builders.intake.case_start import boxes
+from tests.builders.upgrade import whole_story as whole
+from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
+from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.installations import PROJECT, fresh_settings
-from tests.unit.export import kit
-from tests.unit.intake.start_kit import boxes
-from tests.upgrade import test_whole_story_folder as whole
-from tests.upgrade.snapshot import find_losses, read_answer
-from tests.upgrade.test_data_folder import extract_release, lockgate, play_whole_story, run_site
 
 RELEASE = "c3768a0e"
 EXPORT = "/library/export"

@@ -14,11 +14,11 @@ from services.intake.people.team import TeamMember
 from services.redaction.domain.records import SpotState
 from shared.domain.policy import Role
 from tests.builders import marked_files
+from tests.builders.intake.case_start import boxes
 from tests.security.canary.forms import PHRASE
 from tests.security.canary.pictures import save_picture
 from tests.security.canary.site import Site
 from tests.security.canary.story import FATHER_A, FATHER_B, PASTED, Story
-from tests.unit.intake.start_kit import boxes
 
 _FIRST, _LAST = "Next door forwarded this message", "and begged us never to tell him"
 

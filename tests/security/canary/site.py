@@ -32,9 +32,9 @@ from shared.service import Service
 from shared.settings import load_settings
 from shared.web.access import Identity
 from shared.web.settings import WebSettings
+from tests.builders.intake.people import CHEAP, PASSWORD, TOTP
 from tests.platform_kit import FakeClock
 from tests.security.canary.queries import QueryUse, WatchedQuery
-from tests.unit.intake.people.kit import CHEAP, PASSWORD, TOTP
 
 BODIES = ("panel", "dfe", "ofsted", "nspcc")
 

@@ -12,6 +12,7 @@ import pytest
 from shared.adapters.clock_system import SystemClock
 from shared.domain.policy import Action
 from shared.web.guard import mark_of
+from tests.builders.backups import Installation
 from tests.security.canary import table
 from tests.security.canary.forms import Form
 from tests.security.canary.site import Browser, open_site
@@ -19,7 +20,6 @@ from tests.security.canary.story import ACCOUNTS, PASTED, Story
 from tests.security.canary.sweep import Sightings, Sweep
 from tests.security.canary.table import find_readers
 from tests.security.canary.writes import Writes
-from tests.unit.backup.kit import Installation
 
 _ALIKE = {"icb-partner", "police-partner", "housing", "approver-2"}  # others read as they would
 READERS = tuple(one for one in (*ACCOUNTS, *table.GUESTS, "stranger") if one not in _ALIKE)

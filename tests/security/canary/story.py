@@ -11,10 +11,10 @@ from services.commands.demo.story import DECISION
 from services.intake.domain.case_records import FieldType
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from shared.domain.policy import Role
+from tests.builders.intake.people import PASSWORD, TOTP
 from tests.security.canary.forms import KINDS, PHRASE, Forms
 from tests.security.canary.markers import Markers
 from tests.security.canary.site import Browser, Site
-from tests.unit.intake.people.kit import PASSWORD, TOTP
 
 FATHER_A, FATHER_B = "FAMILY:Father A", "FAMILY:Father B"
 AUDIENCES = ("REVIEWER", "PARTNER", "PANEL", FATHER_A, FATHER_B)

@@ -33,10 +33,10 @@ from shared.ports.sandbox import Frame, Limits
 from shared.ports.source import Source
 from shared.web.settings import WebSettings
 from tests.build_once import SANDBOX
+from tests.builders.redaction.room import FakeProof
+from tests.builders.storage import room as builders
 from tests.databases import make_tables
 from tests.platform_kit import fake_sign, fake_verify
-from tests.unit.redaction.service.room import FakeProof
-from tests.unit.storage import builders
 
 READ, BUILD, RELEASE = "document.accepted", "edition.approved", "edition.proved"
 _SLOW = {(READ, "redaction.work"), (BUILD, "redaction.work"), (RELEASE, "storage.work")}

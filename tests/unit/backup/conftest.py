@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.unit.backup.kit import Installation
+from tests.builders.backups import Installation
 
 
 @pytest.fixture(scope="session")

@@ -13,7 +13,7 @@ from services.commands.demo.free_port import free_port
 from services.hosting.composition import Site
 from services.hosting.embedded import running
 from shared.contracts.events import QUEUES
-from tests.unit.backup.kit import CASES, Installation
+from tests.builders.backups import CASES, Installation
 
 
 def at_work(installation: Installation) -> Installation:

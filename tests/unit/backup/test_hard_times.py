@@ -5,9 +5,6 @@ from __future__ import annotations
 import errno
 import os
 import shutil
-import signal
-import subprocess
-import sys
 import threading
 import time
 from collections.abc import Callable
@@ -27,40 +24,9 @@ from shared.adapters.keys_file import FileKeys
 from shared.crypto.framing import new_key
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.runtime.compose import open_blobs, open_database
-from tests.unit.backup.kit import CASES, Installation
+from tests.builders.backups import CASES, Installation, killed
 
 pytestmark = pytest.mark.slow
-
-PROJECT = Path(__file__).parents[3]
-CHILD = """
-import os, signal, sys
-from pathlib import Path
-from services.commands.backup import command
-from shared.settings import load_settings
-verb, place, point, left = sys.argv[1:]
-left = int(left)
-def step(name):
-    global left
-    left -= name == point
-    if name == point and left == 0:
-        os.kill(os.getpid(), signal.SIGKILL)
-work = {
-    "make": lambda: command.make(load_settings(), Path(place), step),
-    "prune": lambda: command.prune(load_settings(), Path(place), 1, step),
-    "restore": lambda: command.restore(load_settings(), Path(place), "", step),
-}
-work[verb]()
-"""
-
-
-def killed(installation: Installation, verb: str, place: Path, point: str, left: int) -> None:
-    """Do this in a process that kills itself at a step."""
-    child = subprocess.run(
-        [sys.executable, "-c", CHILD, verb, str(place), point, str(left)],
-        cwd=PROJECT, capture_output=True, check=False,
-        env={"PATH": "/usr/bin:/bin", "PYTHONPATH": str(PROJECT), **installation.environment},
-    )  # fmt: skip
-    assert child.returncode == -signal.SIGKILL, child.stderr.decode()[-2000:]
 
 
 @pytest.fixture

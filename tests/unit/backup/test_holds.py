@@ -17,13 +17,13 @@ from services.notification.domain.records import DeliveryState
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
 from shared.restore_holds import RestoreHold
-from tests.unit.intake.publication_kit import BLOG, CHECKS, FIRST, Publishing
-from tests.unit.intake.room import POLICE
-from tests.unit.intake.site import Site
-from tests.unit.intake.test_taking_part import Family, logged
-from tests.unit.notification.notice_kit import Posting
-from tests.unit.notification.room import MailBox
-from tests.unit.notification.test_notices import send
+from tests.builders.intake.publications import BLOG, CHECKS, FIRST, Publishing
+from tests.builders.intake.room import POLICE
+from tests.builders.intake.site import Site
+from tests.builders.intake.taking_part import Family
+from tests.builders.intake.writers import logged
+from tests.builders.notification.notices import Posting
+from tests.builders.notification.room import MailBox, send
 
 PAGE = "/after-restore"
 FILE = "/public/reviews/2027-1/download"

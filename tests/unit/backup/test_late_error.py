@@ -9,8 +9,8 @@ import pytest
 from services.commands.backup import command, restoring
 from shared.adapters.blobs_s3 import PART
 from shared.domain.errors import Conflict, Unavailable
+from tests.builders.backups import ACTOR, READER, Installation, context
 from tests.simulators.s3 import completing, s3_store
-from tests.unit.backup.kit import ACTOR, READER, Installation, context
 
 
 def test_a_restore_that_lost_an_object_does_not_end(full: Installation, tmp_path: Path):

@@ -23,7 +23,7 @@ from shared.crypto.framing import new_key
 from shared.crypto.recipients import Recipient, RecipientSecret, Suite
 from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError, Refused
 from shared.runtime.compose import open_keys
-from tests.unit.backup.kit import CASES, Installation
+from tests.builders.backups import CASES, Installation
 from tests.unit.crypto.reference import hpke_open, lp
 
 pytestmark = pytest.mark.slow

@@ -22,9 +22,9 @@ from shared.domain.errors import Unavailable
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.runtime.compose import open_database
-from tests.unit.backup.kit import Installation
-from tests.unit.export import kit
-from tests.unit.intake.room import Room
+from tests.builders import exports as kit
+from tests.builders.backups import Installation
+from tests.builders.intake.room import Room
 
 pytestmark = pytest.mark.slow
 

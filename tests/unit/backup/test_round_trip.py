@@ -15,8 +15,8 @@ from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.blobs_s3 import S3Place
 from shared.contracts.events import SERVICES
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
+from tests.builders.backups import CASES, Installation
 from tests.installations import keep_password
-from tests.unit.backup.kit import CASES, Installation
 
 pytestmark = pytest.mark.slow
 

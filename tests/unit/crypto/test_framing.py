@@ -14,13 +14,7 @@ from shared.crypto.framing import (
     new_key,
     parse_canonical_object,
 )
-from tests.unit.crypto.support import refused
-
-JSON = st.recursive(
-    st.none() | st.booleans() | st.integers(-(2**53) + 1, 2**53 - 1) | st.text(),
-    lambda inner: st.lists(inner, max_size=4) | st.dictionaries(st.text(), inner, max_size=4),
-    max_leaves=12,
-)
+from tests.builders.crypto import JSON, refused
 
 
 @given(st.lists(st.binary(max_size=8), max_size=5), st.lists(st.binary(max_size=8), max_size=5))

@@ -16,8 +16,8 @@ from shared.crypto.keys import (
     signing_key_id,
     signing_key_to_pem,
 )
+from tests.builders.crypto import refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import refused
 
 KEY = Ed25519PrivateKey.from_private_bytes(b"k" * 32)
 PEM, PUBLIC_PEM = signing_key_to_pem(KEY), public_key_to_pem(KEY.public_key())

@@ -20,7 +20,7 @@ from shared.crypto.merkle import (
     verify_consistency,
     verify_inclusion,
 )
-from tests.unit.crypto.support import flip, refused
+from tests.builders.crypto import flip, refused
 
 # The leaves, roots and proofs that Certificate Transparency's own tests publish.
 ENTRIES = [

@@ -21,8 +21,8 @@ from shared.crypto.notes import (
     verify_checkpoint,
     verify_note,
 )
+from tests.builders.crypto import refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import refused
 
 # The example of golang.org/x/mod/sumdb/note, whose private key is published with it.
 NEUMANN = "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"

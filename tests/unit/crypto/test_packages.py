@@ -17,8 +17,8 @@ from shared.crypto.keys import signing_key_id
 from shared.crypto.packages import PackageHeader, PackageReader, seal_package, verify_package
 from shared.crypto.recipients import Recipient, RecipientSecret, Suite
 from shared.domain.errors import LockgateError
+from tests.builders.crypto import CHUNK, Ranges, flip, pattern, pieces, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import CHUNK, Ranges, flip, pattern, pieces, refused
 
 SECRETS = {suite: RecipientSecret.generate(suite) for suite in Suite}
 SENDER_SEED, AT = b"s" * 32, datetime(2026, 2, 4, 10, 30, tzinfo=UTC)

@@ -10,9 +10,8 @@ from hypothesis import strategies as st
 from shared.crypto.framing import canonical_json
 from shared.crypto.keys import signing_key_id
 from shared.crypto.receipts import sign_receipt, verify_receipt
+from tests.builders.crypto import JSON, flip, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import flip, refused
-from tests.unit.crypto.test_framing import JSON
 
 SEED = b"s" * 32
 KEY = Ed25519PrivateKey.from_private_bytes(SEED)

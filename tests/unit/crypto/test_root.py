@@ -6,8 +6,8 @@ import pytest
 
 from shared.crypto.passphrase import Cost
 from shared.crypto.root import protect_root, root_key_id, unprotect_root
+from tests.builders.crypto import flip, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import flip, refused
 
 ROOT = bytes(range(32))
 CHEAP = Cost(memory_kib=8, iterations=1, lanes=1)

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 from shared.crypto import sealed
 from shared.ports.source import Source
 from shared.ports.vault import ObjectContext
+from tests.builders.crypto import CHUNK, Place, Ranges, flip, pattern, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import CHUNK, Place, Ranges, flip, pattern, refused
 
 CASE_KEY, OTHER_KEY, KEY_ID, PLACE = bytes(range(32)), b"o" * 32, "case-1/key-1", Place()
 MESSAGE = pattern(2 * CHUNK + 300)

@@ -8,8 +8,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from shared.crypto import stream
+from tests.builders.crypto import CHUNK, Ranges, flip, pattern, pieces, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import CHUNK, Ranges, flip, pattern, pieces, refused
 
 KEY = bytes(range(32))
 CONTEXT = b"a place"

@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives.ciphers.algorithms import AES
 from cryptography.hazmat.primitives.ciphers.modes import ECB
 
 from shared.crypto import sealed, stream
+from tests.builders.crypto import CHUNK, Place, Ranges, flip, pattern, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import CHUNK, Place, Ranges, flip, pattern, refused
 
 KEY, OTHER, PLACE = bytes(range(32)), b"o" * 32, Place()
 HEAD = 168 + 56

@@ -15,8 +15,8 @@ from shared.crypto.framing import canonical_json
 from shared.crypto.notes import NoteVerifier, verify_note
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import LockgateError
+from tests.builders.crypto import Place, Ranges
 from tests.unit.crypto import reference, vectors
-from tests.unit.crypto.support import Place, Ranges
 
 NAMES = sorted(path.name for path in vectors.FOLDER.glob("*.txt"))
 OUTCOMES = {

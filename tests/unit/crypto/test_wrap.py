@@ -15,8 +15,8 @@ from shared.crypto.wrap import (
     wrap_key,
     wrapping_key_id,
 )
+from tests.builders.crypto import flip, refused
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import flip, refused
 
 ROOT, OTHER_ROOT, KEY = bytes(range(32)), bytes(range(1, 33)), b"k" * 32
 CONTEXT = case_key_context("case-1", "key-1")

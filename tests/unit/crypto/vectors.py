@@ -14,8 +14,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.asymmetric.mlkem import MLKEM768PrivateKey
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 
+from tests.builders.crypto import CHUNK, Place, pattern
 from tests.unit.crypto import reference
-from tests.unit.crypto.support import CHUNK, Place, pattern
 
 FOLDER = Path(__file__).parents[2] / "vectors"
 # ML-KEM encapsulation takes no randomness from its caller, so this one cannot be made again.

@@ -16,8 +16,8 @@ from services.commands.demo.trial_pages import open_trial
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
 from shared.settings import Settings, load_settings
-from tests.unit.intake.people import kit
-from tests.unit.intake.people.kit import Browser, Site
+from tests.builders.intake import people as kit
+from tests.builders.intake.people import Browser, Site
 
 HERE = "http://127.0.0.1:8080"
 ROUTES = (("get", "/trial"), ("post", "/trial/sign-in"), ("post", "/trial/examples"))

@@ -15,7 +15,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from services.commands.prepare.folders import PARTS, SERVERS
 from shared.adapters.db import MOST
@@ -23,13 +22,10 @@ from shared.adapters.keys_transit import TransitPlace
 from shared.contracts.events import SERVICES
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.settings import Settings, variable
+from tests.builders.deploy.compose import CONTAINERS, FILE, PROJECT
 
 pytestmark = pytest.mark.slow
 
-PROJECT = Path(__file__).resolve().parents[3]
-TEXT = (PROJECT / "docker-compose.yml").read_text(encoding="utf-8")
-FILE: dict[str, Any] = yaml.safe_load(TEXT)
-CONTAINERS: dict[str, dict[str, Any]] = FILE["services"]
 ONCE = {"prepare", "buckets", "operator"}
 """They end by themselves."""
 APIS = tuple(f"{name}-api" for name in SERVICES)

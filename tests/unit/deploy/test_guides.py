@@ -21,10 +21,8 @@ from services.commands.demo.free_port import free_port
 from services.commands.prepare.certificates import authority, certify
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings, load_settings
+from tests.builders.project import PROJECT, typed
 
-PROJECT = Path(__file__).resolve().parents[3]
-DOCS = PROJECT / "docs"
-_BLOCK = re.compile(r"^```(\w+)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 OWN_LAYERS = """
 mount -t tmpfs layers "$LAYERS"
 for folder in etc srv opt var/lib; do
@@ -34,15 +32,6 @@ for folder in etc srv opt var/lib; do
 done
 mkdir -p /opt/lockgate && mount --bind "$PROJECT" /opt/lockgate && cd /opt/lockgate
 """
-
-
-def typed(page: str, heading: str, kind: str = "console") -> str:
-    """What a section of a page has typed, without its prompts."""
-    section = (DOCS / page).read_text(encoding="utf-8").partition(f"\n## {heading}")[2]
-    section = section.partition("\n## ")[0]
-    blocks = [block for found, block in _BLOCK.findall(section) if found == kind]
-    assert blocks, f"{page} has nothing of the kind below {heading}"
-    return re.sub(r"^[#$] ", "", "".join(blocks), flags=re.MULTILINE)
 
 
 def only(commands: str, *begins: str) -> str:

@@ -6,9 +6,7 @@ import importlib.util
 import re
 import shutil
 import subprocess
-from collections.abc import Iterator
 from functools import cache
-from pathlib import Path
 from types import ModuleType
 from typing import Any
 
@@ -19,9 +17,8 @@ from services.commands.doctor.machine import LEAST_ROOM
 from shared.adapters.rabbit_topology import PARTS
 from shared.settings import PREFIX, Settings, variable
 from shared.version import __version__
+from tests.builders.deploy.kubernetes import HERE, PROJECT, manifests, of_kind, pods
 
-PROJECT = Path(__file__).resolve().parents[3]
-HERE = PROJECT / "deploy" / "kubernetes"
 ROOTS = ("base", "jobs", "overlays/region", "overlays/trial")
 COMPONENT = "app.kubernetes.io/component"
 STANDS_FOR = {"antivirus": "clamd", "key-server": "openbao"}
@@ -37,33 +34,6 @@ def make() -> ModuleType:
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     return module
-
-
-@cache
-def manifests() -> tuple[dict[str, Any], ...]:
-    """Everything of base and jobs, as it stands in the files."""
-    found = []
-    for folder in ("base", "jobs"):
-        for path in sorted((HERE / folder).glob("*.yaml")):
-            found += [
-                one
-                for one in yaml.safe_load_all(path.read_text())
-                if one["kind"] != "Kustomization"
-            ]
-    return tuple(found)
-
-
-def of_kind(*kinds: str) -> list[dict[str, Any]]:
-    """The objects of these kinds."""
-    return [one for one in manifests() if one["kind"] in kinds]
-
-
-def pods() -> Iterator[tuple[str, dict[str, Any]]]:
-    """The pod of each component."""
-    for one in of_kind("Deployment", "Job"):
-        yield one["metadata"]["name"], one["spec"]["template"]
-    for one in of_kind("CronJob"):
-        yield one["metadata"]["name"], one["spec"]["jobTemplate"]["spec"]["template"]
 
 
 def components(selector: dict[str, Any]) -> set[str]:

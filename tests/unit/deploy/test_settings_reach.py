@@ -14,8 +14,8 @@ from services.hosting.identity import issue
 from services.hosting.standalone import compose_apart
 from shared.contracts.events import SERVICES
 from shared.settings import Settings, load_settings, variable
-from tests.unit.deploy.test_compose import CONTAINERS, PROJECT
-from tests.unit.deploy.test_kubernetes import HERE, of_kind, pods
+from tests.builders.deploy.compose import CONTAINERS, PROJECT
+from tests.builders.deploy.kubernetes import HERE, of_kind, pods
 
 
 def find_settings(path: Path, pattern: str = r"LOCKGATE_\w+") -> set[str]:

@@ -14,9 +14,8 @@ from services.commands.demo.free_port import free_port
 from services.commands.prepare.certificates import authority, certify
 from shared.contracts.events import SERVICES
 from shared.settings import PREFIX, Settings, variable
+from tests.builders.deploy.systemd import HERE, given, parsed
 
-PROJECT = Path(__file__).resolve().parents[3]
-HERE = PROJECT / "deploy" / "systemd"
 UNITS = sorted((HERE / "units").iterdir())
 PROCESSES = [path for path in UNITS if path.suffix == ".service"]
 OPERATOR = HERE / "operator.conf"
@@ -31,30 +30,6 @@ CONFINED = {
     "RestrictAddressFamilies": "AF_INET AF_INET6 AF_UNIX",
 }  # fmt: skip
 _ENOUGH = 2.5
-
-
-def parsed(path: Path) -> dict[str, list[tuple[str, str]]]:
-    """The sections of a unit, each with its lines in order; asserts its form."""
-    found: dict[str, list[tuple[str, str]]] = {}
-    section = ""
-    for line in path.read_text(encoding="utf-8").splitlines():
-        if not line or line.startswith("#"):
-            continue
-        if heading := re.fullmatch(r"\[(\w+)\]", line):
-            section = heading[1]
-            found[section] = []
-            continue
-        name, equals, value = line.partition("=")
-        assert equals, f"{path.name}: {line}"
-        assert re.fullmatch(r"[A-Z]\w+", name)
-        found[section].append((name, value))
-    return found
-
-
-def given(path: Path) -> dict[str, str]:
-    """A file of settings."""
-    lines = path.read_text(encoding="utf-8").splitlines()
-    return dict(line.split("=", 1) for line in lines if line and not line.startswith("#"))
 
 
 @pytest.mark.parametrize("unit", PROCESSES, ids=lambda path: path.name)

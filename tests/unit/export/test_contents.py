@@ -10,12 +10,12 @@ from pathlib import Path
 import lxml.html
 import pytest
 
+from tests.builders import exports as kit
 from tests.builders import files, protected_files
+from tests.builders.exports import interrupt_export, run_sql
 from tests.security.canary.site import open_site
 from tests.security.canary.story import Story
 from tests.servers import program
-from tests.unit.export import kit
-from tests.unit.export.test_export import interrupt_export, run_sql
 
 pytestmark = pytest.mark.slow
 

@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
-import errno
 import json
-import sqlite3
-from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.commands.export import command, folder
+from services.commands.export import command
 from services.hosting import composition
 from services.storage.handlers import export_agreements as agreements
+from tests.builders import exports as kit
+from tests.builders.exports import (
+    RECIPIENT,
+    agree_export,
+    count_entries,
+    find_markers,
+    interrupt_export,
+    run_sql,
+)
+from tests.builders.intake.people import TOTP
 from tests.installations import keep_password, on_servers
 from tests.platform_kit import FakeClock
 from tests.security.canary.site import Browser, open_site
-from tests.unit.export import kit
-from tests.unit.export.kit import RECIPIENT, agree_export, count_entries, find_markers
-from tests.unit.intake.people.kit import TOTP
 
 
 @pytest.fixture(scope="session")
@@ -31,24 +35,6 @@ def story(tmp_path_factory):
 def place(story, tmp_path):
     """An installation of one test's own."""
     return kit.copy_installation(story, tmp_path / "data")
-
-
-def run_sql(place, service, statement, *values):
-    """The first column of the rows of a statement."""
-    file = min(place.folder.glob(f"databases/{service}.*"))
-    with closing(sqlite3.connect(file)) as database, database:
-        return [row[0] for row in database.execute(statement, values)]
-
-
-def interrupt_export(place, out, *words, at=(folder.ClearFolder, "close")):
-    """Run an export whose disk is full just before its end."""
-
-    def refuse(*_):
-        raise OSError(errno.ENOSPC, "full")
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(*at, refuse)
-        assert "The disk is full" in place.run("export", "--out", out, *words).output
 
 
 def test_two_people_agree_on_the_page(place, story):

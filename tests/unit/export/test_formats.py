@@ -15,7 +15,7 @@ from services.commands.export.formats import encode_csv, encode_json
 from services.commands.export.rows import TABLES, name_columns
 from shared.crypto.age import encrypt_stream, parse_recipient
 from shared.domain.errors import Invalid
-from tests.unit.export.kit import RECIPIENT, make_key
+from tests.builders.exports import RECIPIENT, make_key
 
 
 def test_every_column_of_bytes_is_declared():

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.unit.intake.room import Room
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import Room
+from tests.builders.intake.site import Site
 
 
 @pytest.fixture

@@ -18,9 +18,9 @@ from services.intake.people.guest import Guest
 from services.intake.people.records import Agency, AgencyContact, Person
 from shared.domain.policy import Role
 from tests.build_once import SANDBOX
-from tests.unit.intake import test_answering as answering
-from tests.unit.intake.room import CHILD, LA
-from tests.unit.intake.test_answering import ask
+from tests.builders.intake import agency_requests as answering
+from tests.builders.intake.agency_requests import ask
+from tests.builders.intake.room import CHILD, LA
 
 site, manager, case = answering.site, answering.manager, answering.case
 NOBODY = "Nobody has been told"

@@ -10,11 +10,11 @@ from services.intake.domain.standing import Standing
 from services.intake.handlers import deadlines
 from shared.domain.document_names import REPORT
 from shared.domain.policy import Role
+from tests.builders.intake.case_start import Manager, boxes, summary, told
+from tests.builders.intake.decisions import Deciding
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
+from tests.builders.intake.site import Site
 from tests.plain_words import said
-from tests.unit.intake.decision_kit import Deciding
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import Manager, boxes, summary, told
 
 SECRETARIAT, REVIEWER = "per-secretariat", "per-reviewer"
 

@@ -17,9 +17,9 @@ from services.redaction import bootstrap
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from shared.web.cited_passages import CitedPassage, seal_passage
+from tests.builders.intake.messages import Scene
+from tests.builders.intake.room import START
 from tests.plain_words import jargon_in, said
-from tests.unit.intake.room import START
-from tests.unit.intake.test_messages import Scene
 
 PASSAGE = "[Person 3] saw a bruise"
 ASKED, PUT = "Did [Person 3] tell anybody?", "Did the neighbour tell anybody?"

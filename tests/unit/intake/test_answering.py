@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import html
 import io
-import json
 import re
 from dataclasses import replace
 from datetime import timedelta
@@ -24,7 +23,7 @@ from services.intake.domain.documents import (
 )
 from services.intake.domain.requests import AgencyRequest, RequestDetails, RequestState
 from services.intake.domain.uploads import Channel, Upload, UploadState
-from services.intake.handlers import listing, register_people, uploads
+from services.intake.handlers import listing, uploads
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.intake.register_labels import labels_of
 from services.intake.review.handlers import projections
@@ -33,72 +32,21 @@ from services.notification.domain.templates import render
 from shared.domain.document_names import OTHER_PAPER
 from shared.domain.policy import Role
 from shared.ports.scanner import ScanResult
-from shared.ports.vault import Actor, ObjectContext
-from tests.unit.intake.room import CHILD, LA, MANAGER, START
-from tests.unit.intake.site import Site
+from tests.builders.intake.agency_requests import (
+    CONTACT,
+    MOTHER,
+    TILLY,
+    ask,
+    case,
+    manager,
+    register,
+    site,
+)
+from tests.builders.intake.room import CHILD, LA, MANAGER, START
 
-TILLY = {
-    "label": "Child A",
-    "role": "child",
-    "names": [CHILD, "Tilly Marsh"],
-    "dob": "2019-03-04",
-    "addresses": ["4 Larch Grove"],
-    "identifiers": [{"type": "nhs", "value": "999 123 4567"}],
-}
-MOTHER = {"label": "Mother", "role": "parent", "names": ["Karen Doyle"]}
+__all__ = ["case", "manager", "site"]
+
 SEARCHED_BY = (CHILD, "Tilly Marsh", "4 March 2019", "999 123 4567")
-CONTACT = "Sam Reed, 01632 960 001"
-
-
-def register(site, case, version, *people):
-    """Redaction has sealed this version of the register and says so."""
-    key, context = (
-        f"register.{case}.v{version}",
-        ObjectContext(case, "register", version, "register"),
-    )
-    site.vault.seal(key, context, [json.dumps({"entries": people}).encode()], Actor(MANAGER, "x"))
-    body = {
-        "version": version,
-        "object": key,
-        "changed_at": site.clock.now().isoformat(),
-        "labels": [one["label"] for one in people],
-    }
-    with site.unit() as uow:
-        register_people.on_people_listed(SimpleNamespace(case=case, body=body), uow)
-
-
-@pytest.fixture
-def site(tmp_path):
-    """Intake with its pages."""
-    made = Site(tmp_path)
-    yield made
-    made.close()
-
-
-@pytest.fixture
-def manager(site):
-    """The case's manager."""
-    return site.browser(MANAGER, Role.MANAGER)
-
-
-@pytest.fixture
-def case(site):
-    """A case with a child and her mother on its register."""
-    made = site.open_case(aware_at=START)
-    register(site, made, 1, TILLY, MOTHER)
-    return made
-
-
-def ask(site, manager, case, **changes):
-    """The first agency is asked about the child."""
-    form = {
-        "agencies": [site.agencies[0]],
-        "people": ["Child A"],
-        "contact": CONTACT,
-        "asked": "All contacts",
-        "return_types": ["records"],
-    }
-    return manager.send(f"/cases/{case}/requests/new", form | changes)
 
 
 @pytest.fixture

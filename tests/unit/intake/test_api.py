@@ -12,7 +12,7 @@ from shared.crypto.receipts import verify_receipt
 from shared.domain.policy import Role
 from shared.ports.scanner import ScanResult
 from shared.ports.vault import RELEASE_READ
-from tests.unit.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, START, digest
+from tests.builders.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, START, digest
 
 DATA = b"%PDF-1.7 " + CHILD.encode()
 

@@ -18,7 +18,7 @@ from services.intake.handlers import deadlines, documents
 from services.intake.review.handlers import board, case_page
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.web.paging import pagination
-from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
 
 
 def rows(room):

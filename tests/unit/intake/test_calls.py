@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from shared.domain.policy import Role
+from tests.builders.intake.taking_part import family  # noqa: F401
+from tests.builders.intake.tasks import list_duties
+from tests.builders.intake.writers import logged
 from tests.plain_words import said
-from tests.unit.intake.test_taking_part import family  # noqa: F401
-from tests.unit.intake.test_today import list_duties
-from tests.unit.intake.writers import logged
 
 RING = "Ring Mother with a code"
 

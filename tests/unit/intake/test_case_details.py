@@ -25,8 +25,16 @@ from services.redaction.handlers.reading import registers
 from shared.domain.policy import TABLE, Action, Role
 from shared.ports.vault import Actor
 from tests.build_once import SANDBOX
-from tests.unit.intake.room import LA, MANAGER, START
-from tests.unit.intake.start_kit import REFERRAL, THRESHOLD, Manager, boxes, referred, summary, told
+from tests.builders.intake.case_start import (
+    REFERRAL,
+    THRESHOLD,
+    Manager,
+    boxes,
+    referred,
+    summary,
+    told,
+)
+from tests.builders.intake.room import LA, MANAGER, START
 
 HOME, AWARE = "9 Quarry Rise, HX1 2AB", START - timedelta(days=1)
 DETAILED = {

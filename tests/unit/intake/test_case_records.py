@@ -10,8 +10,8 @@ from services.intake.handlers.case_records import Kind, Notice, remind
 from services.intake.review import kinds
 from services.notification.domain.templates import names
 from shared.domain.policy import Action, Role
-from tests.unit.intake.room import CHILD, LA, MANAGER
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import CHILD, LA, MANAGER
+from tests.builders.intake.site import Site
 
 VISIT = Kind(
     "visit",

@@ -13,8 +13,8 @@ from services.intake.handlers.deadlines import open_reference
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers import board, cases
 from shared.domain.errors import Conflict, Invalid, Unavailable
-from tests.unit.intake.room import CHILD, MANAGER, START
-from tests.unit.notification.room import make_room
+from tests.builders.intake.room import CHILD, MANAGER, START
+from tests.builders.notification.room import make_room
 
 
 def test_a_case_has_an_opaque_reference_that_counts_up(room):

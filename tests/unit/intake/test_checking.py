@@ -20,7 +20,7 @@ from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.ports.scanner import ScanResult
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.intake.room import CHILD, digest
+from tests.builders.intake.room import CHILD, digest
 
 pytestmark = pytest.mark.slow
 

@@ -1,7 +1,6 @@
 """The table of clocks, over facts of which there may be many of a kind."""
 
-from datetime import UTC, date, datetime
-from itertools import count
+from datetime import date
 
 import pytest
 
@@ -9,44 +8,15 @@ from services.intake.domain.cases import Threshold
 from services.intake.domain.clocks import (
     ClockCode,
     ClockState,
-    all_clocks,
     case_clocks,
     headline,
 )
 from services.intake.domain.due_dates import RuleSet
-from services.intake.domain.facts import ClockFact
 from services.intake.domain.facts import FactKind as F
 from services.intake.domain.standing import Standing
 from services.intake.handlers import deadlines
-from shared.adapters.holidays_govuk import england_and_wales
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-
-CALENDAR = england_and_wales()
-RULES = RuleSet.FROM_NOTIFICATION
-NOTIFIED = ((F.AWARE, "2026-11-27"), (F.SIN_SENT, "2026-11-30"))
-
-
-def facts(*happened):
-    """Facts in the order of recording, from (kind, day) or (kind, day, evidence)."""
-    ticks = count()
-    return [
-        ClockFact(
-            f"fact-{kind}-{day}",
-            "case-1",
-            kind,
-            datetime.fromisoformat(f"{day}T12:00+00:00"),
-            datetime(2027, 9, 1, 0, next(ticks), tzinfo=UTC),
-            MANAGER,
-            evidence="".join(evidence),
-        )
-        for kind, day, *evidence in happened
-    ]
-
-
-def clocks(*happened, today="2027-03-01", rules=RULES):
-    """The clocks that apply, by code."""
-    found = all_clocks(facts(*happened), rules, date.fromisoformat(today), CALENDAR)
-    return {one.code.value: one for one in found}
+from tests.builders.intake.clocks import CALENDAR, NOTIFIED, RULES, clocks, facts
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
 
 @pytest.mark.parametrize(

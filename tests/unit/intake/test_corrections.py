@@ -13,11 +13,11 @@ from services.intake.domain.timings import CaseClock, Result
 from services.intake.people.handlers import directory
 from shared.domain.document_names import REPORT
 from shared.domain.policy import Role
-from tests.unit.intake.publication_kit import BLOG, BY_EMAIL, Publishing
-from tests.unit.intake.review_kit import APPOINTMENT
-from tests.unit.intake.room import LA, MANAGER, START
-from tests.unit.intake.start_kit import THRESHOLD, Manager, boxes, summary
-from tests.unit.intake.test_worked_examples import ENGLAND
+from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
+from tests.builders.intake.clocks import ENGLAND
+from tests.builders.intake.publications import BLOG, BY_EMAIL, Publishing
+from tests.builders.intake.reviews import APPOINTMENT
+from tests.builders.intake.room import LA, MANAGER, START
 
 RECORD = "record"
 """The page of a case that lists its facts."""

@@ -14,10 +14,10 @@ from services.intake.domain.decisions import (
 from shared.domain.document_names import AGENCY_FORM, FAMILY_LETTER
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
+from tests.builders.intake.case_start import summary
+from tests.builders.intake.decisions import FORM, RESTS, Deciding
+from tests.builders.intake.room import CONTENT, ICB, LA, POLICE
 from tests.plain_words import jargon_in, said
-from tests.unit.intake.decision_kit import FORM, RESTS, Deciding
-from tests.unit.intake.room import CONTENT, ICB, LA, POLICE
-from tests.unit.intake.start_kit import summary
 
 pytestmark = pytest.mark.slow
 

@@ -17,7 +17,7 @@ from services.intake.domain.decisions import (
 )
 from services.intake.review.handlers import decisions
 from shared.domain.errors import Conflict, Corrupt, Invalid
-from tests.unit.intake.room import CONTENT, ICB, LA, MANAGER, POLICE, START, digest
+from tests.builders.intake.room import CONTENT, ICB, LA, MANAGER, POLICE, START, digest
 
 
 @pytest.fixture

@@ -12,11 +12,11 @@ from services.intake.people.handlers.guest_links import mobile_of
 from services.intake.people.records import Person
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
-from tests.unit.intake.review_kit import REVIEWER, Review
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.site import Site
-from tests.unit.intake.test_guests import _link_on
-from tests.unit.intake.test_taking_part import Family
+from tests.builders.intake.guests import find_link
+from tests.builders.intake.reviews import REVIEWER, Review
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.site import Site
+from tests.builders.intake.taking_part import Family
 
 
 def hear(site: Site, case: str, kind: str, **body: object) -> None:
@@ -102,7 +102,7 @@ def test_an_advocates_link_expires_with_the_relatives(family):
     """Even one that was renewed later; storage is told whom she helps."""
     ann = family.advocate()
     family.site.clock.move(days=100)
-    ann.link = _link_on(family.press("renew").text)
+    ann.link = find_link(family.press("renew").text)
     assert ann.get().status_code == 200
     family.site.clock.move(days=81)
     assert ann.get().status_code == 404

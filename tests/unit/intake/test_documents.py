@@ -17,7 +17,7 @@ from services.intake.handlers import documents
 from services.intake.handlers.desk import Viewing
 from services.intake.people.records import Agency, AgencyKind
 from shared.domain.errors import Conflict
-from tests.unit.intake.room import CHILD, START
+from tests.builders.intake.room import CHILD, START
 
 
 @pytest.fixture

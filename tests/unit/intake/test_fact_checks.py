@@ -14,12 +14,12 @@ from services.intake.domain.report_outline import OUTLINE
 from services.redaction import bootstrap
 from shared.domain.document_names import REPORT
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.intake.messages import Scene
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
+from tests.builders.intake.taking_part import commission
+from tests.builders.intake.writers import standing
 from tests.plain_words import jargon_in, said
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
-from tests.unit.intake.test_messages import Scene
-from tests.unit.intake.test_taking_part import commission
-from tests.unit.intake.writers import standing
 
 REDACTED = b"%PDF Child A"
 

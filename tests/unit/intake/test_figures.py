@@ -16,8 +16,8 @@ from services.intake.handlers.deadlines import NewFact, record_fact, refresh_all
 from services.intake.handlers.desk import Viewing
 from services.intake.review.kinds import declared
 from shared.domain.policy import Role
-from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, POLICE, digest
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, POLICE, digest
+from tests.builders.intake.site import Site
 
 FORMULA = '=HYPERLINK("x")<b>\x07'
 CODE = '#panic("no") *bold* $x$'

@@ -14,9 +14,9 @@ from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers import case_details, drafts
 from services.intake.review.handlers.word_files import Passage, fingerprint_of
 from shared.adapters.sandbox_process import ProcessSandbox
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.test_rapid_review import ACTION, DUE, Writing
-from tests.unit.intake.writers import logged, said, standing, word_of
+from tests.builders.intake.rapid_review import ACTION, DUE, Writing
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.writers import logged, said, standing, word_of
 
 TEXT = (
     "## Themes\n\nThis is **urgent** <b>\n\n- One\n  3. Inner\n  4. Next\n- Two\n\n"

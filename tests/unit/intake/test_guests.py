@@ -11,7 +11,6 @@ import pytest
 from structlog.testing import capture_logs
 
 from services.intake import bootstrap
-from services.intake.domain.register_people import RegisterNote
 from services.intake.domain.requests import AgencyRequest
 from services.intake.domain.uploads import Upload
 from services.intake.handlers.answering import officers_for
@@ -23,93 +22,14 @@ from shared.adapters.texts_notify import NotifyTexter
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Role
 from tests.build_once import SANDBOX
+from tests.builders.intake.guests import MOTHER, Phone, Scene, find_link
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.site import Site
 from tests.builders.protected_files import PASSWORD, make_pdf
 from tests.simulators.notify import NotifySimulator
-from tests.unit.intake.room import MANAGER, START
-from tests.unit.intake.site import Site
 
-MOTHER = {"label": "Mother", "name": "Dawn Doyle", "email": "dawn@example.org"}
 MOBILE = "07700 900123"
 REFUSAL = "That code did not work"
-
-
-class Phone:
-    """A guest's browser."""
-
-    def __init__(self, site: Site, link: str, address: str = "192.0.2.1") -> None:
-        self.client, self.link = site.app.test_client(), link
-        self.client.environ_base["REMOTE_ADDR"] = address
-
-    def get(self, path: str = ""):
-        """A page, with whatever it leads on to; the link's own without a path."""
-        return self.client.get(path or self.link, follow_redirects=True)
-
-    def send(self, path: str, of: str = "", **typed: str):
-        """The form of a page."""
-        token = re.search(r'name="csrf_token" value="([^"]+)"', self.get(of or path).text)[1]
-        return self.client.post(
-            path, data={**typed, "csrf_token": token}, headers={"Sec-Fetch-Site": "same-origin"}
-        )
-
-    def enter(self, code: str):
-        """Type a code."""
-        return self.send(f"{self.link}/code", code=code)
-
-    def api(self, method: str, path: str, **given):
-        """Call the API with the access token that the browser holds."""
-        bearer = {"Authorization": f"Bearer {self.client.get_cookie('lockgate-access').value}"}
-        headers = {**bearer, **given.pop("headers", {})}
-        return self.client.open(f"/api/v1{path}", method=method, headers=headers, **given)
-
-    @property
-    def is_in(self) -> bool:
-        """Whether the session stands."""
-        return self.get("/session/alive").status_code == 204
-
-
-class Scene:
-    """A case with a register, and its manager."""
-
-    def __init__(self, site: Site, notify: NotifySimulator) -> None:
-        self.site, self.notify = site, notify
-        self.case = site.open_case()
-        self.manager = site.browser(MANAGER, Role.MANAGER)
-        self.people = f"/cases/{self.case}/people"
-        with site.unit() as uow:
-            uow.add(RegisterNote(self.case, 1, "obj", ("Child A", "Mother"), START))
-
-    def invite(self, path: str = "", **typed: str) -> Phone:
-        """A guest with their link; the mother unless a request's page is named."""
-        answer = self.manager.send(path or f"{self.people}/family", {**MOTHER, **typed})
-        self.page = re.search(r'action="([^"]+)/code"', answer.text)[1]
-        return Phone(self.site, _link_on(answer.text))
-
-    def press(self, action: str):
-        """A button on the page about the last guest."""
-        return self.manager.send(f"{self.page}/{action}", {}, of=self.people)
-
-    def read_out(self) -> str:
-        """A code from the manager."""
-        return re.search(r'id="code">([\d ]+)<', self.press("code").text)[1]
-
-    def let_in(self, path: str = "") -> Phone:
-        """A guest who has come in."""
-        phone = self.invite(path)
-        assert phone.enter(self.read_out()).status_code == 303
-        return phone
-
-    def guest(self) -> Guest:
-        """The last guest's record."""
-        with self.site.units() as uow:
-            return uow.get(Guest, self.page.rpartition("/")[2])
-
-    def notices(self) -> list[str]:
-        """The emails that were asked for."""
-        return [one.body["notice"] for one in self.site.events() if "notice" in one.body]
-
-
-def _link_on(page: str) -> str:
-    return re.search(r'id="link">http://localhost([^<]+)<', page)[1]
 
 
 def other_than(code: str) -> str:
@@ -250,7 +170,7 @@ def test_a_link_ends_at_once_with_its_session_and_its_code(scene, how):
     elif how == "role taken away":
         scene.manager.api("DELETE", f"/cases/{scene.case}/members/{scene.guest().membership}")
     elif how == "renewed":
-        fresh = Phone(scene.site, _link_on(scene.press("renew").text))
+        fresh = Phone(scene.site, find_link(scene.press("renew").text))
         assert fresh.enter(code).status_code == 403
         assert fresh.enter(scene.read_out()).status_code == 303
     else:

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from services.intake.domain.documents import DocumentName
-from tests.unit.intake.request_kit import HER, Answering
+from tests.builders.intake.information_requests import HER, Answering
 
 
 @pytest.fixture

@@ -8,10 +8,10 @@ from services.intake.review.handlers.dispatch import dispatch
 from shared.domain.bodies import Body
 from shared.domain.errors import Conflict, Refused
 from shared.ports.vault import COPY_WITHDRAWN
-from shared.restore_holds import HoldKind, RestoreHold
-from tests.unit.intake.publication_kit import BLOG, FIRST
-from tests.unit.intake.request_kit import TRIAL, Answering
-from tests.unit.intake.room import MANAGER
+from tests.builders.intake.events import hold_after_restore
+from tests.builders.intake.information_requests import TRIAL, Answering
+from tests.builders.intake.publications import BLOG, FIRST
+from tests.builders.intake.room import MANAGER
 
 VERDICT = TRIAL | {"status": "concluded", "holds": "nothing"}
 
@@ -28,12 +28,6 @@ def at(tmp_path):
     assert made.press(file="R-01-1.pdf").data == FIRST
     yield made
     made.close()
-
-
-def hold_after_restore(at):
-    """What a restore leaves behind."""
-    with at.unit() as uow:
-        uow.add(RestoreHold("hold-1", HoldKind.PUBLICATION, at.case, at.case, at.clock.now()))
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,10 @@ import pytest
 
 from services.intake.domain.register_people import RegisterNote
 from shared.domain.policy import Role
+from tests.builders.intake.case_start import Manager, boxes, summary
+from tests.builders.intake.room import LA
+from tests.builders.intake.site import Site
 from tests.plain_words import said
-from tests.unit.intake.room import LA
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import Manager, boxes, summary
 
 SAR, FOI, PAGE = "subject-access-request", "foi-request", "information-requests"
 ASKED = {"requester": "Wilma Quillfeather", "wanted": "All of it", "audience": "PUBLIC"}

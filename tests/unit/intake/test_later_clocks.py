@@ -18,8 +18,8 @@ from services.intake.domain.facts import FactKind as F
 from services.intake.domain.next_step import CaseNow, tasks
 from services.intake.domain.standing import Reminder, reminder_for
 from services.intake.handlers import deadlines
-from tests.unit.intake.room import MANAGER, START
-from tests.unit.intake.test_clock_table import CALENDAR, NOTIFIED, RULES, clocks, facts
+from tests.builders.intake.clocks import CALENDAR, NOTIFIED, RULES, clocks, facts
+from tests.builders.intake.room import MANAGER, START
 
 SENT = (*NOTIFIED, (F.PANEL_SENT, "2026-12-21"))
 DECIDED = (F.LCSPR_DECIDED, "2026-09-26")

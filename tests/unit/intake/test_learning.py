@@ -11,10 +11,10 @@ from services.intake.review.kinds.learning import LINE_LENGTH
 from services.redaction.domain.reading import BlockKind
 from services.redaction.editions.joining import page_count
 from services.redaction.editions.text_edition import build_text_edition
-from tests.unit.intake.review_kit import Review
-from tests.unit.intake.room import LA, MANAGER
-from tests.unit.intake.writers import said, standing, word_of
-from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
+from tests.builders.editions.making import ReadingBuilder, replace_all
+from tests.builders.intake.reviews import Review
+from tests.builders.intake.room import LA, MANAGER
+from tests.builders.intake.writers import said, standing, word_of
 
 WORDS = {
     "what": "Agree one way to share worries.",

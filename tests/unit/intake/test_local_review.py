@@ -8,9 +8,9 @@ from services.intake.domain.facts import ClockFact, FactKind
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers import signing
 from shared.domain.policy import Role
-from tests.unit.intake.review_kit import APPOINTMENT, REVIEWER, TERMS, Review
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
-from tests.unit.intake.writers import said, standing, word_of
+from tests.builders.intake.reviews import APPOINTMENT, REVIEWER, TERMS, Review
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
+from tests.builders.intake.writers import said, standing, word_of
 
 
 @pytest.fixture

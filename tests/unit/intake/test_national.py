@@ -4,29 +4,22 @@ import re
 
 import pytest
 
-from services.intake.domain.decisions import Seat
-from services.intake.domain.facts import FactKind
 from services.intake.domain.text_checks import TextCheck
-from services.intake.handlers.deadlines import NewFact, record_fact
-from services.intake.review.handlers import signing
 from shared.contracts.envelope import Event
 from shared.contracts.marks import REGISTERED, Mark
 from shared.domain.policy import Role
-from tests.unit.intake.review_kit import Review
-from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, START
-from tests.unit.intake.site import Site
-
-PANEL, REVIEWER = "per-panel", "per-reviewer"
-MEMBER = {
-    "name": f"Name of {REVIEWER}",
-    "expertise": "Neglect, 2015-2024",
-    "effective_from": "2026-01-01",
-}
-DECIDED = {"criteria": ["recurrent-themes"], "theme": "Neglect", "reasons": "The gaps recur."}
-TERMS = {
-    "period_from": "2025-11-01", "period_to": "2026-11-01", "questions": "Why do gaps recur?",
-    "methodology": "A systems review.", "proportionate": "Two areas.",
-}  # fmt: skip
+from tests.builders.intake.national import (
+    DECIDED,
+    MEMBER,
+    PANEL,
+    REVIEWER,
+    TERMS,
+    made,
+    with_the_panel,
+)
+from tests.builders.intake.reviews import Review
+from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, START
+from tests.builders.intake.site import Site
 
 
 @pytest.fixture
@@ -37,25 +30,6 @@ def site(tmp_path):
     made.add_person(REVIEWER, (Role.REVIEWER.value,))
     yield made
     made.close()
-
-
-def with_the_panel(site: Site, partner: str = LA) -> str:
-    """A case with a partner, whose pack was sent."""
-    case = site.open_case()
-    site.notify(case)
-    with site.unit() as uow:
-        signing.appoint(case, partner, Seat.LA, by=MANAGER, **site.ports(uow))
-        record_fact(
-            case, NewFact(FactKind.PANEL_SENT, site.clock.now()), by=MANAGER, **site.ports(uow)
-        )
-    return case
-
-
-def made(browser, path: str, **body) -> dict:
-    """What the API answers to something that it takes."""
-    answer = browser.api("POST", path, json=body)
-    assert answer.status_code == 201, answer.text
-    return answer.json
 
 
 def test_the_public_list_holds_who_is_in_the_pool_today(site):

@@ -7,8 +7,8 @@ import pytest
 from services.intake.domain.facts import ClockFact
 from services.intake.domain.notification_form import age_on
 from shared.domain.policy import Role
-from tests.unit.intake.room import CHILD, LA, START
-from tests.unit.intake.start_kit import THRESHOLD, Manager, boxes, summary
+from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
+from tests.builders.intake.room import CHILD, LA, START
 
 
 @pytest.fixture

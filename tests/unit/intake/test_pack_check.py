@@ -16,12 +16,12 @@ from services.intake.review.handlers import pack_hold
 from services.intake.review.handlers.family import passages_of
 from services.intake.review.kinds.safety import ACTION
 from services.notification.pack.typesetting import cover_pdf
+from tests.builders.intake.case_start import summary
+from tests.builders.intake.decisions import Deciding, marked
+from tests.builders.intake.room import CONTENT, ICB, LA, MANAGER, POLICE
+from tests.builders.intake.writers import OpenPage, logged
+from tests.builders.notification.mailbox import pages
 from tests.plain_words import said
-from tests.unit.intake.decision_kit import Deciding, marked
-from tests.unit.intake.room import CONTENT, ICB, LA, MANAGER, POLICE
-from tests.unit.intake.start_kit import summary
-from tests.unit.intake.writers import OpenPage, logged
-from tests.unit.notification.mailbox_kit import pages
 
 pytestmark = pytest.mark.slow
 CORRECTION = "The reasons said three visits. There were two."

@@ -33,8 +33,8 @@ from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.policy import Role
 from shared.ports.vault import RELEASE_READ
 from shared.web.tokens import ACCESS_LIFE
+from tests.builders.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, POLICE, START
 from tests.platform_kit import lose_race
-from tests.unit.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, POLICE, START
 
 pytestmark = pytest.mark.slow
 

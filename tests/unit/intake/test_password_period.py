@@ -15,8 +15,8 @@ from shared.domain.policy import Role
 from shared.unlocking.client import unlock_all
 from tests.build_once import SANDBOX
 from tests.builders import protected_files as made
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.test_file_passwords import enter, real_checks, send  # noqa: F401
+from tests.builders.intake.file_passwords import enter, real_checks, send  # noqa: F401
+from tests.builders.intake.room import MANAGER
 
 LAST_DAY = "7 December 2026"
 

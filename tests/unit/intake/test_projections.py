@@ -19,24 +19,9 @@ from services.intake.domain.standing import DueChange, Standing
 from services.intake.handlers import deadlines
 from services.intake.review.handlers import decisions, projections
 from services.intake.review.handlers.board import board_row
-from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-
-
-def event(event_type, case, body, minutes=0, aggregate="x"):
-    """An event of another room, so many minutes after the start."""
-    return Event(
-        id=f"evt-{event_type}-{minutes}",
-        type=event_type,
-        version=1,
-        producer="redaction",
-        occurred_at=START + timedelta(minutes=minutes),
-        case=case,
-        aggregate=aggregate,
-        sequence=1,
-        body=body,
-    )
+from tests.builders.intake.events import event
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
 
 @pytest.fixture

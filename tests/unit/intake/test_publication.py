@@ -7,10 +7,10 @@ import pytest
 
 from services.intake.domain.cases import Case
 from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED, REPORT
-from tests.unit.intake import site
-from tests.unit.intake.publication_kit import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
-from tests.unit.intake.review_kit import APPOINTMENT, REVIEWER
-from tests.unit.intake.room import LA
+from tests.builders.intake import site
+from tests.builders.intake.publications import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
+from tests.builders.intake.reviews import APPOINTMENT, REVIEWER
+from tests.builders.intake.room import LA
 
 PLAN = {"outcome": "report", "planned_on": "2027-04-07"}
 

@@ -5,8 +5,8 @@ import pytest
 from services.intake.domain.standing import Standing
 from services.intake.handlers.documents import file_name
 from services.intake.people.handlers import directory
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.site import Site
 
 
 @pytest.fixture

@@ -3,8 +3,8 @@
 import pytest
 
 from shared.domain.policy import Role
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.site import Site
 
 
 @pytest.fixture

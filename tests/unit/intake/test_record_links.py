@@ -12,8 +12,8 @@ from services.redaction import bootstrap
 from services.storage.domain.key_sets import is_source
 from shared.domain.document_names import MEETING_PAPER, REPORT
 from shared.domain.policy import Action, Role
-from tests.unit.intake.site import Site
-from tests.unit.intake.test_messages import Scene
+from tests.builders.intake.messages import Scene
+from tests.builders.intake.site import Site
 
 WORDS = Field("words", "Words", FieldType.TEXT, "Enter the words")
 _WHO = {"writes": Action.REVIEW_CONDUCT, "reads": Action.REVIEW_SEE, "section": "work"}

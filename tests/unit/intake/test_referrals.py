@@ -5,8 +5,7 @@ import re
 from services.intake.domain.cases import Case
 from services.intake.domain.facts import ClockFact
 from shared.domain.policy import Role
-from tests.unit.intake.room import CHILD, LA, MANAGER
-from tests.unit.intake.start_kit import (
+from tests.builders.intake.case_start import (
     REFERRAL,
     THRESHOLD,
     Manager,
@@ -15,6 +14,7 @@ from tests.unit.intake.start_kit import (
     summary,
     told,
 )
+from tests.builders.intake.room import CHILD, LA, MANAGER
 
 
 def key_of(page):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.unit.intake.request_kit import HER, Answering
+from tests.builders.intake.information_requests import HER, Answering
 
 REASONS = "It would tell a suspect what is known."
 BALANCE = "Openness matters, but a fair trial matters more."

@@ -10,8 +10,8 @@ import pytest
 from services.intake.domain.uploads import Upload, UploadState
 from shared.domain.policy import Role
 from shared.ports.scanner import ScanResult
-from tests.unit.intake.room import MANAGER, START
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import MANAGER, START
+from tests.builders.intake.site import Site
 
 
 @pytest.fixture

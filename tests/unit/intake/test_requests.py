@@ -15,7 +15,7 @@ from services.intake.domain.requests import (
 from services.intake.domain.standing import DueChange, Standing
 from services.intake.handlers import requests
 from shared.domain.errors import Conflict, Invalid
-from tests.unit.intake.room import CHILD, MANAGER, START
+from tests.builders.intake.room import CHILD, MANAGER, START
 
 
 def nil(room, request, systems=("Case system", "Archive"), *, confirmed=True):

@@ -11,7 +11,7 @@ from services.intake.domain.decisions import (
 )
 from services.intake.review.handlers import seating, seats, signing
 from shared.domain.errors import Conflict, Invalid, Refused
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
 SECOND = "per-second"
 

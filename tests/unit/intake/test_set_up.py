@@ -6,9 +6,9 @@ import pytest
 
 from services.intake.people.records import Person
 from shared.domain.policy import Role
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-from tests.unit.intake.site import Site
-from tests.unit.intake.test_today import select
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.site import Site
+from tests.builders.intake.tasks import select
 
 DONE, OPEN, LATER = "Completed", "Incomplete", "Cannot start yet"
 

@@ -10,9 +10,9 @@ from services.intake.people.records import CaseMembership
 from services.intake.review.handlers import marks
 from services.redaction.engine import pipeline
 from shared.domain.policy import Role
+from tests.builders.intake.decisions import APPROVER, Deciding, marked
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.plain_words import said
-from tests.unit.intake.decision_kit import APPROVER, Deciding, marked
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
 
 pytestmark = pytest.mark.slow
 

@@ -21,7 +21,7 @@ from services.intake.review.handlers import signing
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.typed_text import IN_COVER
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
 REASON = "The threshold for Child A is not met in our view."
 

@@ -3,7 +3,6 @@
 from dataclasses import replace
 from datetime import timedelta
 
-import lxml.html
 import pytest
 
 from services.intake.domain.cases import Case
@@ -17,73 +16,30 @@ from services.intake.people.team import TeamMember
 from services.intake.review.handlers import seating, seats, signing
 from services.intake.review.handlers.progress import Progress
 from shared.domain.policy import Role
-from tests.unit.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
-from tests.unit.intake.start_kit import Manager, boxes, referred, summary, told
+from tests.builders.intake.case_start import Manager, referred, summary, told
+from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.standing_team import (
+    DEPUTY,
+    OFFICER,
+    OTHER,
+    READER,
+    TEAM,
+    first,
+    list_people,
+    manager,
+    open_case,
+    pass_days,
+    plan_leave,
+    press,
+)
 
-OFFICER, READER, DEPUTY, OTHER = "per-officer", "per-reader", "per-deputy", "per-other"
-TEAM = {MANAGER, OFFICER, READER, LA, ICB, POLICE}
-
-
-@pytest.fixture
-def manager(site):
-    """The partnership's manager, signed in."""
-    return site.browser(MANAGER, Role.MANAGER)
-
-
-@pytest.fixture
-def first(site, manager):
-    """A case with a reviewer and a whole team, which was made the standing one."""
-    case = site.open_case()
-    site.appoint_all(case)
-    site.add_person(DEPUTY)
-    site.add_person(OTHER, roles=(Role.MANAGER.value,))
-    roles = (Role.REDACTION_OFFICER, Role.REDACTION_APPROVER, Role.REVIEWER)
-    for person, role in zip((OFFICER, READER, "per-reviewer"), roles, strict=True):
-        site.add_person(person)
-        with site.unit() as uow:
-            site.desk.staff.grant(case, person, role, "", by=MANAGER, uow=uow)
-    press(manager, f"/cases/{case}/people", "Make this the standing team")
-    return case
-
-
-def press(browser, page, button):
-    """Send the form that has this button, with its hidden fields."""
-    forms = lxml.html.fromstring(browser.get(page).text).forms
-    (form,) = (one for one in forms if button in one.text_content())
-    agreed = form.xpath(".//input[@name='agree']/@value")
-    return browser.send(form.action or page, {"agree": agreed}, of=page)
-
-
-def open_case(browser):
-    """A case opened through the API."""
-    return browser.api("POST", "/cases", json={}).json["id"]
-
-
-def list_people(site, case):
-    """Who holds a role on the case."""
-    return {one.person for one in site.find(CaseMembership, case=case, revoked_at=None)}
+__all__ = ["first", "manager"]
 
 
 def change_person(site, person, **changed):
     """Set fields of an account."""
     with site.unit() as uow:
         uow.save(replace(uow.get(Person, person), **changed))
-
-
-def plan_leave(site, away, first_day, last_day):
-    """The form for a deputy; days count from the start."""
-    return {
-        "person": DEPUTY,
-        "place": site.find(TeamMember, person=away)[0].id,
-        **boxes("from", START.date() + timedelta(first_day)),
-        **boxes("until", START.date() + timedelta(last_day)),
-    }
-
-
-def pass_days(site, days):
-    """Let days pass, and run the timer."""
-    site.clock.move(days=days)
-    next(one for one in site.service.ticks if one.name == "intake.cover-leave").run()
 
 
 def test_a_case_starts_with_team_and_seats_however_it_begins(site, manager, first):

@@ -9,10 +9,11 @@ from services.intake.domain.decisions import Outcome
 from services.intake.domain.documents import DocumentProgress, EditionNote, EditionState, WorkStage
 from services.intake.domain.facts import FactKind
 from services.intake.domain.register_people import RegisterNote
-from services.intake.handlers import deadlines, requests
+from services.intake.handlers import requests
 from shared.domain.policy import Role
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-from tests.unit.intake.site import Site
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.site import Site
+from tests.builders.intake.tasks import happen, record
 
 
 @pytest.fixture
@@ -31,19 +32,6 @@ def page(site, case, person=MANAGER, role=Role.MANAGER):
 def upcoming(site, case):
     """The words after "Next:"."""
     return re.sub("<.*?>", "", re.search("Next:</strong>(.*)</div>", page(site, case))[1]).strip()
-
-
-def happen(site, case, kind):
-    """A fact, now."""
-    with site.unit() as uow:
-        fact = deadlines.NewFact(kind, site.clock.now())
-        deadlines.record_fact(case, fact, by=MANAGER, **site.ports(uow))
-
-
-def record(site, case, kind, /, **values):
-    """A record with fields, by the manager."""
-    answer = site.browser(MANAGER, Role.MANAGER).api("POST", f"/cases/{case}/{kind}", json=values)
-    assert answer.status_code == 201, answer.text
 
 
 def test_the_next_duty_leads_through_register_partners_and_team(site):

@@ -5,9 +5,9 @@ import pytest
 from services.intake.people.records import CaseMembership
 from services.intake.people.team import TeamMember
 from shared.domain.policy import Role
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
-from tests.unit.intake.start_kit import Manager, told
-from tests.unit.intake.test_standing_team import (
+from tests.builders.intake.case_start import Manager, told
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
+from tests.builders.intake.standing_team import (
     DEPUTY,
     OFFICER,
     OTHER,

@@ -8,8 +8,8 @@ from services.intake.domain.decisions import Seat
 from services.intake.handlers import deadlines
 from services.intake.review.handlers import signing
 from shared.domain.policy import Role
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-from tests.unit.intake.start_kit import THRESHOLD, Manager, boxes, summary, told
+from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary, told
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
 
 @pytest.fixture

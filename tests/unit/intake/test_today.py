@@ -4,7 +4,6 @@ import re
 from datetime import timedelta
 from html import unescape
 
-import lxml.html
 import pytest
 import sqlalchemy as sa
 
@@ -15,11 +14,11 @@ from services.intake.handlers import listing
 from services.intake.review.handlers import projections
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.policy import Role
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-from tests.unit.intake.site import Site
-from tests.unit.intake.start_kit import REFERRAL, referred
-from tests.unit.intake.test_projections import event
-from tests.unit.intake.test_task_list import happen, record
+from tests.builders.intake.case_start import REFERRAL, referred
+from tests.builders.intake.events import event
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
+from tests.builders.intake.site import Site
+from tests.builders.intake.tasks import happen, list_duties, record, select
 
 TITLE = "Baby O'Quill <b>head</b> injury"
 TODAY = START.date().isoformat()
@@ -37,21 +36,6 @@ def site(tmp_path):
 def manager(site):
     """The manager's browser."""
     return site.browser(MANAGER, Role.MANAGER)
-
-
-def select(answer, path):
-    """The words of these elements of a page."""
-    assert answer.status_code == 200
-    found = lxml.html.fromstring(answer.text).xpath(path)
-    return [" ".join(one.text_content().split()) for one in found]
-
-
-def list_duties(browser):
-    """The tasks on the page where somebody lands; each link within intake must open for them."""
-    page = browser.get(browser.get("/").location)
-    for link in lxml.html.fromstring(page.text).xpath("//td//a/@href"):
-        assert link.startswith("/redaction/") or browser.get(link).status_code == 200, link
-    return select(page, "//td//a")
 
 
 def list_numbers(answer):

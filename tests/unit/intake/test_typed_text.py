@@ -16,10 +16,10 @@ from services.redaction.handlers.reading import registers
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.intake.decision_kit import marked
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE, START
-from tests.unit.intake.test_messages import Scene
-from tests.unit.intake.test_national import DECIDED, MEMBER, PANEL, TERMS, made, with_the_panel
+from tests.builders.intake.decisions import marked
+from tests.builders.intake.messages import Scene
+from tests.builders.intake.national import DECIDED, MEMBER, PANEL, TERMS, made, with_the_panel
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
 NAMED = "4471-Tilly-Doyle"
 LATER = {"label": "Child C", "kind": "person", "names": ["Orrin Quillfeather"]}

@@ -10,9 +10,9 @@ from services.intake.domain.text_checks import TextCheck
 from services.intake.review.handlers.pack_hold import set_hold
 from services.intake.review.handlers.unsent_packs import PackResumer
 from shared.observe.metrics import METRICS
+from tests.builders.intake.decisions import Deciding
+from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.plain_words import said
-from tests.unit.intake.decision_kit import Deciding
-from tests.unit.intake.room import ICB, LA, MANAGER, POLICE
 
 LATE = "The signed pack has not gone to the Panel"
 

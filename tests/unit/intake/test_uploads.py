@@ -16,7 +16,7 @@ from services.intake.domain.uploads import (
 )
 from services.intake.handlers import uploads
 from shared.domain.errors import Conflict, Invalid, Unavailable
-from tests.unit.intake.room import CHILD
+from tests.builders.intake.room import CHILD
 
 BIG = bytes(range(256)) * (PART_SIZE // 256) + b"the rest"
 

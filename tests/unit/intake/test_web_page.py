@@ -13,11 +13,11 @@ from shared.domain.policy import Role
 from shared.ports.vault import COPY_WITHDRAWN
 from shared.typesetting import section, typeset
 from tests.builders import files
-from tests.unit.intake.publication_kit import BLOG, BY_EMAIL, CHECKS
-from tests.unit.intake.request_kit import TRIAL
-from tests.unit.intake.room import LA, MANAGER
-from tests.unit.intake.test_holds import hold_after_restore
-from tests.unit.intake.web_page_kit import PAGE, WebPublishing, typeset_paper
+from tests.builders.intake.events import hold_after_restore
+from tests.builders.intake.information_requests import TRIAL
+from tests.builders.intake.publications import BLOG, BY_EMAIL, CHECKS
+from tests.builders.intake.room import LA, MANAGER
+from tests.builders.intake.web_pages import PAGE, WebPublishing, typeset_paper
 
 MARKUP = '<script>alert("x")</script> & {{ 7 * 7 }} <a href="//x.example">'
 LONG = " ".join(f"word{number}" for number in range(260))

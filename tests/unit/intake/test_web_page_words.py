@@ -7,8 +7,8 @@ import pytest
 from docx import Document
 
 from tests.builders import word_report
-from tests.unit.intake.web_page_kit import WebPublishing
-from tests.unit.redaction.editions.test_paper_edition import build, read, save
+from tests.builders.editions.papers import build, read, save
+from tests.builders.intake.web_pages import WebPublishing
 
 pytestmark = pytest.mark.slow
 _REPEATED = re.compile(r"^When Agency What happened|Review report, page \d+ of \d+$")

@@ -20,8 +20,8 @@ from services.intake.domain.clocks import (
 from services.intake.domain.due_dates import RuleSet
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday, local_date
+from tests.builders.intake.clocks import ENGLAND
 
-ENGLAND = holidays_govuk.england_and_wales()
 UK = holidays_govuk.uk_wide()
 LONDON = ZoneInfo("Europe/London")
 

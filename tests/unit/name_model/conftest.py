@@ -8,7 +8,7 @@ import pytest
 
 from services.redaction.ner.published import MODELS
 from shared.settings import load_settings
-from tests.unit.name_model.kit import write_tiny_model
+from tests.builders.detectors.tiny_model import write_tiny_model
 
 
 @pytest.fixture

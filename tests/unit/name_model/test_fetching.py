@@ -23,7 +23,7 @@ KILLED = """
 import os, sys
 from pathlib import Path
 from services.commands.models.fetching import fetch_model
-from tests.unit.name_model.kit import write_tiny_model
+from tests.builders.detectors.tiny_model import write_tiny_model
 source, folder, left = Path(sys.argv[1]), Path(sys.argv[2]), [int(sys.argv[3])]
 def count_steps(event, _):
     left[0] -= event in ("os.rename", "shutil.rmtree")

@@ -19,9 +19,9 @@ from services.redaction.ner.installed import MANIFEST, find_installed
 from services.redaction.ner.published import STAND_IN
 from shared.domain.errors import Corrupt, Unavailable
 from shared.ports.sandbox import Limits
-from tests.unit.name_model.kit import list_process_ids
-from tests.unit.redaction.service import site as sites
-from tests.unit.redaction.service.test_file_titles import TITLE, site, type_title  # noqa: F401
+from tests.builders.detectors.tiny_model import list_process_ids
+from tests.builders.redaction import site as sites
+from tests.builders.redaction.titles import TITLE, site, type_title  # noqa: F401
 
 
 @pytest.fixture

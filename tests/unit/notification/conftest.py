@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.notification.room import Room, make_room
+from tests.builders.notification.room import Room, make_room
 
 
 @pytest.fixture

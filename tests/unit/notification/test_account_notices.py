@@ -7,7 +7,7 @@ from pathlib import Path
 
 from services.intake.people import handlers
 from services.notification.domain.templates import names, subject_of
-from tests.unit.notification.room import Room
+from tests.builders.notification.room import Room
 
 
 def test_a_notice_goes_to_those_named_and_leads_to_the_page_of_changes(room: Room):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.notification.handlers.daily_email import ask_what_waits
-from tests.unit.notification.room import Room
+from tests.builders.notification.room import Room
 
 HOUR = 3600
 

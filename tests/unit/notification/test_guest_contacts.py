@@ -6,8 +6,7 @@ import pytest
 
 from services.notification.domain.records import Delivery, DeliveryState
 from shared.domain.errors import Unavailable
-from tests.unit.notification.room import CASE
-from tests.unit.notification.test_own_links import REQUEST
+from tests.builders.notification.room import CASE, REQUEST
 
 
 @pytest.mark.parametrize("destroyed", [False, True])

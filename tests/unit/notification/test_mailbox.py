@@ -28,9 +28,7 @@ from shared.domain.policy import Role
 from shared.edition_titles import seal_title
 from shared.ports.vault import Actor
 from shared.restore_holds import PAUSED, HoldKind, RestoreHold
-from tests.servers import program
-from tests.simulators.smtp import USER, relay, write_certificate
-from tests.unit.notification.mailbox_kit import (
+from tests.builders.notification.mailbox import (
     FILES,
     MAILBOX,
     PDF,
@@ -42,8 +40,10 @@ from tests.unit.notification.mailbox_kit import (
     smtp,
     to_panel,
 )
-from tests.unit.notification.room import CASE, Room
-from tests.unit.notification.test_web import _TOKEN, HERE, post
+from tests.builders.notification.room import CASE, Room
+from tests.builders.notification.site import FORM_TOKEN, HERE, post
+from tests.servers import program
+from tests.simulators.smtp import USER, relay, write_certificate
 
 PAGE = f"/cases/{CASE}/pack"
 
@@ -331,7 +331,7 @@ def new_code(site: MailSite) -> str:
 def fetch(site: MailSite, link: str, code: str):
     """Somebody without an account types a code."""
     visitor = site.app.test_client()
-    form = {"csrf_token": _TOKEN.search(visitor.get(link).text)[1], "code": code}
+    form = {"csrf_token": FORM_TOKEN.search(visitor.get(link).text)[1], "code": code}
     return visitor.post(link, data=form, headers={"Origin": HERE})
 
 

@@ -13,7 +13,7 @@ from services.intake.domain.facts import ClockFact, FactKind
 from services.intake.domain.uploads import Upload
 from services.intake.handlers import uploads
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.dispatch import Body, call_off, dispatch
+from services.intake.review.handlers.dispatch import Body, call_off
 from services.notification.handlers import notices
 from services.notification.handlers.telling import tell
 from shared.adapters.mail_folder import FolderMail
@@ -22,15 +22,15 @@ from shared.domain.errors import Conflict, Invalid
 from shared.ports.panel import Mailboxes
 from shared.runtime.compose import open_mailboxes
 from shared.settings import load_settings
+from tests.builders.intake.case_start import Manager, boxes, summary
+from tests.builders.intake.reviews import REVIEWER, Review
+from tests.builders.intake.room import LA, MANAGER
+from tests.builders.notification.mailbox import attachments, parsed, smtp
+from tests.builders.notification.notices import EVERY, Posting, notices_in, subjects_for_manager
+from tests.builders.notification.room import THREE, send
 from tests.plain_words import jargon_in, said
 from tests.simulators.smtp import relay, write_certificate
-from tests.unit.intake.review_kit import REVIEWER, Review
-from tests.unit.intake.room import LA, MANAGER
-from tests.unit.intake.start_kit import Manager, boxes, summary
-from tests.unit.notification.mailbox_kit import attachments, parsed, smtp
-from tests.unit.notification.notice_kit import EVERY, Posting, notices_in, subjects_for_manager
 
-THREE = (Body.PANEL, Body.DFE, Body.OFSTED)
 REPORT = b"%PDF the report\r\n\x00\xff" * 500
 
 
@@ -72,14 +72,6 @@ def document_of(review: Review) -> str:
     review.finish(made.id)
     review.check(made.id)
     return review.get(Upload, made.id).document
-
-
-def send(review: Review, *editions: str, to=THREE, notice="copy-before-publication", **details):
-    """A notice that is to end in COPIES_SENT."""
-    with review.unit() as uow:
-        at = Recording(review.case, MANAGER, uow, review.desk)
-        given = {"details": details, "editions": editions, "fact": FactKind.COPIES_SENT}
-        return dispatch(notice, to, at, about="rec-1", **given)
 
 
 def facts(review: Review) -> list[ClockFact]:

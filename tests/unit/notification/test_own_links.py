@@ -6,9 +6,7 @@ import json
 
 from services.notification.domain.records import DeliveryState
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.notification.room import Room
-
-REQUEST = {"request": "req-1", "agency": "agy-1", "due_on": "2026-03-16", "people": ["per-1"]}
+from tests.builders.notification.room import REQUEST, Room
 
 
 def tell_guest(room: Room, address: str) -> None:

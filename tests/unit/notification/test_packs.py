@@ -18,7 +18,7 @@ from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.domain.errors import Conflict, Corrupt, Refused, Unavailable
 from shared.ports.vault import Actor, ObjectContext
 from shared.web.projection import PersonAccess
-from tests.unit.notification.room import CASE, Room, make_room
+from tests.builders.notification.room import CASE, Room, make_room
 
 
 def contents(package: bytes) -> dict[str, bytes]:

@@ -19,10 +19,10 @@ from shared.domain.policy import Role
 from shared.runtime import compose
 from shared.settings import load_settings
 from shared.web.settings import WebSettings
+from tests.builders.notification.mailbox import ADDRESS, MailSite
+from tests.builders.notification.room import CASE, Room
+from tests.builders.notification.site import HERE, Letters
 from tests.platform_kit import fake_verify
-from tests.unit.notification.mailbox_kit import ADDRESS, MailSite
-from tests.unit.notification.room import CASE, Room
-from tests.unit.notification.test_web import HERE, Letters
 
 SAYS = "This is a rehearsal. Nothing left the machine"
 

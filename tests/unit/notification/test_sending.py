@@ -14,8 +14,8 @@ from services.notification.handlers.telling import TELLINGS
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.ports.retry import DEFAULT_RACES
+from tests.builders.notification.room import Room
 from tests.platform_kit import START
-from tests.unit.notification.room import Room
 
 REQUEST = {"request": "req-1", "agency": "agy-1", "due_on": "2026-03-16", "people": ["per-1"]}
 

@@ -10,9 +10,9 @@ from services.notification.domain.records import DeliveryState, PackState
 from services.notification.handlers import sending
 from shared.adapters.mail_smtp import SmtpMail, SmtpPlace
 from shared.domain.policy import Role
+from tests.builders.notification.room import Room
+from tests.builders.notification.site import Site
 from tests.simulators.smtp import USER, relay
-from tests.unit.notification.room import Room
-from tests.unit.notification.test_web import Site
 
 REQUEST = {"request": "req-1", "agency": "agy-1", "due_on": "2026-03-16", "people": ["per-1"]}
 

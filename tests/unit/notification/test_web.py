@@ -2,72 +2,17 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
 import pytest
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.notification.bootstrap import Panel, build
 from services.notification.domain.records import Delivery, DeliveryState, PackState
 from services.notification.handlers import telling
 from shared.contracts.events import QUEUES
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.errors import Refused, Unavailable
 from shared.domain.policy import Role
-from shared.ports.bus import DeadLetter, Message
-from shared.web.settings import WebSettings
-from tests.platform_kit import START, fake_sign, fake_verify
-from tests.unit.notification.room import Room
-
-HERE = "http://localhost"
-QUEUE = "redaction.work"
-_TOKEN = re.compile(r'name="csrf_token" value="([^"]+)"')
-
-
-class Letters:
-    """A bus that only has dead letters."""
-
-    def __init__(self) -> None:
-        self.kept = {"evt-1": '<script>alert("x")</script>'}
-
-    def dead_letters(self, queue: str) -> list[DeadLetter]:
-        """Those of one queue."""
-        if queue != QUEUE:
-            return []
-        return [
-            DeadLetter(queue, Message(key, kind, "case-1", b""), "consumer-failed", 5, START)
-            for key, kind in self.kept.items()
-        ]
-
-    def replay(self, queue: str, message_id: str) -> bool:
-        """Put one back."""
-        return self.kept.pop(message_id, None) is not None
-
-
-class Site:
-    """The application over a room."""
-
-    def __init__(self, room: Room) -> None:
-        self.room, self.letters = room, Letters()
-        self.app = build(
-            units=room.units, vault=room.vault, bus=self.letters, clock=room.clock,
-            mail=room.mail, site=HERE, panel=Panel(None, None, None),
-            signing_key=Ed25519PrivateKey.generate(),
-            web=WebSettings(secret_key=b"k" * 32, rate_limit=""), verify=fake_verify,
-        ).web  # fmt: skip
-        self.app.config["TESTING"] = True
-
-    def client(self, person: str, *roles: Role):
-        """A browser in which somebody is signed in."""
-        now = int(self.room.clock.now().timestamp())
-        claims = AccessClaims(
-            TokenKind.SESSION, "intake", person, "lockgate", now, now + 300, session="ses-1",
-            revision=1, roles=tuple(role.value for role in roles),
-        )  # fmt: skip
-        client = self.app.test_client()
-        client.set_cookie("lockgate-access", mint(claims, fake_sign("intake")))
-        return client
+from tests.builders.notification.room import Room
+from tests.builders.notification.site import FORM_TOKEN, HERE, QUEUE, Site, post
 
 
 @pytest.fixture
@@ -77,15 +22,6 @@ def site(room: Room) -> Site:
         room.hear("person.access-changed", person=person, revision=1, active=True)
     room.member("per-manager")
     return Site(room)
-
-
-def post(client, page: str, path: str, status: int = 303):
-    """Send the form of a page."""
-    found = _TOKEN.search(client.get(page).text)
-    assert found, client.get(page).text[-3000:]
-    answer = client.post(path, data={"csrf_token": found[1]}, headers={"Origin": HERE})
-    assert answer.status_code == status, answer.text[-2000:]
-    return answer
 
 
 def test_a_manager_sees_the_deliveries_of_their_cases_and_retries(site: Site):
@@ -255,7 +191,7 @@ def test_a_pack_that_was_downloaded_before_it_was_stopped_is_confirmed(site: Sit
     package = f"/packs/{room.pack().id}/package"
     assert panel.get(package).status_code == 200
     room.hear("decision.blocked", decision="dec-1", version=1, places=1)
-    token = _TOKEN.search(panel.get("/packs").text)[1]
+    token = FORM_TOKEN.search(panel.get("/packs").text)[1]
     for _ in range(2):
         answer = panel.post(
             f"/packs/{room.pack().id}/collected",
@@ -285,7 +221,7 @@ def test_an_administrator_replays_a_dead_letter_once(site: Site):
     assert "&lt;script&gt;" in page
     [shown] = admin.get("/api/v1/dead-letters").json
     assert shown["message"] == "evt-1"
-    token = _TOKEN.search(page)[1]
+    token = FORM_TOKEN.search(page)[1]
     for _ in range(2):
         answer = admin.post(
             f"/dead-letters/{QUEUE}/evt-1/replay",

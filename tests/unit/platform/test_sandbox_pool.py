@@ -15,7 +15,7 @@ from pathlib import Path
 from services.commands.models.fetching import fetch_model
 from services.redaction.ner import installed, processes, published
 from shared.adapters import sandbox_process
-from tests.unit.name_model.kit import write_tiny_model
+from tests.builders.detectors.tiny_model import write_tiny_model
 folder = Path(sys.argv[1])
 model = published.MODELS[published.DEFAULT.name] = write_tiny_model(folder)
 fetch_model(model, folder, folder)

@@ -16,9 +16,9 @@ from services.intake.inspection.client import inspect
 from shared.adapters import sandbox_landlock, sandbox_process
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.source import BytesSource
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
 from tests.installations import fresh_settings
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
 
 TEXT = b"a harmless line\n"
 

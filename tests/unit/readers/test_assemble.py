@@ -26,7 +26,7 @@ from services.redaction.readers.recognition.ruled_tables import _parted
 from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal
 from shared.ports.source import BytesSource
-from tests.unit.readers.parts import rows, texts
+from tests.builders.readings import rows, texts
 
 ANY_TEXT = st.text(st.characters(), max_size=30)
 

@@ -12,7 +12,7 @@ from services.redaction.domain.reading import BlockKind
 from services.redaction.engine.register_import import text_in
 from tests.builders import files
 from tests.builders import marked_files as made
-from tests.unit.readers.parts import rows, texts
+from tests.builders.readings import rows, texts
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from openpyxl.styles import Font
 
 from shared.office.crossed_out import said, struck
 from tests.builders import files
-from tests.unit.readers.parts import part_of, rows
+from tests.builders.readings import part_of, rows
 
 PLAIN = "He was not there"
 MARKED = "He was [crossed out: not] there"

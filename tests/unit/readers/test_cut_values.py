@@ -11,7 +11,7 @@ from reportlab.pdfgen import canvas
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.domain.register import load_register
-from tests.unit.readers.parts import rows
+from tests.builders.readings import rows
 
 pytestmark = pytest.mark.slow
 

@@ -27,7 +27,7 @@ from services.redaction.readers.office.rtf_pictures import crop_rtf_pictures
 from tests.builders import files
 from tests.builders import marked_files as made
 from tests.builders.marked_files import floating, line, outline, table
-from tests.unit.readers.parts import rows, texts
+from tests.builders.readings import rows, texts
 
 pytestmark = pytest.mark.slow
 

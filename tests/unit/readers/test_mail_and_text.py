@@ -16,7 +16,7 @@ from services.redaction.readers.host.client import read_document, render_pages
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.builders import files
-from tests.unit.readers.parts import part_of, rows, texts
+from tests.builders.readings import part_of, rows, texts
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from services.redaction.domain import reading_json
 from services.redaction.domain.reading import BlockKind
 from tests.builders import files
 from tests.builders.files import paragraph
-from tests.unit.readers.parts import rows, texts
+from tests.builders.readings import rows, texts
 
 pytestmark = pytest.mark.slow
 

@@ -17,7 +17,7 @@ from services.storage.handlers.search_index import Indexer
 from tests.builders import files
 from tests.builders import marked_files as made
 from tests.builders.checklists import FORMATS, make_pair
-from tests.unit.storage.builders import Room, sqlite_url
+from tests.builders.storage.room import Room, sqlite_url
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ import pytest
 from services.redaction.domain.reading import BlockKind
 from shared.domain.errors import Invalid
 from tests.builders import files
-from tests.unit.readers.parts import part_of, rows, texts
+from tests.builders.readings import part_of, rows, texts
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 import pytest
 from reportlab.pdfgen import canvas
 
+from tests.builders.readings import rows
 from tests.builders.typeset import typeset
-from tests.unit.readers.parts import rows
 
 EVENT = "Referral made by the school about bruising to the left arm, which she said came of a fall."
 TABLE = [

@@ -12,7 +12,7 @@ from services.redaction.readers.host.client import render_pages
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.builders import files, vector_pdfs
-from tests.unit.readers.parts import part_of, rows, texts
+from tests.builders.readings import part_of, rows, texts
 
 pytestmark = pytest.mark.slow
 

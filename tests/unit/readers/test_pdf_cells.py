@@ -9,9 +9,9 @@ from reportlab.pdfgen import canvas
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.cells.rows import with_cells
+from tests.builders.detectors.case_register import CASE
+from tests.builders.readings import rows
 from tests.builders.typeset import typeset
-from tests.unit.readers.parts import rows
-from tests.unit.redaction.detectors.case_register import CASE
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ import pytest
 from services.redaction.domain.reading import EditionKind, PageSource
 from services.redaction.readers.pdfs.pdf_words import ViewMatrix, read_words
 from tests.builders import files
+from tests.builders.drawn_pages import LINES
 from tests.builders.ligatures import PRINTED, make_ligature_pdf
-from tests.unit.readers.test_pdf_recognition import LINES
 
 pytestmark = pytest.mark.slow
 

@@ -17,17 +17,10 @@ from services.redaction.readers.pdfs.drawn_regions import recognise_around
 from services.redaction.readers.pdfs.pdf_file import draw_grey, drawn_on
 from services.redaction.readers.pdfs.pdf_words import ViewMatrix, read_words
 from tests.builders import files
+from tests.builders.drawn_pages import LINES
 
 pytestmark = [
     pytest.mark.slow,
-]
-
-LINES = [
-    "Amelia Okafor came to school late again on Monday without breakfast.",
-    "Her teacher spoke with the health visitor, who knew the family well.",
-    "Nobody answered the door when they called together before lunch.",
-    "A neighbour thought that mother had taken extra shifts every night.",
-    "The manager asked for another visit and quickly wrote to the surgery.",
 ]
 
 

@@ -18,8 +18,8 @@ from services.redaction.readers.recognition.unread_regions import find_spots
 from shared.office.symbol_fonts import settled
 from shared.ports.source import BytesSource
 from tests.builders import files
+from tests.builders.readings import texts
 from tests.builders.typeset import typeset
-from tests.unit.readers.parts import texts
 
 pytestmark = pytest.mark.slow
 

@@ -24,8 +24,8 @@ from shared.ports.source import BytesSource
 from shared.reader.released import released_pages
 from tests.builders import files
 from tests.builders import marked_files as made
+from tests.builders.chronologies import REGISTER
 from tests.builders.marked_words import FORMATS, mark_words
-from tests.unit.redaction.chronology.shapes import REGISTER
 
 pytestmark = pytest.mark.slow
 

@@ -24,8 +24,8 @@ from shared.ports.source import BytesSource
 from shared.reader.released import released_pages
 from tests.builders import files
 from tests.builders import marked_files as made
+from tests.builders.editions.making import replace_all
 from tests.builders.marked_files import line, run, table
-from tests.unit.redaction.editions.making import replace_all
 
 pytestmark = pytest.mark.slow
 

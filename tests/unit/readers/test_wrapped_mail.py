@@ -13,7 +13,7 @@ from services.redaction.readers.emails.smime import signed_content
 from shared.domain.errors import Invalid
 from tests.builders import files
 from tests.builders import mail_files as mail
-from tests.unit.readers.parts import part_of, rows, texts
+from tests.builders.readings import part_of, rows, texts
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.builders.files import pdf_text
-from tests.unit.redaction.service.room import REGISTER
+from tests.builders.redaction.room import REGISTER
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.pipeline import Wanted
 from services.redaction.proof.certificate import Lines
 from shared.domain.audience import Audience
-from tests.unit.redaction.service.room import paragraphs, worded_pages
+from tests.builders.redaction.room import paragraphs, worded_pages
 
 SPOTS = (Spot(1, 50, 100, 400, 120, SpotKind.UNREAD), Spot(1, 50, 200, 90, 240, SpotKind.CODE))
 READING = replace(

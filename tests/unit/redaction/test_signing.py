@@ -39,8 +39,8 @@ from services.redaction.proof.structure import edition_faults
 from services.redaction.proof.views import Budget, Part
 from shared.crypto.document_keys import DocumentKey, operator_document_key, own_document_key
 from shared.domain.errors import Corrupt, Invalid
+from tests.builders.editions.making import ReadingBuilder
 from tests.servers import program
-from tests.unit.redaction.editions.making import ReadingBuilder
 
 AT = datetime(2026, 2, 4, 10, 30, tzinfo=UTC)
 OWN = own_document_key(b"d" * 32)

@@ -25,12 +25,12 @@ from shared.ports.scanner import ScanReport, ScanResult
 from shared.ports.source import BytesSource
 from shared.settings import load_settings
 from tests.build_once import SANDBOX
+from tests.builders.intake import site as intake
+from tests.builders.intake.room import MANAGER
+from tests.builders.intake.site import Site
 from tests.server_processes.clamd import MARKER, Clamd
 from tests.servers import started
 from tests.simulators.clamd import FakeClamd
-from tests.unit.intake import site as intake
-from tests.unit.intake.room import MANAGER
-from tests.unit.intake.site import Site
 
 PROJECT = Path(__file__).resolve().parents[3]
 SILENT = "MaxFileSize 1M\nMaxScanSize 4M\n"

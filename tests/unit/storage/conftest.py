@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.unit.storage.builders import Room, sqlite_url
+from tests.builders.storage.room import Room, sqlite_url
 
 
 @pytest.fixture(autouse=True)

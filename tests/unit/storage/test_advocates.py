@@ -8,40 +8,10 @@ from datetime import timedelta
 import pytest
 
 from services.storage.domain.records import Release
-from services.storage.handlers import released
-from services.storage.web.desk import Desk
-from services.storage.web.packaging import Packaging
-from shared.domain.errors import Refused
-from shared.domain.policy import Membership, Role, Subject
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_web import Site
-
-FATHER = "FAMILY:Father A"
-ANN = Subject("per-ann", memberships=frozenset({Membership("case-1", Role.FAMILY, FATHER)}))
-
-
-class Pair:
-    """A father and his advocate, of whom storage hears after her release has opened."""
-
-    def __init__(self, room: Room) -> None:
-        room.grant("mem-1", "per-father", FATHER)
-        room.grant("mem-2", ANN.person, FATHER)
-        room.hear("edition.proved", **room.edition("ed-1", FATHER))
-        room.repeat(room.hear("advocate.admitted", person=ANN.person, relative="per-father"))
-        packaging = Packaging(room.vault, room.clock, room.bundles)
-        self.desk = Desk(room.units, room.vault, room.log, room.clock, packaging)
-        self.his = self.desk.releases_of("per-father")[0].release.id
-        self.hers = self.desk.releases_of(ANN.person)[0].release.id
-
-    def ask_for_chronology(self):
-        """What redaction is told of her release."""
-        return released.over(self.desk.units, self.desk.clock)("case-1", ANN.person, FATHER)
-
-    def refuse_download(self) -> str:
-        """Why she does not get the bundle."""
-        with pytest.raises(Refused) as refusal:
-            self.desk.everything(self.hers, ANN)
-        return refusal.value.code
+from shared.domain.policy import Role
+from tests.builders.storage.advocates import ANN, FATHER, Pair
+from tests.builders.storage.room import Room
+from tests.builders.storage.site import Site
 
 
 def test_she_downloads_only_while_he_may(room: Room):

@@ -19,11 +19,11 @@ from shared.label_roles import seal_roles
 from shared.reader.pages import Page
 from shared.reader.screens import Passage, Section
 from tests.build_once import SANDBOX
+from tests.builders.redaction.room import paragraphs
+from tests.builders.storage.reader import Recipient, at_rest, edition_of
+from tests.builders.storage.room import ACTOR, Room
+from tests.builders.storage.site import Site
 from tests.plain_words import jargon_in, said
-from tests.unit.redaction.service.room import paragraphs
-from tests.unit.storage.builders import ACTOR, Room
-from tests.unit.storage.test_reader import Recipient, at_rest, edition_of
-from tests.unit.storage.test_web import Site
 
 pytestmark = pytest.mark.slow
 

@@ -6,8 +6,8 @@ import pytest
 
 from services.notification.domain.templates import names
 from services.storage.handlers.corrections import being_corrected
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_releases import all_releases
+from tests.builders.storage.releases import all_releases
+from tests.builders.storage.room import Room
 
 GONE = {"edition": "ed-1", "document": "doc-1", "audience": "REVIEWER"}
 

@@ -18,8 +18,8 @@ from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keyring_record import key_place
 from shared.crypto.framing import encode_context
 from shared.domain.errors import Conflict, LockgateError, Refused, Unavailable
-from tests.unit.storage.builders import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
-from tests.unit.storage.builders import own_context as context
+from tests.builders.storage.room import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
+from tests.builders.storage.room import own_context as context
 
 STEPS = ["destroy:begun", "destroy:decided", "destroy:erased", "destroy:finished"]
 KEYRING_STEPS = [

@@ -6,8 +6,8 @@ import lxml.html
 import pytest
 
 from services.redaction.domain.passages import REASONS
+from tests.builders.storage.reader import Recipient, edition_of, site  # noqa: F401
 from tests.plain_words import jargon_in, said
-from tests.unit.storage.test_reader import Recipient, edition_of, site  # noqa: F401
 
 pytestmark = pytest.mark.slow
 

@@ -3,7 +3,7 @@
 import pytest
 
 from services.storage.fsck import layout
-from tests.unit.storage.test_fsck import World, world  # noqa: F401 - a fixture
+from tests.builders.storage.fsck import World, world  # noqa: F401 - a fixture
 
 pytestmark = pytest.mark.slow
 

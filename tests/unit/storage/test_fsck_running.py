@@ -14,7 +14,7 @@ from services.storage.fsck.layout import Table
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import Blobs, Receivers, folder_blobs
 from services.storage.fsck.tables import Row, Rows, Tables, open_tables
-from tests.unit.storage.builders import ACTOR, Room, context, sqlite_url
+from tests.builders.storage.room import ACTOR, Room, context, sqlite_url
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])

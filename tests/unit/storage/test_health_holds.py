@@ -7,9 +7,9 @@ from datetime import timedelta
 from itertools import count
 
 from services.storage.fsck import layout
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_fsck import World
-from tests.unit.storage.test_releases import active, all_releases, logged
+from tests.builders.storage.fsck import World
+from tests.builders.storage.releases import active, all_releases, logged
+from tests.builders.storage.room import Room
 
 HER = "FAMILY:Mother"
 

@@ -6,8 +6,8 @@ import pytest
 
 from services.storage.domain.records import Job, JobState
 from shared.domain.policy import Role
-from tests.unit.storage.builders import ACTOR, Room, context
-from tests.unit.storage.test_web import Site, post
+from tests.builders.storage.room import ACTOR, Room, context
+from tests.builders.storage.site import Site, post
 
 ADMIN = Role.ADMINISTRATOR
 

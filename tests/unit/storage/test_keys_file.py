@@ -11,7 +11,7 @@ import pytest
 from shared.adapters.keys_file import FileKeys, load_or_create_signing_key, read_passphrase
 from shared.crypto.passphrase import Cost
 from shared.domain.errors import Corrupt, Invalid, LockgateError, Refused, Unavailable
-from tests.unit.storage.builders import Killed
+from tests.builders.storage.room import Killed
 
 CHEAP = Cost(memory_kib=64, iterations=1, lanes=1)
 KEY = bytes(range(32))

@@ -4,8 +4,8 @@ import pytest
 
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor
-from tests.unit.storage.builders import Room, context
-from tests.unit.storage.test_releases import active, all_releases, logged
+from tests.builders.storage.releases import active, all_releases, logged
+from tests.builders.storage.room import Room, context
 
 PLACE = context(document="doc-1", kind="edition", audience="REVIEWER")
 NEWS = {

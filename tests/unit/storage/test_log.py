@@ -13,7 +13,7 @@ from shared.crypto.merkle import leaf_hash, verify_consistency, verify_inclusion
 from shared.crypto.notes import NoteSigner, verify_checkpoint
 from shared.domain.errors import Invalid
 from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import Room
+from tests.builders.storage.room import Room
 
 SIZE = 40
 

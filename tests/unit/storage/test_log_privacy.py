@@ -17,8 +17,8 @@ from services.storage.transparency.export import export_log
 from services.storage.transparency.publishing import Publisher, Publishing
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import Room, service, sqlite_url
-from tests.unit.storage.test_tiles import change, grow, verified
+from tests.builders.storage.room import Room, service, sqlite_url
+from tests.builders.storage.tiles import change, grow, verified
 
 REPORT = "5e" * 32
 PUBLISHED = LogEntry("report", "object.sealed", "case-1", {"sha256": REPORT})

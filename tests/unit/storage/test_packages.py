@@ -18,9 +18,9 @@ from shared.crypto.packages import PackageReader
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.edition_titles import seal_title
-from tests.unit.crypto.support import Ranges
-from tests.unit.storage.builders import ACTOR, Room
-from tests.unit.storage.test_web import HERE, Site, form_token, items_of, post, release_of
+from tests.builders.crypto import Ranges
+from tests.builders.storage.room import ACTOR, Room
+from tests.builders.storage.site import HERE, Site, form_token, items_of, post, release_of
 
 SECRET = RecipientSecret.generate(Suite.HYBRID)
 PUBLIC = SECRET.public

@@ -10,9 +10,7 @@ from services.storage.domain.passages import MARKED, Highlighter, find_selection
 from services.storage.domain.search import Query
 from shared.web.cited_passages import open_passage
 from tests.build_once import SANDBOX
-from tests.plain_words import jargon_in, said
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_reader import (
+from tests.builders.storage.reader import (
     DISCLOSURE,
     ROUTINE,
     Recipient,
@@ -21,7 +19,9 @@ from tests.unit.storage.test_reader import (
     release_report,
     saw,
 )
-from tests.unit.storage.test_web import Site
+from tests.builders.storage.room import Room
+from tests.builders.storage.site import Site
+from tests.plain_words import jargon_in, said
 
 pytestmark = pytest.mark.slow
 

@@ -16,9 +16,9 @@ from services.storage.transparency.publishing import Publishing
 from shared.crypto.keys import public_key_to_pem
 from shared.crypto.receipts import sign_receipt
 from shared.ports.vault import LogEntry
+from tests.builders.storage.room import Room
+from tests.builders.storage.room import service as made
 from tests.platform_kit import served
-from tests.unit.storage.builders import Room
-from tests.unit.storage.builders import service as made
 
 
 def site(room: Room, home: Path, *, entries: bool = True) -> Flask:

@@ -16,11 +16,11 @@ from shared.domain.policy import Role
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.build_once import SANDBOX
+from tests.builders.redaction.room import paragraphs
+from tests.builders.storage.room import Room
+from tests.builders.storage.site import Site, items_of, openings, release_of
 from tests.plain_words import jargon_in, said
 from tests.platform_kit import fake_sign
-from tests.unit.redaction.service.room import paragraphs
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_web import Site, items_of, openings, release_of
 
 pytestmark = pytest.mark.slow
 

@@ -7,8 +7,8 @@ import pytest
 from services.storage.web.desk import Desk
 from services.storage.web.packaging import Packaging
 from shared.adapters.tables import RecordTable
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_releases import active, all_releases, reader
+from tests.builders.storage.releases import active, all_releases, reader
+from tests.builders.storage.room import Room
 
 
 @pytest.fixture

@@ -8,8 +8,6 @@ from datetime import date, timedelta
 import pytest
 
 from services.storage.domain.records import (
-    ItemState,
-    LogLeaf,
     Release,
     ReleaseItem,
     ReleaseState,
@@ -18,33 +16,9 @@ from services.storage.domain.releases import item_name, receives
 from services.storage.handlers import reading, releases
 from shared.domain.calendar import end_of_day
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused
-from shared.domain.policy import Membership, Role, Subject
-from tests.unit.storage.builders import ACTOR, Room, context
-
-
-def all_releases(room: Room) -> list[Release]:
-    """Every release."""
-    with room.units() as uow:
-        return uow.find(Release, order_by="person")
-
-
-def active(room: Room, release: str) -> list[str]:
-    """The editions that a release holds now."""
-    with room.units() as uow:
-        items = uow.find(ReleaseItem, release=release, state=ItemState.ACTIVE, order_by="number")
-    return [item.edition for item in items]
-
-
-def logged(room: Room, kind: str) -> int:
-    """How many entries of a kind are on the log."""
-    with room.units() as uow:
-        return uow.count(LogLeaf, entry_kind=kind)
-
-
-def reader(person: str = "per-1", audience: str = "REVIEWER") -> Subject:
-    """A recipient as the front door knows them."""
-    role = Role.REVIEWER if audience == "REVIEWER" else Role.FAMILY
-    return Subject(person, memberships=frozenset({Membership("case-1", role, audience)}))
+from shared.domain.policy import Role, Subject
+from tests.builders.storage.releases import active, all_releases, logged, reader
+from tests.builders.storage.room import ACTOR, Room, context
 
 
 @pytest.fixture
@@ -136,7 +110,7 @@ def test_only_the_right_role_receives_an_audience(role: str, audience: str, *, e
 
 def test_the_order_of_events_does_not_matter(tmp_path):
     """Grant, proof, withdrawal and a second proof in any order end in the same releases."""
-    from tests.unit.storage.builders import sqlite_url
+    from tests.builders.storage.room import sqlite_url
 
     ends = set()
     for number, order in enumerate(itertools.permutations(range(4))):

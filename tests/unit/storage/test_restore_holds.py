@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from shared.restore_holds import HoldKind, RestoreHold
-from tests.unit.storage.builders import Room
-from tests.unit.storage.test_advocates import Pair
+from tests.builders.storage.advocates import Pair
+from tests.builders.storage.room import Room
 
 
 @pytest.mark.parametrize("person", ["per-ann", "per-father"])

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from hashlib import sha256
@@ -17,19 +16,17 @@ from services.storage.domain.records import (
     Release,
     ReleaseState,
 )
-from services.storage.domain.retention import Rules
 from services.storage.web.retention_desk import RetentionDesk
 from shared.crypto.receipts import verify_receipt
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused, Unavailable
 from shared.domain.policy import Role
 from shared.web.problems import problem_of, respond
-from tests.unit.storage.builders import ACTOR, READER, Room, context
-from tests.unit.storage.test_destruction import Killed, dying_at
-from tests.unit.storage.test_web import Site, post
+from tests.builders.storage.retention import PAGE, REFERENCE, A, B, desk_of, full
+from tests.builders.storage.room import READER, Killed, Room, context, dying_at
+from tests.builders.storage.site import Site, post
 
-REFERENCE = "CSPR-2026-001"
-PAGE = "/cases/case-1/retention"
-A, B = "per-manager", "per-partner"
+__all__ = ["full"]
+
 STEPS = [
     "confirm:recorded",
     "destroy:begun",
@@ -39,30 +36,6 @@ STEPS = [
     "confirm:erased",
     "confirm:settled",
 ]
-
-
-def desk_of(room: Room, step: Callable[[str], None] = lambda _: None) -> RetentionDesk:
-    """A desk over the same stores, as after a restart."""
-    return RetentionDesk(room.fresh_vault(step), Rules(), step)
-
-
-@pytest.fixture
-def full(room: Room) -> Room:
-    """A case with an object, a release, a manager, a second manager and a safeguarding partner."""
-    room.hear("case.opened", reference=REFERENCE)
-    room.vault.seal("obj-1", context(), [b"text"], ACTOR)
-    for membership, person, role in (
-        ("mem-3", A, "partnership-manager"),
-        ("mem-4", B, "delegated-safeguarding-partner"),
-        ("mem-5", "per-officer", "redaction-officer"),
-    ):
-        room.hear(
-            "membership.granted", membership=membership, person=person, role=role,
-            agency="", audience="",
-        )  # fmt: skip
-    room.grant("mem-1", "per-1")
-    room.hear("edition.proved", **room.edition("ed-1", data=b"%PDF one"))
-    return room
 
 
 def proposed(room: Room) -> tuple[RetentionDesk, str]:

@@ -7,7 +7,7 @@ import pytest
 from services.storage.sealing.case_keys import HELD_KEYS, HELD_SECONDS, Ring
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.domain.errors import Corrupt, Refused
-from tests.unit.storage.builders import MemoryCopy, root_keys
+from tests.builders.storage.room import MemoryCopy, root_keys
 
 
 class Seconds:

@@ -32,9 +32,9 @@ from shared.adapters.keys_transit import TransitKeys, TransitPlace
 from shared.crypto.sealed import read_key_id, value_key_id
 from shared.crypto.wrap import case_key_context
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
+from tests.builders.storage.room import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
+from tests.builders.storage.room import own_context as context
 from tests.simulators.transit import transit_server
-from tests.unit.storage.builders import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
-from tests.unit.storage.builders import own_context as context
 
 pytestmark = pytest.mark.slow
 

@@ -11,7 +11,7 @@ from services.storage.domain.records import CaseKey, UnmovedKey
 from shared.adapters.db import open_engine, scrub, writing
 from shared.adapters.migrate import migrate
 from shared.crypto.wrap import case_key_context
-from tests.unit.storage.builders import ACTOR, READER, Room, context, root_keys, sqlite_url
+from tests.builders.storage.room import ACTOR, READER, Room, context, root_keys, sqlite_url
 
 OLD = "0001"
 ROW = (

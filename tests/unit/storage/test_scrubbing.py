@@ -25,7 +25,7 @@ from shared.domain.errors import Invalid, Unavailable
 from shared.observe.metrics import Metrics
 from shared.runtime import compose
 from shared.settings import load_settings
-from tests.unit.storage.builders import ACTOR, START, Room, StillClock, context, sqlite_url
+from tests.builders.storage.room import ACTOR, START, Room, StillClock, context, sqlite_url
 
 DATA = bytes(range(256)) * 200
 

@@ -7,9 +7,9 @@ from flask.testing import FlaskClient
 
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, LogEntry
+from tests.builders.storage.room import Room, context
+from tests.builders.storage.site import Site, post
 from tests.plain_words import jargon_in, said
-from tests.unit.storage.builders import Room, context
-from tests.unit.storage.test_web import Site, post
 
 pytestmark = pytest.mark.slow
 

@@ -24,9 +24,9 @@ from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
 from shared.ports.vault import Actor
+from tests.builders.storage.room import Room, context
+from tests.builders.storage.room import service as made
 from tests.platform_kit import fake_sign
-from tests.unit.storage.builders import Room, context
-from tests.unit.storage.builders import service as made
 
 PAGE = "/cases/case-1/seen"
 API = "/api/v1/cases/case-1/seen"

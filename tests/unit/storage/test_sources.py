@@ -23,18 +23,10 @@ from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.crypto.receipts import verify_receipt
 from shared.domain.errors import Conflict, Refused
-from tests.unit.storage.builders import (
-    ACTOR,
-    READER,
-    Killed,
-    Room,
-    context,
-    dying_at,
-    own_context,
-)
-from tests.unit.storage.test_retention import PAGE, REFERENCE, A, B, desk_of
-from tests.unit.storage.test_retention import full as full  # noqa: PLC0414 - a fixture
-from tests.unit.storage.test_web import Site, post
+from tests.builders.storage.retention import PAGE, REFERENCE, A, B, desk_of
+from tests.builders.storage.retention import full as full  # noqa: PLC0414 - a fixture
+from tests.builders.storage.room import ACTOR, READER, Killed, Room, context, dying_at, own_context
+from tests.builders.storage.site import Site, post
 
 pytestmark = pytest.mark.slow
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import sqlite3
-from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -11,28 +9,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.storage.fsck import public
-from services.storage.fsck.public import LogKey, reader, verify_public
+from services.storage.fsck.public import LogKey
 from services.storage.transparency import tiles
 from services.storage.transparency.export import export_log
 from services.storage.transparency.tiles import Folder
 from shared.domain.errors import Corrupt, Unavailable
-from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import Room
-
-
-def grow(room: Room, size: int) -> None:
-    """Append, in one transaction, until the log has so many entries."""
-    with room.units() as uow:
-        start = tiles.log_size(uow)
-        entries = [LogEntry(f"e-{n}", "test.entry", "case-1", {"n": n}) for n in range(start, size)]
-        room.log.append_many(uow, entries)
-        uow.commit()
-
-
-def verified(room: Room, folder: Path, *held: str) -> public.LogAccount:
-    """What the verifier says of a folder."""
-    key = LogKey.parse(room.log.signer.verifier.to_text())
-    return verify_public(reader(str(folder)), key, held)
+from tests.builders.storage.room import Room
+from tests.builders.storage.tiles import change, grow, verified
 
 
 def note_of(room: Room) -> str:
@@ -116,12 +99,6 @@ def test_publishing_resumes_after_a_crash_at_any_write(room: Room, tmp_path: Pat
         pytest.fail("publishing never ended")
     assert writes > 5
     assert verified(room, tmp_path).size == 600
-
-
-def change(room: Room, statement: str) -> None:
-    """Do something to the database as its owner could."""
-    with closing(sqlite3.connect(str(room.engine.url.database))) as database, database:
-        database.execute(statement)
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from shared.crypto.merkle import verify_inclusion
 from shared.crypto.notes import verify_checkpoint
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.ports.vault import LogEntry, LogReceipt
-from tests.unit.storage.builders import Room
+from tests.builders.storage.room import Room
 
 
 class Held:

@@ -17,7 +17,7 @@ from shared.crypto.merkle import verify_inclusion
 from shared.crypto.notes import verify_checkpoint
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.vault import LogEntry
-from tests.unit.storage.builders import ACTOR, READER, Room, context, sqlite_url
+from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 
 DATA = b"the whole of it" * 5000
 

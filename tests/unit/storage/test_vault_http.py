@@ -16,8 +16,8 @@ from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailabl
 from shared.ports.vault import LogEntry
 from shared.web.settings import WebSettings
 from shared.web.tokens import service_token
+from tests.builders.storage.room import ACTOR, ORIGIN, READER, Room, context
 from tests.platform_kit import fake_sign, fake_verify, served
-from tests.unit.storage.builders import ACTOR, ORIGIN, READER, Room, context
 
 pytestmark = pytest.mark.slow
 
@@ -216,7 +216,7 @@ def test_nobody_but_a_service_is_answered(room: Room, url: str, token: str):
     from datetime import timedelta
 
     from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-    from tests.unit.storage.builders import StillClock
+    from tests.builders.storage.room import StillClock
 
     now = int(room.clock.now().timestamp())
     person = AccessClaims(

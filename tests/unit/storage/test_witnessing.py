@@ -18,8 +18,8 @@ from shared.domain.errors import Invalid, Unavailable
 from shared.observe.metrics import METRICS
 from shared.ports.vault import LogEntry
 from shared.ports.witness import WitnessAnswer
+from tests.builders.storage.room import ORIGIN, Room
 from tests.platform_kit import served
-from tests.unit.storage.builders import ORIGIN, Room
 
 NAME = "agency.example/w1"
 

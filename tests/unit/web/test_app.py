@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Mapping
 
 import flask
 import flask_smorest
@@ -14,13 +13,14 @@ from marshmallow import RAISE, Schema, fields
 
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
-from shared.domain.policy import Action, Membership, Role, Target
+from shared.domain.policy import Action, Membership, Role
 from shared.web import assets
 from shared.web.access import Standing
 from shared.web.app import create_app
 from shared.web.guard import guarded, identity
 from shared.web.settings import WebSettings
 from shared.web.tokens import service_token
+from tests.builders.access import Access
 from tests.platform_kit import FakeClock
 from tests.security.matrix import Keyring
 
@@ -35,29 +35,6 @@ ERRORS = {
     "corrupt": Corrupt("broken", SECRET),
     "bug": ValueError(SECRET),
 }
-
-
-class Access:
-    """People's standing as a test sets it; ``races`` names what loses a race once."""
-
-    def __init__(self) -> None:
-        self.known: dict[str, Standing] = {}
-        self.races: set[str] = set()
-
-    def standing(self, person: str) -> Standing | None:
-        """What was set."""
-        self._race("standing")
-        return self.known.get(person)
-
-    def case(self, args: Mapping[str, str]) -> Target:
-        """The case in the address."""
-        self._race("case")
-        return Target(case=args["case"])
-
-    def _race(self, place: str) -> None:
-        if place in self.races:
-            self.races.remove(place)
-            raise Unavailable("database-busy", "The database is busy. Try again.")
 
 
 class Body(Schema):

@@ -24,12 +24,12 @@ from shared.web.app import create_app
 from shared.web.guard import guarded
 from shared.web.settings import WebSettings
 from shared.web.tokens import service_token
+from tests.builders.access import Access
+from tests.builders.intake.room import START
+from tests.builders.intake.site import Site
 from tests.platform_kit import FakeClock
 from tests.security.matrix import Keyring
 from tests.slow_clients import PATIENCE, Served, answer_of, begin, proxied
-from tests.unit.intake.room import START
-from tests.unit.intake.site import Site
-from tests.unit.web.test_app import Access
 
 THREADS = 4
 TRANSFERS = 2

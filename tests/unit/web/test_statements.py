@@ -13,8 +13,8 @@ from services.intake.pages.statements import LOCAL_STORAGE
 from services.intake.people.seed import seed_people
 from shared.domain.errors import Invalid
 from shared.settings import load_settings, variable
+from tests.builders.intake.people import AGENCIES, PEOPLE
 from tests.security.canary.site import Browser, open_site
-from tests.unit.intake.people.kit import AGENCIES, PEOPLE
 
 PROJECT = Path(__file__).resolve().parents[3]
 PAGES = ("/help", "/privacy", "/accessibility", "/cookies")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.intake.people.kit import Site
+from tests.builders.intake.people import Site
 
 
 @pytest.fixture

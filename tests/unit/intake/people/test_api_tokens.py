@@ -2,33 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from itertools import count
 
 from services.intake.people.handlers import api_tokens
 from services.intake.people.records import ApiToken
 from shared.domain.access_tokens import read
 from shared.domain.errors import Unavailable
-
-TOKEN = re.compile(r"lgt_[A-Za-z0-9_-]{43}")
-
-
-def make(site, scopes=("request.see", "upload.make"), days: int = 30) -> str:
-    """Make a token on the page as the agency's officer."""
-    browser = site.browser()
-    browser.sign_in("officer")
-    page = browser.get("/api-tokens").location
-    browser.get(page)
-    form = {"label": "Records system", "scopes": list(scopes), "days": str(days)}
-    answer = browser.post(page, form)
-    assert answer.status_code == 200, browser.page
-    return TOKEN.search(answer.text).group()
-
-
-def ask(site, token: str, path: str = "/api/v1/me", method: str = "GET"):
-    """A request as the agency's system sends it."""
-    client = site.app.test_client()
-    return client.open(path, method=method, headers={"Authorization": f"Bearer {token}"})
+from tests.builders.intake.accounts import ask, make
 
 
 def test_a_token_speaks_for_its_agency_with_its_scopes(site):

@@ -9,7 +9,7 @@ import pytest
 from services.intake.people.handlers import directory
 from services.intake.people.records import CaseMembership, Person
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.intake.people.kit import PASSWORD, Browser, Site
+from tests.builders.intake.people import PASSWORD, Browser, Site
 
 PAGE = "/cases/case-1/people"
 NEW = {"email": "nadia@example.org", "name": "Nadia Newcomer", "role": "redaction-officer"}

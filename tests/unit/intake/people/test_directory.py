@@ -15,8 +15,8 @@ from services.intake.people.seed import seed_people
 from shared.contracts.events import check_body
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.intake.people import AGENCIES, PEOPLE, Site
 from tests.platform_kit import lose_race
-from tests.unit.intake.people.kit import AGENCIES, PEOPLE, Site
 
 pytestmark = pytest.mark.slow
 

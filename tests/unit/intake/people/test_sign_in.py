@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from tests.builders.intake.people import PASSWORD
 from tests.platform_kit import lose_race
-from tests.unit.intake.people.kit import PASSWORD
 
 WRONG = "Check your email address and password."
 

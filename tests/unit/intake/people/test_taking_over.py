@@ -8,37 +8,21 @@ import pytest
 
 from services.commands.add_administrator import reset_secret
 from services.intake.people.handlers import directory
-from services.intake.people.seed import SeedPerson, seed_people
 from shared.contracts.events import check_body
 from shared.domain.errors import Conflict
-from tests.unit.intake.people.kit import PASSWORD, TOTP, Browser, Site
+from tests.builders.intake.accounts import (
+    NEW_PASSWORD,
+    invent,
+    new_link,
+    set_active,
+    signed_in,
+    use,
+)
+from tests.builders.intake.people import Site
 
 MANAGER, APPROVER = "partnership-manager", "redaction-approver"
 PARTNER = "delegated-safeguarding-partner"
-NEW_PASSWORD = "lanterns over water"
 WEEK = 7 * 24 * 3600
-
-
-def signed_in(site: Site, who: str) -> Browser:
-    """A browser of this person, with a form token."""
-    browser = site.browser()
-    browser.sign_in(who)
-    browser.get("/account")
-    return browser
-
-
-def new_link(site: Site, who: str, by: str = "admin") -> str:
-    """The path of a link that an administrator makes on the person's page."""
-    admin = signed_in(site, by)
-    admin.post(f"/people/{site.ids[who]}/invitation")
-    return re.search(r"/invitations/[\w-]+", admin.page).group()
-
-
-def use(site: Site, path: str) -> int:
-    """The status of choosing a password by the link: 303 when it was set."""
-    browser = site.browser()
-    browser.get("/sign-in")
-    return browser.post(path, {"password": NEW_PASSWORD}).status_code
 
 
 def agree(site: Site, who: str, case: str = "case-1", *, code: str = "") -> int:
@@ -60,12 +44,6 @@ def told(site: Site, notice: str) -> set[str]:
     return {keys.get(person, person) for body in bodies for person in body["people"]}
 
 
-def invent(site: Site, key: str, *roles: str) -> None:
-    """An account whose password and code the administrator holds."""
-    person = SeedPerson(key, key.title(), f"{key}@example.org", PASSWORD, TOTP, roles)
-    site.ids.update(seed_people((), [person], site.desk))
-
-
 def give(site: Site, who: str, role: str, case: str = "case-1", *, by: str) -> str:
     """One person gives a role on a case, a moment after whatever came before."""
     site.clock.forward(1)
@@ -74,12 +52,6 @@ def give(site: Site, who: str, role: str, case: str = "case-1", *, by: str) -> s
         made = directory.grant(case, site.ids[who], role, uow=uow, **ports)
         uow.commit()
     return made
-
-
-def set_active(site: Site, who: str, active: str, by: str = "admin") -> None:
-    """Shut somebody out (``no``) or let them in (``yes``) on their page."""
-    answer = signed_in(site, by).post(f"/people/{site.ids[who]}/active", {"active": active})
-    assert answer.status_code == 303
 
 
 @pytest.fixture

@@ -11,16 +11,18 @@ from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
 from shared.web import projection
 from shared.web.access import Denied, Door, Identity
-from tests.unit.intake.people.kit import PASSWORD, Browser, Site
-from tests.unit.intake.people.test_api_tokens import TOKEN, ask, make
-from tests.unit.intake.people.test_taking_over import (
+from tests.builders.intake.accounts import (
     NEW_PASSWORD,
+    TOKEN,
+    ask,
     invent,
+    make,
     new_link,
     set_active,
     signed_in,
     use,
 )
+from tests.builders.intake.people import PASSWORD, Browser, Site
 
 
 def half_in(site: Site, who: str, password: str = PASSWORD) -> Browser:

@@ -17,10 +17,10 @@ from services.intake.people.pages import work_account
 from services.intake.people.records import Person
 from shared.adapters.identity_oidc import OidcProvider
 from shared.domain.errors import Invalid, Refused
+from tests.builders.intake.people import PASSWORD, Browser, Site
 from tests.server_processes.glewlwyd import Glewlwyd
 from tests.servers import started
 from tests.simulators.identity_provider import ProviderSimulator
-from tests.unit.intake.people.kit import PASSWORD, Browser, Site
 
 BACK = f"http://localhost{work_account.RETURN}"
 NEW = "nina@example.org"

@@ -22,37 +22,15 @@ from services.redaction.chronology.merged import Source, merged
 from services.redaction.chronology.rows import Flag, Reason, Rows
 from services.redaction.chronology.tables import tables_in
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.register import load_register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import Replacement
 from services.redaction.engine.pipeline import Wanted
 from shared.domain.audience import Audience
-from tests.unit.redaction.chronology.shapes import REGISTER
+from tests.builders.chronologies import REGISTER, make_reading
 
 HEAD = "Date|Source|Event"
 REVIEWER = Dating(Audience.parse("REVIEWER"), load_register(json.dumps(REGISTER)))
-
-
-def make_reading(lines, blacked_out=()):
-    """A line without a bar ends a table; a row that begins with ``>`` is in an inner table."""
-    text, blocks, table = "", [], 0
-    for line in lines:
-        start, cells = len(text), []
-        for words in line.lstrip("#>").split("|"):
-            cells.append((len(text), len(text) + len(words)))
-            text += f"{words}\t"
-        end, text = len(text) - 1, f"{text[:-1]}\n"
-        if "|" in line:
-            blocks.append(
-                Block(BlockKind.ROW, start, end, 0, tuple(cells), table + (line[0] == ">"))
-            )
-        else:
-            kind = BlockKind.HEADING if line[0] == "#" else BlockKind.PARAGRAPH
-            blocks.append(Block(kind, start, end, line.count("#")))
-            table += 2
-    black = tuple(re.search(one, text).span() for one in blacked_out)
-    return Reading("docx", text[:-1], tuple(blocks), blacked_out=black)
 
 
 def find_rows(lines, **more):

@@ -9,8 +9,8 @@ import pytest
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import PageBreak, Paragraph, SimpleDocTemplate, Table
 
+from tests.builders.chronology_command import run, written
 from tests.builders.typeset import typeset
-from tests.unit.redaction.chronology.test_command import run, written
 
 __all__ = ["run"]
 pytestmark = pytest.mark.slow

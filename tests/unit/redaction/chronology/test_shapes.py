@@ -10,8 +10,8 @@ import pytest
 from docx import Document
 from openpyxl import Workbook
 
-from tests.unit.redaction.chronology.shapes import K1, SAVED
-from tests.unit.redaction.chronology.test_command import EXPECTED, run, written
+from tests.builders.chronologies import K1, SAVED
+from tests.builders.chronology_command import EXPECTED, run, written
 
 __all__ = ["run"]
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from services.redaction.detectors.base import detect, spans_to_json
 from services.redaction.detectors.text.folding import fold, squash
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.case_register import CASE, EMPTY
 
 ODD = st.text(
     alphabet=st.one_of(

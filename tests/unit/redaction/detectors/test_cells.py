@@ -9,7 +9,7 @@ from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.editions.apply import apply_replacements
 from services.redaction.engine.detection import detection
 from shared.domain.audience import Audience
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.case_register import CASE, EMPTY
 
 BORN = "[date of birth: March 2016]"
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.domain.register import Register
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
-from tests.unit.redaction.detectors.vector_lines import FOLDER, Vector, failure, read
+from tests.builders.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.vector_lines import FOLDER, Vector, failure, read
 
 LINES = [
     pytest.param(vector, CASE if "registered" in path.name else EMPTY, id=f"{path.stem}-{number}")

@@ -23,7 +23,7 @@ from services.redaction.detectors.structured.identifiers import IdentifierDetect
 from services.redaction.detectors.structured.illegible import UnreadDetector
 from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.spans import Span
-from tests.unit.redaction.detectors.case_register import CASE
+from tests.builders.detectors.case_register import CASE
 
 RULES: dict[str, Callable[[str], list[Span]]] = {
     "identifiers": lambda text: list(IdentifierDetector().find(text, CASE)),

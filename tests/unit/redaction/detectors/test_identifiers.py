@@ -7,7 +7,7 @@ import pytest
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.structured import checksums
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables
-from tests.unit.redaction.detectors.case_register import EMPTY, at, category, covered
+from tests.builders.detectors.case_register import EMPTY, at, category, covered
 
 POSITIVE = [
     ("the number 999 000 0026 was", "999 000 0026", C.HEALTH_NUMBER),

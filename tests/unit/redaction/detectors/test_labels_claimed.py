@@ -8,7 +8,7 @@ from services.redaction.detectors.base import detect
 from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.spreading import find_mentions
 from services.redaction.domain.register import Register
-from tests.unit.redaction.detectors.test_ner import PERSON, PLACE, find
+from tests.builders.detectors.written_model import PERSON, PLACE, find
 
 WITH_AND_WITHOUT = pytest.mark.parametrize("known", [(), ("the",)], ids=["rules", "model"])
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.text.layout import NOTHING, evened, unwrapped
 from services.redaction.readers.layout.hyphens import Hyphens
-from tests.unit.redaction.detectors.case_register import CASE
+from tests.builders.detectors.case_register import CASE
 
 FULL = "The neighbour had rung the office twice that week, and so we were told"
 

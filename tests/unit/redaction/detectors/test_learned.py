@@ -29,7 +29,7 @@ from services.redaction.detectors.model.weights import (
 )
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.domain.errors import Corrupt
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.case_register import CASE, EMPTY
 
 RULES = tuple(d for d in DEFAULT if d.name != NAME)
 KEPT = """

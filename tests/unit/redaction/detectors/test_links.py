@@ -7,7 +7,7 @@ import textwrap
 import pytest
 
 from services.redaction.domain.spans import Category
-from tests.unit.redaction.detectors.case_register import category, found
+from tests.builders.detectors.case_register import category, found
 
 SAFE = (
     "https://gbr01.safelinks.protection.outlook.com/?url=https%3A%2F%2Fmaps.example.org%2F%3Fq%3D14"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.redaction.detectors.case_register import covered, found
+from tests.builders.detectors.case_register import covered, found
 
 GRID = (
     "Agency\t04/03/2025\t15/04/2025\t27/05/2025\t08/07/2025\t19/08/2025\n"

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.redaction.detectors.structured.ocr_repair import mended
-from tests.unit.redaction.detectors.case_register import CASE, covered
+from tests.builders.detectors.case_register import CASE, covered
 
 MISREAD = [
     ("on 3O March 2O21", "on 30 March 2021"),

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.scoring.vocabulary import wordy
 from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
-from tests.unit.redaction.detectors.test_every_mention import AROUND, FORMS, uncovered
+from tests.builders.detectors.mentions import AROUND, FORMS, uncovered
 
 SYLLABLE = st.builds(
     lambda head, vowel, tail: head + vowel + tail,

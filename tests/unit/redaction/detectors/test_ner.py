@@ -2,38 +2,20 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
 import pytest
 
 from services.redaction.detectors.base import DEFAULT, detect
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.detectors.ner.scores import Score, Scores
+from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.spreading import find_mentions
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
-from tests.unit.redaction.chronology.test_accounting import make_reading
-
-PERSON, PLACE, BODY = (0.98, 0, 0, 0), (0, 0.98, 0, 0), (0, 0, 0.98, 0)
-
-
-def find(text, known=(), **scores):
-    """The proposals as words with their labels, and the listed words."""
-
-    def model(text, _case):
-        words = (one for one in re.finditer(r"\w+", text) if one[0].lower() in scores)
-        return Scores(
-            [Score(*w.span(), *scores[w[0].lower()]) for w in words], set(known).__contains__
-        )
-
-    found = detect(text, Register(()), model=model if scores or known else None)
-    return (
-        {text[one.start : one.end]: one.label for one in found},
-        [text[one.start : one.end] for one in found.listed],
-    )
+from tests.builders.chronologies import make_reading
+from tests.builders.detectors.written_model import BODY, PERSON, PLACE, find
 
 
 @pytest.mark.parametrize(

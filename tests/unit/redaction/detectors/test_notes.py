@@ -6,7 +6,7 @@ import pytest
 
 from services.redaction.detectors.base import detect
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY, category, covered
+from tests.builders.detectors.case_register import CASE, EMPTY, category, covered
 
 KEPT = """
 Section 47 enquiries were initiated by Children's Social Care following a strategy discussion with the Police and Health.

@@ -16,7 +16,7 @@ from services.redaction.detectors.plugged import KINDS, detecting, kind_of, plug
 from services.redaction.domain.spans import Category
 from shared.domain.errors import Invalid
 from shared.settings import load_settings
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.case_register import CASE, EMPTY
 
 HERE = "tests.unit.redaction.detectors.brought_recognisers"
 # Presidio's own imports warn of what newer versions of their libraries will change.

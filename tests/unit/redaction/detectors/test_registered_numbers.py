@@ -9,8 +9,8 @@ import pytest
 from services.redaction.detectors.base import detect
 from services.redaction.domain.register import load_register
 from services.redaction.domain.spans import Category
-from tests.unit.redaction.detectors.case_register import EMPTY, category, found
-from tests.unit.redaction.written_numbers import (
+from tests.builders.detectors.case_register import EMPTY, category, found
+from tests.builders.detectors.written_numbers import (
     BY_CHANCE,
     POSTCODES,
     SHORT,

@@ -10,7 +10,7 @@ import pytest
 from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Reason
-from tests.unit.redaction.detectors.case_register import CASE, at, covered, found
+from tests.builders.detectors.case_register import CASE, at, covered, found
 
 FORMS = [
     "Amelia Rose Okafor", "Amelia Okafor", "AMELIA OKAFOR", "amelia okafor", "Amelia", "Millie",

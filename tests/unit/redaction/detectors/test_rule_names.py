@@ -10,7 +10,7 @@ from services.redaction.domain.decisions import proposal_id
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from services.redaction.engine.verifier_matches import DETECT
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.case_register import CASE, EMPTY
 
 PLAIN = Span(0, 5, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", 0.5)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.detectors.base import detect
-from tests.unit.redaction.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.case_register import CASE, EMPTY
 
 GONE = [
     ("Key: MO = Moses Oyelaran\n12/3 MO rang.", "MO"),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.domain.spans import Category
-from tests.unit.redaction.detectors.case_register import EMPTY, at, covered, found
+from tests.builders.detectors.case_register import EMPTY, at, covered, found
 
 UNREAD = [
     ("DOB: ", "09/3PR99N"),

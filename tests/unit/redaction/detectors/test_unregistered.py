@@ -6,7 +6,7 @@ import pytest
 
 from services.redaction.detectors.base import detect
 from services.redaction.domain.spans import Category
-from tests.unit.redaction.detectors.case_register import EMPTY, at, covered
+from tests.builders.detectors.case_register import EMPTY, at, covered
 
 PEOPLE = [
     ("spoke to mum's partner darren who was polite", ["darren"]),

@@ -8,7 +8,7 @@ import pytest
 
 from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Entry, EntryKind, Register, load_register
-from tests.unit.redaction.detectors.case_register import covered
+from tests.builders.detectors.case_register import covered
 
 HOUSEHOLD = load_register(
     json.dumps(

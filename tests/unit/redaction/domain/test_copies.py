@@ -9,7 +9,7 @@ import pytest
 
 from services.redaction.domain.copies import PagedWords, match_pages, match_within
 from services.redaction.domain.likeness import PageSamples, sketch
-from tests.unit.redaction.service.room import paragraphs, worded_pages
+from tests.builders.redaction.room import paragraphs, worded_pages
 
 VOCABULARY = (
     "the a not no was had mother child seen told at home school visit bruise 3 8 May".split()

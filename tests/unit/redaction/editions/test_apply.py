@@ -10,7 +10,7 @@ from services.redaction.domain.reading import BlockKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import Piece, apply_replacements
 from shared.domain.errors import Invalid
-from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
+from tests.builders.editions.making import ReadingBuilder, replace_all
 
 PARAGRAPH = BlockKind.PARAGRAPH
 

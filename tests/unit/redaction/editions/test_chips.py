@@ -6,22 +6,9 @@ from PIL import ImageChops
 
 from services.redaction.editions import chips as room
 from services.redaction.editions.chips import ChipKey, Chips
+from tests.builders.editions.pages import counted
 
 KEYS = [ChipKey("Child A", label=True, size=10.0), ChipKey("seen", label=False, size=10.0)]
-
-
-def counted(monkeypatch) -> list[int]:
-    """How many pictures each run of the typesetter was asked for, as it goes on."""
-    asked: list[int] = []
-    real = room.typeset_picture
-
-    def typeset(template, content, dpi):
-        made, boxes = real(template, content, dpi)
-        asked.append(len(boxes))
-        return made, boxes
-
-    monkeypatch.setattr(room, "typeset_picture", typeset)
-    return asked
 
 
 def test_a_word_is_drawn_once(monkeypatch):

@@ -16,8 +16,8 @@ from services.redaction.editions.faint import without_faint
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
-from tests.unit.redaction.editions.making import line_pdf, read_pdf, render, replace_all
-from tests.unit.redaction.editions.test_page_look import draw_page
+from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all
+from tests.builders.editions.pages import draw_page
 
 DPI = 144  # two pixels to the point
 OTHER = (50, 160, "Nothing else happened on that day")

@@ -9,9 +9,8 @@ from services.redaction.domain.reading import PageSource
 from services.redaction.editions import page_edition
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.pixels import as_image
-from tests.unit.redaction.editions.making import line_pdf, read_pdf, render, replace_all
-from tests.unit.redaction.editions.test_page_edition import page_about, table_pdf
-from tests.unit.redaction.editions.test_page_look import draw_page
+from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all
+from tests.builders.editions.pages import draw_page, page_about, table_pdf
 
 
 def draw_marks(page):

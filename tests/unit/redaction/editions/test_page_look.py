@@ -6,7 +6,6 @@ from dataclasses import replace
 import pypdfium2
 import pytest
 from PIL import ImageOps
-from reportlab.pdfgen import canvas
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.editions.chips import Chips
@@ -14,19 +13,8 @@ from services.redaction.editions.faces import Face
 from services.redaction.editions.page_edition import Region, build_page_edition
 from services.redaction.editions.text_edition import list_page_remarks
 from services.redaction.editions.withheld import with_covers
-from tests.unit.redaction.editions.making import ReadingBuilder, read_pdf, render, replace_all
-from tests.unit.redaction.editions.test_page_edition import NAMES, edition, pixels
-
-
-def draw_page(draw, font="Helvetica"):
-    """A page 200 points high with an untouched line at its foot, and whatever is drawn."""
-    out = io.BytesIO()
-    page = canvas.Canvas(out, pagesize=(595, 200), invariant=1)
-    page.setFont(font, 11)
-    page.drawString(50, 20, "Nothing else happened on that day and nobody came to the house.")
-    draw(page)
-    page.save()
-    return out.getvalue()
+from tests.builders.editions.making import ReadingBuilder, read_pdf, render, replace_all
+from tests.builders.editions.pages import NAMES, draw_page, edition, pixels
 
 
 def redact_names(draw, font="Helvetica"):

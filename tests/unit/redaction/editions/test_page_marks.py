@@ -15,8 +15,8 @@ from services.redaction.engine.pipeline import prove
 from services.redaction.proof import ocr
 from services.redaction.proof.looking import look
 from shared.domain.audience import Audience
-from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
-from tests.unit.redaction.written_numbers import register_with
+from tests.builders.detectors.written_numbers import register_with
+from tests.builders.editions.making import ReadingBuilder, replace_all
 
 
 def paged(*texts: str) -> Reading:

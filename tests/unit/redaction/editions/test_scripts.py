@@ -22,7 +22,7 @@ from services.redaction.proof.withheld import Runs, Withheld
 from shared import typesetting
 from shared.glyphs import drawable
 from shared.reader import program
-from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
+from tests.builders.editions.making import ReadingBuilder, replace_all
 
 NAMED = [  # as registered, as written, and the sentence
     ("عائشہ خان", "عائشہ", "آج عائشہ گھر پر نہیں ہے"),

@@ -16,7 +16,7 @@ from services.redaction.domain.reading import BlockKind
 from services.redaction.editions.table_edition import build_csv, build_xlsx, inert
 from services.redaction.editions.workbook_writer import column
 from services.redaction.proof.verify import verify_files
-from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
+from tests.builders.editions.making import ReadingBuilder, replace_all
 
 TITLE = "Document 4"
 

@@ -22,7 +22,7 @@ from services.redaction.proof.looking import look
 from services.redaction.proof.verify import verify_files
 from shared import typesetting
 from shared.domain.errors import Invalid
-from tests.unit.redaction.editions.making import ReadingBuilder, replace_all
+from tests.builders.editions.making import ReadingBuilder, replace_all
 
 K = BlockKind
 TITLE = "Document 3, reviewer edition"

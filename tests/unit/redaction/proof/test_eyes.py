@@ -2,47 +2,22 @@
 
 from __future__ import annotations
 
-import io
 import json
-import os
 
 import pypdfium2
 import pytest
 from PIL import Image
-from reportlab.pdfgen import canvas
 
 from services.redaction.proof import ocr, verify_files
 from services.redaction.proof.pdf_bytes import pdf_bytes
 from services.redaction.proof.pdf_pages import page_texts
 from services.redaction.proof.specimen import letters_and_boxes, reads_alike
+from tests.builders.editions.printed import engine, typed
 from tests.builders.files import picture_file, picture_with_slips
 
 pytestmark = pytest.mark.slow
 
 REGISTER = json.dumps({"entries": [{"kind": "person", "names": ["Amelia Okafor"]}]})
-
-
-def engine() -> str:
-    """The engine's path, or the test is skipped."""
-    path = ocr.available()
-    if path is None:
-        assert "CI" not in os.environ, "the OCR engine must be present here"
-        pytest.skip("no OCR engine on this machine")
-    return path
-
-
-def typed(*pages: str, draw=None) -> bytes:
-    """A born-digital PDF of pages of one line, with something drawn on the first."""
-    made = io.BytesIO()
-    drawing = canvas.Canvas(made, pagesize=(400, 200), invariant=1)
-    for number, text in enumerate(pages):
-        drawing.setFont("Helvetica", 14)
-        drawing.drawString(30, 120, text)
-        if draw is not None and number == 0:
-            draw(drawing)
-        drawing.showPage()
-    drawing.save()
-    return made.getvalue()
 
 
 def way(data: bytes) -> str:

@@ -12,7 +12,7 @@ from services.redaction.proof.planting import write_pdf
 from services.redaction.proof.register import read_values
 from services.redaction.proof.search import View, made_ready, search
 from tests.builders import files
-from tests.unit.redaction.written_numbers import (
+from tests.builders.detectors.written_numbers import (
     BY_CHANCE,
     POSTCODES,
     SHORT,

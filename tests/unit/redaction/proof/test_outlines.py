@@ -2,46 +2,13 @@
 
 from __future__ import annotations
 
-import io
-from functools import cache
-
-import pikepdf
 import pytest
 
 from services.redaction.proof.outlines import outlines
 from services.redaction.proof.pdf_bytes import PdfBytes
 from services.redaction.proof.pdf_pages import OwnReader
 from services.redaction.proof.specimen import Specimen, glyphs_of
-from shared.typesetting import typeset_pdf
-
-
-@cache
-def page(text: str) -> bytes:
-    """A page with a text in the typesetter's own face."""
-    template = b'#set document(title: "T", date: none)\n#sys.inputs.content'
-    return typeset_pdf(template, text, ["1.7"])
-
-
-def program(data: bytes) -> bytes:
-    """The embedded font of a page."""
-    with pikepdf.open(io.BytesIO(data)) as pdf:
-        [made] = [
-            bytes(thing.FontFile3.read_bytes())
-            for thing in pdf.objects
-            if isinstance(thing, pikepdf.Dictionary) and "/FontFile3" in thing
-        ]
-    return made
-
-
-def changed(data: bytes, old: bytes, new: bytes, *, key: str) -> bytes:
-    """The page with something else in its streams of one kind."""
-    out = io.BytesIO()
-    with pikepdf.open(io.BytesIO(data)) as pdf:
-        for thing in pdf.objects:
-            if isinstance(thing, pikepdf.Dictionary) and key in thing:
-                thing[key].write(thing[key].read_bytes().replace(old, new))
-        pdf.save(out, object_stream_mode=pikepdf.ObjectStreamMode.disable, static_id=True)
-    return out.getvalue()
+from tests.builders.editions.outlines import changed, page, program
 
 
 def pieces(data: bytes) -> list:

@@ -13,7 +13,7 @@ from PIL import Image
 from services.redaction.proof import ocr, page_proof, pixel_check, staying_words
 from services.redaction.proof.control import run_pixel_control
 from shared.domain.errors import Corrupt
-from tests.unit.redaction.proof.scans import FONT, LINES, SIZE, Builder, scan
+from tests.builders.editions.scans import FONT, LINES, SIZE, Builder, scan
 
 PAPERS = {"grey": 232, "white": 252, "yellow": (250, 238, 190)}
 

@@ -21,10 +21,10 @@ from services.redaction.engine.pipeline import prove
 from services.redaction.proof.outlines import outlines
 from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt, Unavailable
+from tests.builders.editions.outlines import changed, page, program
+from tests.builders.editions.printed import engine
 from tests.builders.files import picture_file
-from tests.unit.redaction.proof.test_eyes import engine
-from tests.unit.redaction.proof.test_outlines import changed, page, program
-from tests.unit.redaction.service.room import SIGN_PDF
+from tests.builders.redaction.room import SIGN_PDF
 
 pytestmark = pytest.mark.slow
 

@@ -8,42 +8,19 @@ import zlib
 from itertools import pairwise
 
 import pytest
-from PIL import Image, ImageChops, ImageDraw, ImageFont
+from PIL import Image, ImageDraw, ImageFont
 
 from services.redaction.proof import morphology, ocr, rotated_and_faint, sharing, verify_files
 from services.redaction.proof.control import run_control
 from services.redaction.proof.evidence import Evidence, Seen, SourcePage
 from services.redaction.proof.report import Report
 from shared.domain.errors import Corrupt
-from tests.unit.redaction.proof.test_eyes import engine
+from tests.builders.editions.printed import engine, printed, stamped
 
 pytestmark = pytest.mark.slow
 
 NAME = "Amelia Okafor"
 REGISTER = json.dumps({"entries": [{"kind": "person", "names": [n]} for n in (NAME, "Jo Ng")]})
-_LINE = "The panel heard that the plan was not shared with the school in good time"
-_SIZE = (900, 760)
-
-
-def printed(lines: int, apart: int = 34) -> tuple[Image.Image, list[Seen]]:
-    """A page of level print, and its words."""
-    page, words = Image.new("L", _SIZE, 255), []
-    pen, font = ImageDraw.Draw(page), ImageFont.load_default(22)
-    for line in range(lines):
-        at = (90.0, 40 + apart * line)
-        for word in _LINE.split():
-            pen.text(at, word, fill=0, font=font)
-            words.append(Seen(word, *pen.textbbox(at, word, font=font), line))
-            at = (at[0] + font.getlength(f"{word} "), at[1])
-    return page, words
-
-
-def stamped(page: Image.Image, text: str, at, size: int, degrees: int, shade=0) -> Image.Image:
-    """The page with turned writing around a point; print stays on top of it."""
-    ink = Image.new("L", _SIZE)
-    ImageDraw.Draw(ink).text(at, text, 255 - shade, ImageFont.load_default(size), anchor="mm")
-    turned = ink.rotate(degrees, Image.Resampling.BICUBIC, center=at)
-    return ImageChops.darker(page, ImageChops.invert(turned))
 
 
 def in_a_cell(text: str, degrees: int) -> tuple[Image.Image, list[Seen]]:

@@ -15,9 +15,8 @@ from services.redaction.proof.evidence import Evidence, SourcePage
 from services.redaction.proof.placed_words import Cut, PageReading, Word
 from services.redaction.proof.source_reading import read_source
 from shared.domain.errors import Corrupt
-from tests.unit.redaction.proof.scans import REGISTER
-from tests.unit.redaction.proof.test_eyes import engine, typed
-from tests.unit.redaction.proof.test_rotated_and_faint import printed, stamped
+from tests.builders.editions.printed import engine, printed, stamped, typed
+from tests.builders.editions.scans import REGISTER
 
 pytestmark = pytest.mark.slow
 

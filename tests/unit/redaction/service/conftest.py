@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.redaction.service.room import Room, make_room
+from tests.builders.redaction.room import Room, make_room
 
 
 @pytest.fixture

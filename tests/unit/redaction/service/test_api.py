@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.unit.redaction.service.room import CASE, REGISTER, Room
-from tests.unit.redaction.service.site import APPROVER, MANAGER, OFFICER, Site, make_site
+from tests.builders.redaction.room import CASE, REGISTER, Room
+from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, ask, make_site
 
 TEXT = b"Amelia lives with Becky.\nAunt Carol came to Larch Grove."
 
@@ -19,16 +19,6 @@ def site(make_database, clock) -> Site:
     made.open_case()
     made.accept("doc-1", TEXT)
     return made
-
-
-def ask(site: Site, person: str, method: str, path: str, status: int, body: object = None):
-    """One request with a bearer token."""
-    answer = site.app.test_client().open(
-        f"/api/v1{path}", method=method, json=body,
-        headers={"Authorization": f"Bearer {site.token(person)}"},
-    )  # fmt: skip
-    assert answer.status_code == status, answer.text
-    return answer.json if answer.data else None
 
 
 def test_a_document_goes_its_whole_way_by_api(site: Site):

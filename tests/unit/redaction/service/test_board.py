@@ -16,40 +16,19 @@ from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.building.schedules import list_rows
 from services.redaction.web.pages import board
 from shared.domain.audience import Audience
+from tests.builders.redaction.board import COLLEAGUE, MOTHER, join, name, write
+from tests.builders.redaction.room import CASE, REGISTER
+from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, reading_site, submitted
 from tests.plain_words import jargon_in, said
-from tests.unit.redaction.service.room import CASE, REGISTER
-from tests.unit.redaction.service.site import (
-    APPROVER,
-    MANAGER,
-    OFFICER,
-    Site,
-    reading_site,
-    submitted,
-)
 
 PLAIN = b"Amelia lives with Becky.\nAunt Carol came twice."
 BOARD = f"/cases/{CASE}/board"
-MOTHER, COLLEAGUE = "FAMILY:Mother", "per-colleague"
 
 
 @pytest.fixture
 def site(make_database, clock) -> Site:
     """The service with its people and one case."""
     return reading_site(make_database, clock)
-
-
-def write(word: str) -> bytes:
-    """A text that is no copy of one with another word."""
-    return f"{word} Amelia {word} saw {word} Becky {word}.".encode()
-
-
-def join(site: Site, person: str, role: str) -> None:
-    """Give somebody a role on the case."""
-    site.hear("person.access-changed", person=person, revision=1, active=True)
-    site.hear(
-        "membership.granted", membership=f"mem-{person}", person=person, role=role, agency="",
-        audience="",
-    )  # fmt: skip
 
 
 def call(site: Site, path: str, status: int = 200, by: str = OFFICER, **body: object) -> dict:
@@ -84,13 +63,6 @@ def row(site: Site, document: str) -> dict:
 def listed(page: str) -> list[str]:
     """The documents that can be ticked on a page."""
     return re.findall(r'name="document" id="[^"]+" value="([^"]+)"', page)
-
-
-def name(site: Site, document: str, reference: str, purpose: str) -> None:
-    """Let intake tell what a document is."""
-    site.hear(
-        "document.named", document=document, reference=reference, purpose=purpose, audience=""
-    )
 
 
 def test_returns_are_for_the_professionals_on_the_case_and_for_no_relative(site: Site):

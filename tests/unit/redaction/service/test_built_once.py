@@ -35,13 +35,13 @@ from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Corrupt
 from shared.fonts import FONT_FILES
 from shared.ports.vault import Actor
+from tests.builders.editions import scans
+from tests.builders.editions.scans import DPI, SIZE, scan
 from tests.builders.files import pdf_text
-from tests.unit.redaction.proof import scans
-from tests.unit.redaction.proof.scans import DPI, SIZE, scan
-from tests.unit.redaction.service.damaged_objects import DAMAGE, damage
-from tests.unit.redaction.service.room import REGISTER
-from tests.unit.redaction.service.site import Site, make_site
-from tests.unit.redaction.service.test_verifier_readings import open_certificate
+from tests.builders.redaction.copies import open_certificate
+from tests.builders.redaction.damaged_objects import DAMAGE, damage
+from tests.builders.redaction.room import REGISTER
+from tests.builders.redaction.site import Site, make_site
 
 pytestmark = pytest.mark.slow
 

@@ -16,10 +16,10 @@ from services.redaction.handlers.reading.caches import MINUTE, Cache
 from services.redaction.handlers.reading.taken_words import load_taken
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Refused
+from tests.builders.redaction.case_table import table
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER, REGISTER
+from tests.builders.redaction.workbench import Bench
 from tests.uncached import look_both_ways
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER, REGISTER
-from tests.unit.redaction.service.test_case_table import table
-from tests.unit.redaction.service.test_workbench_api import _Bench
 
 __all__ = ["table"]
 MOTHER = "FAMILY:Mother"
@@ -95,7 +95,7 @@ CHANGES = {
 def site(table):
     """A case in which the document ``asked`` has been submitted."""
     table.upload(asked=TEXT)
-    _Bench(table.site, "asked").ask("POST", "/decisions/rest")
+    Bench(table.site, "asked").ask("POST", "/decisions/rest")
     table.site.submit("asked")
     return table.site
 

@@ -15,11 +15,11 @@ from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.reading import readings
 from shared.domain.policy import Role
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import OFFICER, make_site
-from tests.unit.redaction.service.test_chronology import HEALTH, REVIEWER, Case
-from tests.unit.redaction.service.test_labels import people, read
-from tests.unit.redaction.service.test_workbench_api import COLLEAGUE, _Bench
+from tests.builders.redaction.chronology import HEALTH, REVIEWER, Case
+from tests.builders.redaction.copies import people, read
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import OFFICER, make_site
+from tests.builders.redaction.workbench import COLLEAGUE, Bench
 
 SHARED = "Daniel Mensah came. A letter was sent to Ms Ashworth."
 DOG = "The dog is called Biscuit."
@@ -27,7 +27,7 @@ PATH = "/documents/doc-1"
 
 
 @pytest.fixture
-def case(make_database, clock, without_ocr) -> _Bench:
+def case(make_database, clock, without_ocr) -> Bench:
     """The story's register, real detectors and verifier, two officers, and no document yet."""
     site = make_site(make_database, clock, really_prove=True)
     site.consumers["document.accepted"] = partial(
@@ -40,20 +40,20 @@ def case(make_database, clock, without_ocr) -> _Bench:
         role=Role.REDACTION_OFFICER.value, agency="", audience="",
     )  # fmt: skip
     site.open_case(REGISTER | {"case": CASE})
-    return _Bench(site)
+    return Bench(site)
 
 
-def list_labels(bench: _Bench) -> list[str]:
+def list_labels(bench: Bench) -> list[str]:
     """The label of each mark."""
     return [one["label"] for one in bench.view["marks"]]
 
 
-def list_ids(bench: _Bench, words: str) -> list[str]:
+def list_ids(bench: Bench, words: str) -> list[str]:
     """The marks of some words."""
     return [one["id"] for one in bench.marks(words)]
 
 
-def identify(bench: _Bench, words: str, entry: str) -> dict:
+def identify(bench: Bench, words: str, entry: str) -> dict:
     """Answer from a page on which the name is undecided."""
     marks = dict.fromkeys(list_ids(bench, words), "open")
     return bench.send({"op": "identify", "marks": marks, "entry": entry})[0]
@@ -155,7 +155,7 @@ def test_the_chronology_takes_a_changed_label(make_database, clock, without_ocr)
     case.send("doc-h", [["01/02/2016", "Log", "Mrs Edith Crabtree rang"], HEALTH[1]])
     case.confirm("doc-h")
     case.share("doc-h")
-    bench = _Bench(case.site).another("doc-2", "Mrs Edith Crabtree came.")
+    bench = Bench(case.site).another("doc-2", "Mrs Edith Crabtree came.")
     bench.do("label", marks=list_ids(bench, "Mrs Edith Crabtree"), label="Neighbour 1")
     case.site.approve("doc-h", "REVIEWER")
     case.site.work()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 
 import pytest
 
@@ -11,40 +10,21 @@ from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.reading import name_search, readings, rereading, reviews
+from services.redaction.handlers.reading import name_search, reviews
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER, paragraphs, worded_pages
-from tests.unit.redaction.service.site import Site, make_site
-from tests.unit.redaction.service.test_workbench_api import _Bench
-from tests.unit.redaction.service.written_model import FOUND, LISTED, MISSED, make_detect
+from tests.builders.detectors.written_model import FOUND, LISTED, MISSED, make_detect
+from tests.builders.redaction.case_names import decide, open_site, upload
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER, paragraphs, worded_pages
+from tests.builders.redaction.site import Site
 
 NAME = "zorvath quillane"
-
-
-def open_site(make_database, clock, detect=None) -> Site:
-    """A case whose files are read by a fake and searched by the real detectors."""
-    site, detect = make_site(make_database, clock), detect or make_detect()
-    ports = {"units": site.units, "vault": site.vault, "detect": detect}
-    site.consumers["document.accepted"] = partial(
-        readings.on_document_accepted, read=site.read, **ports
-    )
-    site.consumers["register.changed"] = lambda event, _uow: rereading.read_again(event, **ports)
-    site.open_case()
-    return site
 
 
 @pytest.fixture
 def site(make_database, clock) -> Site:
     """With a model."""
     return open_site(make_database, clock)
-
-
-def upload(site, **documents):
-    """Each document by its id, then whatever the workers have to do."""
-    for document, text in documents.items():
-        site.accept(document, text.encode())
-        site.work()
 
 
 def list_spread(site, document) -> dict[str, str]:
@@ -55,13 +35,6 @@ def list_spread(site, document) -> dict[str, str]:
     }
     spread = (one for one in site.proposals(document) if one.detector == BY_CASE)
     return {texts[one.item][one.start : one.end]: str(one.state) for one in spread}
-
-
-def decide(site, document, state, **more):
-    """Decide every proposal of a document in the workbench."""
-    marks = {one.id: str(one.state) for one in site.proposals(document)}
-    _Bench(site, document).do("decide", marks=marks, state=state, **more)
-    site.work()
 
 
 def read_view(site, document, path="workbench"):

@@ -16,9 +16,9 @@ from services.redaction.handlers.reading import reviews
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Unavailable
 from tests.builders import files
-from tests.builders.vector_scan import scan_pixels
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
-from tests.unit.redaction.service.test_withholding import (
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER
+from tests.builders.redaction.withholding import (
+    ELSEWHERE,
     FATHER,
     LINES,
     MOTHER,
@@ -26,6 +26,7 @@ from tests.unit.redaction.service.test_withholding import (
     STAYS,
     TEXT,
     WORDS,
+    copy_for,
     found,
     opened,
     sheet,
@@ -33,9 +34,8 @@ from tests.unit.redaction.service.test_withholding import (
     withhold,
     words_of,
 )
-from tests.unit.redaction.service.test_workbench_api import _Bench
-
-ELSEWHERE = f"The nurse wrote after her visit. {SECRET} She will call again.".encode()
+from tests.builders.redaction.workbench import Bench
+from tests.builders.vector_scan import scan_pixels
 
 
 @pytest.fixture
@@ -44,17 +44,11 @@ def site(make_database, clock):
     return opened(make_database, clock, TEXT)
 
 
-def copy_for(site, document, audience):
-    """The one proved file."""
-    (made,) = [e for e in site.editions(document, EditionState.PROVED) if e.audience == audience]
-    return site.opened(made)
-
-
 def choose(site, document, op, words, **more):
     """A workbench change on the first place of some words."""
     item = site.items(document)[0]
     start = text_of(site, item).index(words)
-    return _Bench(site, document).do(op, item=item.id, start=start, end=start + len(words), **more)
+    return Bench(site, document).do(op, item=item.id, start=start, end=start + len(words), **more)
 
 
 def ask(site, document, audience):
@@ -125,10 +119,10 @@ def test_a_new_passage_withdraws_and_names_the_copies_that_hold_it(site):
         "2 places in 2 documents. These copies held it and are withdrawn: Document 2 (Father)."
     )
     assert [one.audience for one in site.editions("doc-2", EditionState.PROVED)] == [MOTHER]
-    (repeat,) = _Bench(site, "doc-2").view["withheld"]
+    (repeat,) = Bench(site, "doc-2").view["withheld"]
     assert repeat["source"] == "Withheld from Father in Document 1"
-    _Bench(site).undo(done)
-    assert _Bench(site, "doc-2").view["withheld"] == []
+    Bench(site).undo(done)
+    assert Bench(site, "doc-2").view["withheld"] == []
 
 
 @pytest.mark.slow
@@ -143,7 +137,7 @@ def test_everywhere_reaches_words_that_no_detector_proposed(make_database, clock
     assert done["reach"]["said"].startswith("3 places in 2 documents. These copies held it")
     site.approve("doc-2", "REVIEWER")
     site.accept("doc-3", b"The har-\nbottle wages were paid.")
-    later = _Bench(site, "doc-3")
+    later = Bench(site, "doc-3")
     later.decide(later.view["marks"], "rejected")
     assert list(ask(site, "doc-3", "REVIEWER").values()) == ["secret-shown"]
     for document in ("doc-1", "doc-3"):
@@ -164,7 +158,7 @@ def test_everywhere_outlasts_a_race_with_the_worker(site, monkeypatch):
             raise races.pop()
 
     monkeypatch.setattr(secret_search, "_store", store_and_lose)
-    bench = _Bench(site, "doc-2")
+    bench = Bench(site, "doc-2")
     done = bench.decide(bench.marks("Biscuit"), "accepted", everywhere=True)
     assert not races
     assert done["reach"]["said"] == "2 places in 2 documents."
@@ -174,7 +168,7 @@ def test_everywhere_on_a_mark_searches_the_text(site):
     """The new mark has the first one's label, and goes with an undo."""
     site.accept("doc-2", b"The family has a lodger called Biscuit.")
     site.accept("doc-3", b"There was biscuit barking all night.")
-    first, other = _Bench(site, "doc-2"), _Bench(site, "doc-3")
+    first, other = Bench(site, "doc-2"), Bench(site, "doc-3")
     assert other.marks("biscuit") == []
     done = first.decide(first.marks("Biscuit"), "accepted", everywhere=True)
     assert done["reach"]["said"] == "2 places in 2 documents."
@@ -243,7 +237,7 @@ def test_showing_a_repeat_takes_the_officer_and_the_second_reader(site):
     """It is not withheld again behind their backs."""
     withhold(site, "REVIEWER")
     site.accept("doc-2", ELSEWHERE)
-    bench = _Bench(site, "doc-2")
+    bench = Bench(site, "doc-2")
     bench.do("unwithhold", passage=bench.view["withheld"][0]["id"])
     assert ask(site, "doc-2", "REVIEWER") == {SECRET[:-1]: "secret-shown"}
     site.through("doc-2", "REVIEWER")
@@ -258,7 +252,7 @@ def test_the_workbench_shows_a_repeat_in_the_same_document(site):
     words = "It rained on the whole estate"
     done = choose(site, "doc-2", "withhold", words, audiences=[FATHER], reason="disclosure")
     assert done["reach"]["said"].startswith("2 places in 1 document. These copies held it")
-    assert [one["implied"] for one in _Bench(site, "doc-2").view["withheld"]] == [False, True]
+    assert [one["implied"] for one in Bench(site, "doc-2").view["withheld"]] == [False, True]
     site.through("doc-2", FATHER)
     assert "[Withheld] Later. [Withheld] " in words_of(copy_for(site, "doc-2", FATHER))
 
@@ -279,7 +273,7 @@ def test_an_informant_and_speech_without_a_verb_are_asked_about(site):
     site.accept("doc-3", ". ".join([*wanted, harmless]).encode())
     site.decide_all("doc-3")
     assert ask(site, "doc-3", FATHER) == wanted
-    assert _Bench(site, "doc-3").view["doubts"] == 1
+    assert Bench(site, "doc-3").view["doubts"] == 1
 
 
 def test_a_secret_is_sealed_and_found_in_typed_text(site):

@@ -2,101 +2,26 @@
 
 from __future__ import annotations
 
-import secrets
-from dataclasses import dataclass, replace
-from functools import partial
+from dataclasses import replace
 
-import pypdfium2
 import pytest
 from lxml import html
 
-from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.records import EditionState, Proposal, ProposalState
 from services.redaction.domain.term_records import FileTerms
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.reading import readings, rereading
 from shared.domain.policy import Role
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
-from tests.unit.redaction.service.site import HERE, Site, make_site
-from tests.unit.redaction.service.test_workbench_api import _Bench
-
-COLLEAGUE = "per-colleague"
-PAGE = f"/cases/{CASE}/people"
-FIRST = (
-    "Amelia was seen on 3 March 2025 by Edith Crabtree, a neighbour. Edith Crabtree rang "
-    "07700 900123. The family lives in Dewsbury."
+from tests.builders.redaction.case_table import (
+    COLLEAGUE,
+    PAGE,
+    THIRD,
+    read_first_page,
+    table,
 )
-SECOND = "Mrs Crabtree called again from 07700 900456. She has moved to Dewsbury."
-THIRD = "A letter came from Mrs E Crabtree in Dewsbury. Her number is 07700 900789."
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER
+from tests.builders.redaction.site import HERE
+from tests.builders.redaction.workbench import Bench
 
-
-@dataclass
-class _Table:
-    """One person at the table, through the API."""
-
-    site: Site
-    person: str = OFFICER
-
-    def ask(self, method, path="", status=200, **how):
-        answer = self.site.app.test_client().open(
-            f"/api/v1/cases/{CASE}/table{path}", method=method,
-            headers={"Authorization": f"Bearer {self.site.token(self.person)}"}, **how,
-        )  # fmt: skip
-        assert answer.status_code == status, answer.text
-        return answer.json
-
-    def row(self, words):
-        [found] = [r for r in self.ask("GET") if words in [one["text"] for one in r["forms"]]]
-        return found
-
-    def do(self, op, row, status=200, **more):
-        row = self.row(row) if isinstance(row, str) else row
-        key, path = secrets.token_hex(8), "confirmations" if self.person == APPROVER else "changes"
-        body = {"key": key, "op": op, "row": row["id"], "version": row["version"], **more}
-        return self.ask("POST", f"/{path}", status, json=body) | {"key": key}
-
-    def undo(self, made):
-        self.do("undo", {"id": "", "version": ""}, change=made["key"])
-
-    def upload(self, **documents):
-        for document, text in documents.items():
-            self.site.accept(document, text.encode())
-        self.site.work()
-
-    def states(self, document, words):
-        return _Bench(self.site, document).states(words)
-
-    def keep(self, words):
-        self.do("keep", words)
-        return self.second.do("agree", words, reason="identifies-nobody")
-
-    @property
-    def second(self):
-        return replace(self, person=APPROVER)
-
-
-@pytest.fixture
-def table(make_database, clock) -> _Table:
-    """Two documents, read by a fake and searched by the real rules; two officers."""
-    site = make_site(make_database, clock)
-    ports = {"units": site.units, "vault": site.vault, "detect": DETECT}
-    site.consumers["document.accepted"] = partial(
-        readings.on_document_accepted, read=site.read, certain=CERTAIN, **ports
-    )
-    site.consumers["register.changed"] = lambda event, _uow: rereading.read_again(event, **ports)
-    site.open_case()
-    site.hear("person.access-changed", person=COLLEAGUE, revision=1, active=True)
-    site.hear(
-        "membership.granted", membership="mem-2", person=COLLEAGUE,
-        role=Role.REDACTION_OFFICER.value, agency="", audience="",
-    )  # fmt: skip
-    made = _Table(site)
-    made.upload(one=FIRST, two=SECOND)
-    return made
-
-
-def _read(site, copy):
-    return pypdfium2.PdfDocument(site.opened(copy))[0].get_textpage().get_text_bounded()
+__all__ = ["table"]
 
 
 def test_a_row_has_its_forms_its_counts_and_three_sentences(table):
@@ -124,7 +49,7 @@ def test_taking_out_holds_for_earlier_and_later_documents_and_one_undo_takes_it_
     table.upload(three=THIRD)
     assert made["changed"] == 3
     assert table.states("two", "Mrs Crabtree") == ["accepted"]
-    [later] = _Bench(table.site, "three").marks("Mrs E Crabtree")
+    [later] = Bench(table.site, "three").marks("Mrs E Crabtree")
     assert (later["state"], later["by_case"]) == ("accepted", True)
     assert table.states("three", "07700 900789") == ["accepted"]
     assert table.states("three", "Dewsbury") == ["open"]
@@ -135,7 +60,7 @@ def test_taking_out_holds_for_earlier_and_later_documents_and_one_undo_takes_it_
 
 def test_a_decision_on_a_page_or_through_the_older_api_holds_for_the_case(table):
     """One mention of two is an exception, unless it is said to be for the case."""
-    bench = _Bench(table.site, "one")
+    bench = Bench(table.site, "one")
     first, _ = bench.marks("Edith Crabtree")
     bench.undo(bench.decide([first], "accepted"))
     bench.decide(bench.marks("Dewsbury"), "accepted", scope="here")
@@ -152,7 +77,7 @@ def test_a_decision_on_a_page_or_through_the_older_api_holds_for_the_case(table)
 def test_one_place_can_be_an_exception_for_any_officer(table):
     """It stays when the row is decided again, and asks for no Keep in the case."""
     table.do("take-out", "Dewsbury")
-    bench = _Bench(table.site, "two", COLLEAGUE)
+    bench = Bench(table.site, "two", COLLEAGUE)
     assert bench.decide(bench.marks("Dewsbury"), "rejected")["conflicts"] == []
     table.do("label", "Dewsbury", role="the family's town")
     table.upload(three=THIRD)
@@ -162,9 +87,9 @@ def test_one_place_can_be_an_exception_for_any_officer(table):
 
 def test_a_keep_spreads_only_once_both_readers_have_agreed(table):
     """Not on the officer's word, nor after a disagreement, nor without a reason."""
-    bench = _Bench(table.site, "one")
+    bench = Bench(table.site, "one")
     bench.decide(bench.marks("Dewsbury"), "rejected", scope="case")
-    [waits] = _Bench(table.site, "two").marks("Dewsbury")
+    [waits] = Bench(table.site, "two").marks("Dewsbury")
     assert (waits["state"], waits["keep_waits"]) == ("open", True)
     table.second.do("disagree", "Dewsbury")
     assert table.row("Dewsbury")["second_reader"] == "disagreed"
@@ -221,9 +146,9 @@ def test_a_keep_that_ends_withdraws_the_copies_that_show_it(table, way):
     table.second.do("agree", "Dewsbury", reason="already-public")
     site.through("two")
     [copy] = site.editions("two", EditionState.PROVED)
-    assert "Dewsbury" in _read(site, copy)
+    assert "Dewsbury" in read_first_page(site, copy)
     if way == "page":
-        bench = _Bench(site, "one")
+        bench = Bench(site, "one")
         bench.decide(bench.marks("Dewsbury"), "accepted", scope="case")
     else:
         table.undo(made) if way == "undo" else table.do("take-out", "Dewsbury")
@@ -231,7 +156,7 @@ def test_a_keep_that_ends_withdraws_the_copies_that_show_it(table, way):
     site.approve("two")
     site.work()
     [copy] = site.editions("two", EditionState.PROVED)
-    assert "moved to [Place 1]" in _read(site, copy)
+    assert "moved to [Place 1]" in read_first_page(site, copy)
 
 
 def test_two_officers_who_decide_one_row_at_once_lose_nothing(table):
@@ -257,7 +182,7 @@ def test_a_row_is_confirmed_once_and_again_only_when_an_officer_changes_it(table
     row = table.row("Edith Crabtree")
     assert (row["label"], row["role"], row["second_reader"]) == ("Neighbour 1", "a neighbour", "")
     table.second.do("agree", row | {"version": stale["version"]}, 409)
-    assert _Bench(table.site, "two").marks("Mrs Crabtree")[0]["label"] == "Neighbour 1"
+    assert Bench(table.site, "two").marks("Mrs Crabtree")[0]["label"] == "Neighbour 1"
 
 
 @pytest.mark.parametrize(
@@ -272,7 +197,7 @@ def test_rows_are_split_and_merged_and_each_is_undone(table):
     """The labels in the documents follow."""
 
     def label():
-        return _Bench(table.site, "two").marks("Mrs Crabtree")[0]["label"]
+        return Bench(table.site, "two").marks("Mrs Crabtree")[0]["label"]
 
     row = table.row("Edith Crabtree")
     split = table.do("split", row, forms=[row["forms"][1]["id"]])
@@ -351,7 +276,7 @@ def test_a_keep_that_both_agreed_is_not_asked_about_again_but_for_the_public(tab
         kinds = (str(one.risk.kind) for one in table.site.look("two", audience).risks)
         return [one for one in kinds if one.endswith("-kept")]
 
-    bench = _Bench(table.site, "two")
+    bench = Bench(table.site, "two")
     bench.decide(bench.marks("Dewsbury"), "rejected", scope="case")
     table.site.decide_all("two")
     table.site.submit("two")

@@ -1,69 +1,24 @@
 """A page that was checked in another document stays checked only while that check holds."""
 
-from dataclasses import replace
-from random import Random
-
 import pytest
 
-from services.redaction.domain.reading import EditionKind
-from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.domain.records import ReviewState
 from shared.domain.errors import Conflict
-from tests.unit.redaction.service.room import APPROVER, worded_pages
-from tests.unit.redaction.service.site import reading_site
-from tests.unit.redaction.service.test_copies import get_page, submit
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.repeated_pages import (
+    LETTER,
+    PLACE,
+    add_bundle,
+    bundles,
+    count_copies,
+    get_page,
+    make_page,
+    send_back,
+    submit,
+    take_out,
+)
+from tests.builders.redaction.site import reading_site
 
-PLACE = "Larch Grove"
-
-
-def make_page(seed):
-    """Ninety words that no other page has in this order."""
-    words = [f"{one}{number}" for one in ("visit", "form", "week") for number in range(99)]
-    return " ".join(Random(seed).sample(words, 90))
-
-
-LETTER = f"{make_page(0)} and her mother now lives at {PLACE} with a friend"
-
-
-def add_bundle(site, document, *pages):
-    """A typed file of several pages."""
-    reading = worded_pages(*pages)
-    typed = tuple(replace(one, source=type(one.source).TEXT) for one in reading.pages)
-    site.read.readings[document.encode()] = replace(reading, pages=typed, edition=EditionKind.TEXT)
-    site.accept(document, document.encode())
-    return _Bench(site, document)
-
-
-def take_out(bench, words):
-    """Select words in one place."""
-    start = bench.site.read.readings[bench.document.encode()].text.index(words)
-    return bench.do("select", item=bench.item, start=start, end=start + len(words))
-
-
-def send_back(bench):
-    """As the second reader."""
-    replace(bench, person=APPROVER).ask("DELETE", "/submission", 204)
-
-
-def count_copies(bench):
-    """How many proved copies the document has."""
-    return len(bench.site.editions(bench.document, EditionState.PROVED))
-
-
-@pytest.fixture
-def bundles(make_database, clock):
-    """Two bundles that share their first page; the second was spared it, and is released."""
-    site = reading_site(make_database, clock)
-    first = add_bundle(site, "doc-1", LETTER, *map(make_page, (1, 2, 3)))
-    second = add_bundle(site, "doc-2", LETTER, *map(make_page, (4, 5, 6)))
-    submit(first)
-    assert get_page(second)["seen"]
-    second.do("seen", item=second.item, pages=[2, 3, 4])
-    submit(second, look=False)
-    site.approve("doc-2")
-    site.work()
-    assert count_copies(second) == 1
-    return first, second
+__all__ = ["bundles"]
 
 
 def test_a_change_to_the_checked_page_reopens_its_twin_and_withdraws_its_copies(bundles):

@@ -10,13 +10,13 @@ from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import editions
 from services.redaction.proof.report import Finding
 from shared.domain.errors import Invalid
+from tests.builders.redaction import workbench
+from tests.builders.redaction.room import worded_pages
+from tests.builders.redaction.site import APPROVER, OFFICER
+from tests.builders.redaction.workbench import TEXT
 from tests.plain_words import jargon_in, said
-from tests.unit.redaction.service import test_workbench_api
-from tests.unit.redaction.service.room import worded_pages
-from tests.unit.redaction.service.site import APPROVER, OFFICER
-from tests.unit.redaction.service.test_workbench_api import TEXT
 
-bench = test_workbench_api.bench
+bench = workbench.bench
 
 LETTER = (
     "The team met on a wet morning to talk about what the school had seen during the autumn term "

@@ -11,9 +11,10 @@ from services.redaction.domain.reading import Spot, SpotKind
 from services.redaction.domain.records import EditionState
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.redaction.service.room import worded_pages
-from tests.unit.redaction.service.site import APPROVER, OFFICER, reading_site
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.repeated_pages import get_page, submit
+from tests.builders.redaction.room import worded_pages
+from tests.builders.redaction.site import APPROVER, OFFICER, reading_site
+from tests.builders.redaction.workbench import Bench
 
 FILLER = " ".join(
     Random(1).choices("was seen at home and the visit went on as planned".split(), k=90)
@@ -24,25 +25,12 @@ LETTER = (
 
 
 @pytest.fixture
-def first(make_database, clock) -> _Bench:
+def first(make_database, clock) -> Bench:
     """An officer at a letter, which is H-03."""
     site = reading_site(make_database, clock)
     site.accept("doc-1", LETTER.encode())
     site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
-    return _Bench(site)
-
-
-def submit(bench: _Bench, *, look: bool = True) -> None:
-    """Look at every page, take out what is open, and submit."""
-    for item in bench.view["items"] if look else ():
-        bench.do("seen", item=item["id"], pages=[page["number"] for page in item["pages"]])
-    bench.ask("POST", "/decisions/rest")
-    bench.ask("POST", "/submission", 204)
-
-
-def get_page(bench: _Bench) -> dict:
-    """The first page as the workbench has it."""
-    return bench.view["items"][0]["pages"][0]
+    return Bench(site)
 
 
 @pytest.mark.parametrize("arrives", ["before", "after"])

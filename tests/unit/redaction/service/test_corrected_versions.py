@@ -5,9 +5,9 @@ import pytest
 from services.redaction.domain.records import EditionState, ProposalState, ReviewState
 from services.redaction.handlers.deciding.secret_origins import list_secrets
 from shared.domain.errors import Unavailable
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import reading_site
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import reading_site
+from tests.builders.redaction.workbench import Bench
 
 SECRET = "the bedroom door was locked at night"
 NOTE = f"Amelia lives at Larch Grove. She said that {SECRET}. School is going well."
@@ -19,7 +19,7 @@ def site(make_database, clock):
     site = reading_site(make_database, clock)
     site.accept("doc-1", NOTE.encode())
     site.add_words("doc-1", "Larch Grove")
-    bench, start = _Bench(site), NOTE.index(SECRET)
+    bench, start = Bench(site), NOTE.index(SECRET)
     place = {"item": bench.item, "start": start, "end": start + len(SECRET)}
     bench.do("withhold", **place, audiences=["PANEL"], reason="harm")
     site.through("doc-1")
@@ -40,7 +40,7 @@ def test_a_correction_of_a_correction_closes_the_first_version(site):
     assert site.editions("doc-1", EditionState.PROVED) == []
     assert [site.review(one).state for one in ("doc-1", "doc-2")] == [ReviewState.SUPERSEDED] * 2
     assert site.states("doc-3") == [ProposalState.ACCEPTED] * 2
-    assert len(_Bench(site, "doc-3").view["withheld"]) == count_secrets(site) == 1
+    assert len(Bench(site, "doc-3").view["withheld"]) == count_secrets(site) == 1
 
 
 @pytest.mark.parametrize("when", ["before", "while"])
@@ -81,4 +81,4 @@ def test_a_passage_outlasts_corrections_that_are_heard_of_out_of_order(site):
     site.accept("doc-2", NOTE.encode(), 2, "doc-1")
     site.work()
     assert site.editions("doc-1", EditionState.PROVED) == []
-    assert len(_Bench(site, "doc-3").view["withheld"]) == 1
+    assert len(Bench(site, "doc-3").view["withheld"]) == 1

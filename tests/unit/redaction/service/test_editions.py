@@ -29,7 +29,7 @@ from services.redaction.handlers.deciding import proposals
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.redaction.service.room import (
+from tests.builders.redaction.room import (
     APPROVER,
     CASE,
     FOUND,

@@ -14,9 +14,9 @@ from services.redaction.handlers.reading import registers
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, ObjectContext
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import MANAGER, make_site
-from tests.unit.redaction.service.test_linked_registers import published
+from tests.builders.redaction.copies import published
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import MANAGER, make_site
 
 
 def build_person(label, role, name, **more):

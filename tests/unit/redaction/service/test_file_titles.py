@@ -15,33 +15,16 @@ from services.redaction.handlers.deciding import file_titles, withholding
 from shared.domain.errors import Refused
 from shared.edition_titles import read_title, seal_title
 from shared.ports.vault import Actor
-from tests.unit.redaction.service.room import CASE, FOUND, Room, paragraphs
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, reading_site
-from tests.unit.redaction.service.test_second_reading import seen_on
+from tests.builders.redaction.room import CASE, FOUND, Room
+from tests.builders.redaction.second_reading import seen_on
+from tests.builders.redaction.site import APPROVER, OFFICER, Site
+from tests.builders.redaction.titles import APPROVAL, PAGE, TITLE, site, type_title
 
-PAGE, APPROVAL = "/documents/doc-1/titles", "/documents/doc-1/approval"
-TITLE = "Health visitor's report, spring 2025"
+__all__ = ["site"]
+
 STANDARD, ATTACHED = "H-02 Email from the health service", "Attachment to H-02"
 SECRET = "He hides in the airing cupboard whenever the shouting starts"
 MOTHER, TESTER = "FAMILY:Mother", Actor("test", "test")
-
-
-@pytest.fixture
-def site(make_database, clock) -> Site:
-    """An email with an attachment waits for the officer."""
-    made = reading_site(make_database, clock)
-    made.consumers["register.changed"] = made.service.consumers["register.changed"]
-    made.read.readings[b"mail"] = replace(paragraphs("Please see the notes."), file_type="eml")
-    made.read.inside[b"mail"] = [b"The rooms were warm."]
-    made.hear("document.named", document="doc-1", reference="H-02", purpose="health", audience="")
-    made.accept("doc-1", b"mail")
-    return made
-
-
-def type_title(site: Site, title: str, status: int = 303, version: int = 1) -> str:
-    """The officer gives the attachment a title."""
-    form = {"title-2": title, "version": version}
-    return site.browser(OFFICER).post(APPROVAL, PAGE, status, **form)
 
 
 def list_titles(site: Site, audience: str = "REVIEWER") -> list[str]:

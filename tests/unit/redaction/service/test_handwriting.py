@@ -10,7 +10,7 @@ import pytest
 from services.redaction.domain.reading import Spot, SpotKind
 from services.redaction.domain.records import Edition, EditionState, Region
 from shared.domain.errors import Conflict
-from tests.unit.redaction.service.handwritten import (
+from tests.builders.redaction.handwritten import (
     API,
     EDGES,
     ITEM,
@@ -21,8 +21,8 @@ from tests.unit.redaction.service.handwritten import (
     receive,
     write_by_hand,
 )
-from tests.unit.redaction.service.room import APPROVER, OFFICER, REGISTER, worded_pages
-from tests.unit.redaction.service.site import Site, reading_site
+from tests.builders.redaction.room import APPROVER, OFFICER, REGISTER, worded_pages
+from tests.builders.redaction.site import Site, reading_site
 
 MOTHER = "FAMILY:Mother"
 

@@ -14,10 +14,9 @@ from services.redaction.handlers.approving.kept_values import shows_unexplained_
 from services.redaction.handlers.deciding import withholding
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site
-from tests.unit.redaction.service.test_api import ask
-from tests.unit.redaction.service.test_older_cases import upgrade_after
+from tests.builders.redaction.older_cases import upgrade_after
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site
 
 CHILD = {"label": "Child A", "kind": "person", "role": "child", "names": ["Tilly Doyle"]}
 MOTHER = {"label": "Mother", "kind": "person", "role": "parent", "names": ["Becky Marsh"]}

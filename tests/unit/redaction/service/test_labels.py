@@ -8,7 +8,6 @@ import json
 import re
 from functools import partial
 
-import pypdfium2
 import pytest
 
 from services.redaction.domain.labels import Labeller
@@ -21,11 +20,10 @@ from services.redaction.handlers.reading import readings
 from services.redaction.proof.register import read_values
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
-from tests.unit.redaction.service.room import CASE, REGISTER, paragraphs
-from tests.unit.redaction.service.site import MANAGER, OFFICER, Browser, Site, make_site
-from tests.unit.redaction.service.test_release_api import ask
+from tests.builders.redaction.copies import LABELS, PEOPLE, people, read
+from tests.builders.redaction.room import CASE, REGISTER, paragraphs
+from tests.builders.redaction.site import MANAGER, OFFICER, Browser, Site, ask, make_site
 
-PEOPLE, LABELS = f"/cases/{CASE}/people", f"/cases/{CASE}/labels"
 ENTRY, NAMES = f"/cases/{CASE}/register/entry", f"/cases/{CASE}/register/names"
 VISITS = (
     b"The health visitor, Sam Okafor, saw Amelia at home. Sam Okafor recorded no concerns.\n"
@@ -70,18 +68,6 @@ def proved(site: Site) -> dict[tuple[str, str], str]:
         *site.editions("doc-2", EditionState.PROVED),
     ]
     return {(one.document, one.audience): one.id for one in found}
-
-
-def read(site: Site, document: str, audience: str = "REVIEWER") -> str:
-    """The words of a proved edition."""
-    [edition] = [e for e in site.editions(document, EditionState.PROVED) if e.audience == audience]
-    pages = pypdfium2.PdfDocument(site.opened(edition))
-    return " ".join(" ".join(page.get_textpage().get_text_range() for page in pages).split())
-
-
-def people(site: Site) -> dict[str, dict]:
-    """Those whom nobody registered, by their fullest name."""
-    return {one["names"][0]: one for one in ask(site, OFFICER, "GET", PEOPLE, 200)}
 
 
 def confirm(browser: Browser, path: str, page: str) -> str:

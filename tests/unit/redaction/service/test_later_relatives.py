@@ -2,23 +2,24 @@
 
 import pytest
 
-from services.redaction.domain.records import EditionState
 from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
-from tests.unit.redaction.service.test_case_secrets import ELSEWHERE, copy_for
-from tests.unit.redaction.service.test_withholding import (
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER
+from tests.builders.redaction.withholding import (
+    ELSEWHERE,
     FATHER,
     MOTHER,
     REGISTER,
     SECRET,
     TEXT,
+    copy_for,
     opened,
+    reads_it,
     withhold,
     words_of,
 )
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.workbench import Bench
 
 AUNT, SIBLING = "FAMILY:Aunt", "FAMILY:Sibling 1"
 PAGE = "/documents/doc-1/withhold"
@@ -34,17 +35,6 @@ def site(make_database, clock):
     site.register({**REGISTER, "entries": [*REGISTER["entries"], aunt]})
     site.work()
     return site
-
-
-def reads_it(site, document, audience):
-    """Whether the audience's copy holds the disclosure."""
-    return "bedroom door" in words_of(site.opened(copy_of(site, document, audience)))
-
-
-def copy_of(site, document, audience):
-    """The one proved edition."""
-    (made,) = [e for e in site.editions(document, EditionState.PROVED) if e.audience == audience]
-    return made
 
 
 @pytest.mark.parametrize("document", ["doc-1", "doc-2"])
@@ -65,7 +55,7 @@ def test_somebody_who_asks_for_their_records_later_does_not_get_it(site):
 
 def test_undoing_its_removal_does_not_show_it_to_those_added_meanwhile(site):
     """Nobody decided anything about the aunt."""
-    bench = _Bench(site)
+    bench = Bench(site)
     bench.undo(bench.do("unwithhold", passage=bench.view["withheld"][0]["id"]))
     site.through("doc-1", AUNT)
     assert not reads_it(site, "doc-1", AUNT)
@@ -75,7 +65,7 @@ def test_two_people_lift_it_for_one_relative(site):
     """The officer once for the case; the second reader with a reason, which its copy shares."""
     for document in ("doc-1", "doc-2"):
         site.through(document, AUNT, FATHER)
-    passage = _Bench(site).view["withheld"][0]["id"]
+    passage = Bench(site).view["withheld"][0]["id"]
     form = {"passage": passage, "audience": AUNT}
     site.browser(APPROVER).post(PAGE, f"{PAGE}/lift", 404, **form)
     assert "Let Aunt read it" in site.browser(OFFICER).get(PAGE)
@@ -94,5 +84,5 @@ def test_two_people_lift_it_for_one_relative(site):
 
 def test_it_is_not_lifted_for_somebody_from_whom_it_was_withheld_by_name(site):
     """That takes stopping the withholding itself."""
-    passage = _Bench(site).view["withheld"][0]["id"]
+    passage = Bench(site).view["withheld"][0]["id"]
     site.browser(OFFICER).post(PAGE, f"{PAGE}/lift", 409, passage=passage, audience=FATHER)

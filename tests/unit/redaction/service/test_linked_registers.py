@@ -3,15 +3,15 @@
 import json
 from dataclasses import replace
 
-import pypdfium2
 import pytest
 
 from services.redaction.domain.records import CaseRegister, EditionState, Proposal
 from services.redaction.handlers.reading import registers
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import MANAGER, OFFICER, Site, make_site
+from tests.builders.redaction.copies import published
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import MANAGER, OFFICER, Site, make_site
 
 pytestmark = pytest.mark.slow
 
@@ -34,13 +34,6 @@ def save(site: Site, case: str, *entries: dict) -> None:
 def accept(site: Site) -> None:
     """The report arrives."""
     site.accept("doc-1", REPORT)
-
-
-def published(site: Site) -> str:
-    """The text of the report's proved edition."""
-    (edition,) = site.editions("doc-1", EditionState.PROVED)
-    pages = pypdfium2.PdfDocument(site.opened(edition))
-    return " ".join(" ".join(page.get_textpage().get_text_range() for page in pages).split())
 
 
 @pytest.fixture

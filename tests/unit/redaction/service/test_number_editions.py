@@ -25,8 +25,8 @@ from services.redaction.readers.office.sheet_rows import SHEET, rich_text
 from shared.domain.audience import Audience
 from tests.build_once import SANDBOX
 from tests.builders import files
+from tests.builders.detectors.written_numbers import GAPS, register_with, written_numbers
 from tests.platform_kit import START
-from tests.unit.redaction.written_numbers import GAPS, register_with, written_numbers
 
 REVIEWER = Audience.parse("REVIEWER")
 HELD = [{"type": "nhs", "value": "999 000 0018"}, {"type": "ref", "value": "482913"}]

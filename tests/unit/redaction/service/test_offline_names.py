@@ -16,10 +16,10 @@ from services.redaction.domain.register import load_register
 from services.redaction.engine.verifier_matches import DETECT
 from shared.domain.audience import Audience
 from tests.build_once import SANDBOX
+from tests.builders.detectors.written_model import FOUND, LISTED, MISSED, make_detect
 from tests.builders.files import zip_of
+from tests.builders.redaction.room import REGISTER
 from tests.platform_kit import START
-from tests.unit.redaction.service.room import REGISTER
-from tests.unit.redaction.service.written_model import FOUND, LISTED, MISSED, make_detect
 
 pytestmark = pytest.mark.slow
 

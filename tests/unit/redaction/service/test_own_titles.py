@@ -20,9 +20,9 @@ from services.redaction.handlers.reading import readings
 from shared.domain.audience import Audience
 from shared.edition_titles import ATTACHED, ContentsEntry, read_entry
 from shared.ports.vault import Actor
+from tests.builders.redaction.room import CASE, FOUND, REGISTER, worded_pages
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, make_site
 from tests.plain_words import said
-from tests.unit.redaction.service.room import CASE, FOUND, REGISTER, worded_pages
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site
 
 MOTHER = "FAMILY:Mother"
 BODY = "The rooms were warm and there was food in the kitchen. " * 3

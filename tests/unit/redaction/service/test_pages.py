@@ -14,8 +14,8 @@ from services.commands.demo.cast import REGISTER as STORY
 from services.commands.demo.files import custody_scan, hospital_letter, police_report
 from services.redaction.domain.records import CaseRegister, EditionState, Region, ReviewState
 from tests.builders.files import eml, pdf_changed, pdf_text, zip_of
-from tests.unit.redaction.service.room import CASE, FOUND, REGISTER
-from tests.unit.redaction.service.site import APPROVER, MANAGER, OFFICER, Site, make_site
+from tests.builders.redaction.room import CASE, FOUND, REGISTER
+from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, make_site
 
 pytestmark = pytest.mark.slow
 

@@ -13,11 +13,10 @@ from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.build_once import SANDBOX
 from tests.builders import word_report
-from tests.unit.redaction.editions.test_paper_edition import NAME, list_pages, list_tags
-from tests.unit.redaction.service.room import CASE, OFFICER
-from tests.unit.redaction.service.site import MANAGER, Site
-from tests.unit.redaction.service.test_pictures_in_place import find_main
-from tests.unit.redaction.service.test_withheld_files import release
+from tests.builders.editions.papers import NAME, list_pages, list_tags
+from tests.builders.redaction.room import CASE, OFFICER
+from tests.builders.redaction.site import MANAGER, Site
+from tests.builders.redaction.withheld_files import find_main, release
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 FAMILY = word_report.Family()

@@ -12,10 +12,10 @@ from services.redaction.handlers.approving import approvals, clearance
 from services.redaction.handlers.approving.clearance import Answered, AskedRisk
 from services.redaction.handlers.deciding import proposals
 from shared.domain.errors import Conflict
+from tests.builders.redaction.room import OFFICER, REGISTER
+from tests.builders.redaction.second_reading import send
+from tests.builders.redaction.site import APPROVER, Site, reading_site, submitted
 from tests.plain_words import jargon_in, said
-from tests.unit.redaction.service.room import OFFICER, REGISTER
-from tests.unit.redaction.service.site import APPROVER, Site, reading_site, submitted
-from tests.unit.redaction.service.test_second_reading import send
 
 MOTHER, FATHER, OTHER = "FAMILY:Mother", "FAMILY:Father", "per-other"
 TOLD = "Amelia told a teacher that the house was cold."

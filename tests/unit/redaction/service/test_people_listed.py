@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from services.redaction.domain.records import CaseRegister
 from services.redaction.handlers.reading import registers
-from tests.unit.redaction.service.room import CASE
+from tests.builders.redaction.room import CASE
 
 LISTED = "register.people-listed"
 

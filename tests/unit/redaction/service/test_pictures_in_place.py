@@ -18,17 +18,18 @@ from shared.domain.errors import Corrupt
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.builders import marked_files
-from tests.unit.redaction.service.room import CASE, FOUND, OFFICER
-from tests.unit.redaction.service.site import make_site
-from tests.unit.redaction.service.test_withheld_files import (
+from tests.builders.redaction.room import CASE, FOUND, OFFICER
+from tests.builders.redaction.site import make_site
+from tests.builders.redaction.withheld_files import (
     BEGINS,
     ENDS,
     check_pictures,
+    find_main,
     make_note,
     release,
     withhold_words,
 )
-from tests.unit.redaction.service.test_withholding import FATHER, MOTHER, REGISTER, words_of
+from tests.builders.redaction.withholding import FATHER, MOTHER, REGISTER, words_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 COLOURS = {"red": (210, 60, 60), "green": (60, 190, 60)}
@@ -64,12 +65,6 @@ def list_pictures(pdf):
                 left, _, right, _ = one.get_bounds()
                 found.append((next(near, "covered"), round(right - left)))
     return found
-
-
-def find_main(site, audience, document="doc-1"):
-    """The audience's proved copy of the main file, if any."""
-    proved = site.editions(document, EditionState.PROVED)
-    return next((e for e in proved if e.audience == audience and e.item.endswith(".0")), None)
 
 
 def list_colours(site, audience, document="doc-1"):

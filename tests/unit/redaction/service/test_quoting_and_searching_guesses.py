@@ -26,7 +26,7 @@ from services.redaction.handlers.building.searchable_guesses import keep_searcha
 from shared.domain.audience import Audience
 from shared.edition_guesses import NOTES, read_guesses
 from shared.ports.vault import Actor
-from tests.unit.redaction.service.handwritten import (
+from tests.builders.redaction.handwritten import (
     API,
     ITEM,
     NOTE,
@@ -36,8 +36,8 @@ from tests.unit.redaction.service.handwritten import (
     receive,
     write_by_hand,
 )
-from tests.unit.redaction.service.room import CASE, OFFICER
-from tests.unit.redaction.service.site import MANAGER, Site, reading_site
+from tests.builders.redaction.room import CASE, OFFICER
+from tests.builders.redaction.site import MANAGER, Site, reading_site
 
 ROWS = (
     ("Date", "Source", "Event"),

@@ -15,10 +15,10 @@ from services.redaction.handlers.reading import rereading
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 from shared.adapters.uow_sql import SqlUnitOfWork
-from tests.unit.redaction.service.damaged_objects import DAMAGE, damage
-from tests.unit.redaction.service.room import CASE, paragraphs, worded_pages
-from tests.unit.redaction.service.test_case_names import decide, open_site, upload
-from tests.unit.redaction.service.written_model import FOUND, MISSED
+from tests.builders.detectors.written_model import FOUND, MISSED
+from tests.builders.redaction.case_names import decide, open_site, upload
+from tests.builders.redaction.damaged_objects import DAMAGE, damage
+from tests.builders.redaction.room import CASE, paragraphs, worded_pages
 
 PIECES = ["[CLS]", "[SEP]", "[UNK]", "quillane", *map(str, range(10, 60))]
 LETTER = "\n".join(

@@ -16,9 +16,9 @@ from services.redaction.handlers.deciding.withholding import withhold
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from tests.builders.files import docx, eml, paragraph, pdf_text
-from tests.plain_words import jargon_in, said
-from tests.unit.redaction.service.room import CASE, REGISTER
-from tests.unit.redaction.service.site import (
+from tests.builders.redaction.room import CASE, REGISTER
+from tests.builders.redaction.second_reading import ticked
+from tests.builders.redaction.site import (
     APPROVER,
     MANAGER,
     OFFICER,
@@ -27,6 +27,7 @@ from tests.unit.redaction.service.site import (
     reading_site,
     submitted,
 )
+from tests.plain_words import jargon_in, said
 
 pytestmark = pytest.mark.slow
 
@@ -249,11 +250,6 @@ def own(site: Site, purpose: str, audience: str = "") -> str:
     site.decide_all("doc-1")
     site.submit("doc-1")
     return "/documents/doc-1"
-
-
-def ticked(page: str) -> list[str]:
-    """The recipients whose boxes are ticked."""
-    return re.findall(r'name="audience"[^>]* value="([^"]+)"[^>]* checked', page)
 
 
 def test_the_rapid_review_comes_ticked_for_the_panel_and_the_partners(site: Site):

@@ -12,7 +12,7 @@ from services.redaction.handlers.reading import readings
 from services.redaction.handlers.reading.reviews import open_reading, source_context
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
-from tests.unit.redaction.service.handwritten import (
+from tests.builders.redaction.handwritten import (
     API,
     EDGES,
     ITEM,
@@ -21,8 +21,8 @@ from tests.unit.redaction.service.handwritten import (
     receive,
     write_by_hand,
 )
-from tests.unit.redaction.service.room import APPROVER, OFFICER, worded_pages
-from tests.unit.redaction.service.site import Site, reading_site
+from tests.builders.redaction.room import APPROVER, OFFICER, worded_pages
+from tests.builders.redaction.site import Site, reading_site
 
 OLD = replace(
     worded_pages("Amelia rnet Aunt Zoe at Larkfie1d", "Seen at Oakhurst twice"),

@@ -24,7 +24,7 @@ from services.redaction.handlers.reading import readings
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.domain.ids import new_id
-from tests.unit.redaction.service.room import (
+from tests.builders.redaction.room import (
     CASE,
     OFFICER,
     REGISTER,

@@ -12,7 +12,7 @@ from services.redaction.domain.records import Review
 from shared.adapters import db
 from shared.domain.policy import Action
 from shared.web.guard import guarded
-from tests.unit.redaction.service.site import OFFICER, Site, reading_site
+from tests.builders.redaction.site import OFFICER, Site, reading_site
 
 
 @pytest.fixture

@@ -12,8 +12,8 @@ import pytest
 from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
 from services.redaction.domain.register_rows import Row, read_rows, row_of, with_rows
 from shared.domain.errors import Invalid
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, reading_site
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, reading_site
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.domain.policy import POLICY_VERSION
-from services.redaction.domain.reading import Spot, SpotKind
 from services.redaction.domain.records import EditionState, ProposalState, Region, Review, SpotState
 from services.redaction.domain.records import Spot as SpotRecord
 from services.redaction.handlers.approving.approvals import approve, send_back
@@ -14,26 +13,18 @@ from services.redaction.handlers.deciding.proposals import decide_spots, remove_
 from services.redaction.handlers.reading.reviews import current_spots
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
-from tests.unit.redaction.service.room import CASE, REGISTER, worded_pages
-from tests.unit.redaction.service.site import (
+from tests.builders.redaction.room import CASE, REGISTER, worded_pages
+from tests.builders.redaction.second_reading import LETTER, PLAIN, SPOTS, TELLING
+from tests.builders.redaction.site import (
     APPROVER,
     MANAGER,
     OFFICER,
     Site,
+    ask,
     reading_site,
     submitted,
 )
-from tests.unit.redaction.service.test_api import ask
 
-PLAIN = b"Amelia lives with Becky.\nAunt Carol came."
-TELLING = b"Amelia is the youngest of four.\nThe Huddersfield Examiner wrote about it."
-LETTER = (
-    "Dear colleague, thank you for sending this child to our clinic in good time. Amelia came with "
-    "her mother Becky and with Aunt Carol who said that she sleeps badly and eats very little. On "
-    "examination she was pale and quiet. We took blood and will write again when the results are "
-    "known. The school has noticed that she is often tired. We would be glad if the health visitor "
-    "called on the family within the next two weeks and told us what she found there."
-)
 WANTED = ["FAMILY:Mother", "PANEL"]
 
 
@@ -228,10 +219,6 @@ def test_a_withdrawn_copy_is_no_copy(site: Site):
 
 
 # --- regions without words ------------------------------------------------------------------------
-SPOTS = (
-    Spot(1, 10.0, 100.0, 90.0, 150.0, SpotKind.SIGNATURE),
-    Spot(2, 10.0, 100.0, 90.0, 150.0, SpotKind.LOGO),
-)
 
 
 def test_regions_without_words_are_covered_or_left_before_submission_by_api(site: Site):

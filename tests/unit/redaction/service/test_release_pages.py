@@ -16,9 +16,9 @@ from services.redaction.domain.records import ProposalState, Region
 from services.redaction.domain.records import Spot as SpotRecord
 from services.redaction.readers.host.client import read_document
 from shared.ports.vault import Actor, ObjectContext
-from tests.plain_words import said
-from tests.unit.redaction.service.room import CASE, REGISTER, worded_pages
-from tests.unit.redaction.service.site import (
+from tests.builders.redaction.room import CASE, REGISTER, worded_pages
+from tests.builders.redaction.second_reading import LETTER, PLAIN, SPOTS, TELLING
+from tests.builders.redaction.site import (
     APPROVER,
     HERE,
     MANAGER,
@@ -27,7 +27,7 @@ from tests.unit.redaction.service.site import (
     reading_site,
     submitted,
 )
-from tests.unit.redaction.service.test_release_api import LETTER, PLAIN, SPOTS, TELLING
+from tests.plain_words import said
 
 pytestmark = pytest.mark.slow
 

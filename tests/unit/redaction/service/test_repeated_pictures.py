@@ -8,9 +8,9 @@ import pytest
 
 from services.redaction.domain import reading
 from services.redaction.domain.records import EditionState, Region, Spot
-from tests.unit.redaction.service.room import OFFICER, worded_pages
-from tests.unit.redaction.service.test_case_table import COLLEAGUE, PAGE, table
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.case_table import COLLEAGUE, PAGE, table
+from tests.builders.redaction.room import OFFICER, worded_pages
+from tests.builders.redaction.workbench import Bench
 
 __all__ = ["table"]
 LOGO = reading.Spot(1, 10, 100, 90, 160, reading.SpotKind.LOGO)
@@ -33,7 +33,7 @@ def _show(table, *documents):
 
 
 def _decide(table, document, state, person=OFFICER):
-    bench = _Bench(table.site, document, person)
+    bench = Bench(table.site, document, person)
     return bench.do("spots", spots=[f"{bench.item}.s1"], state=state)
 
 
@@ -81,5 +81,5 @@ def test_a_cover_on_a_page_holds_for_the_case_until_it_is_undone(letters):
     made = _decide(letters, "other", "covered")
     _upload(letters, c=OTHER)
     assert _show(letters, "c", "a") == [("covered", 1), ("open", 0)]
-    _Bench(letters.site, "other").undo(made)
+    Bench(letters.site, "other").undo(made)
     assert _show(letters, "c") == [("open", 0)]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tests.unit.redaction.service.site import APPROVER, reading_site, submitted
+from tests.builders.redaction.site import APPROVER, reading_site, submitted
 
 
 def test_a_requester_is_offered_as_a_recipient_while_her_request_is_open(make_database, clock):

@@ -9,21 +9,21 @@ import pytest
 from services.redaction.handlers.deciding import withholding
 from shared.label_roles import read_roles
 from shared.ports.vault import Actor
+from tests.builders.redaction.case_table import FIRST, PAGE, CaseTable, table
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER, REGISTER
 from tests.plain_words import said
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER, REGISTER
-from tests.unit.redaction.service.test_case_table import FIRST, PAGE, _Table, table
 
 __all__ = ["table"]
 ROLE, EDITH = "the neighbour who rang the police", "Edith Crabtree"
 
 
-def list_roles(table: _Table, audience: str = "REVIEWER") -> dict[str, str] | None:
+def list_roles(table: CaseTable, audience: str = "REVIEWER") -> dict[str, str] | None:
     """What storage would show, once all work is done."""
     table.site.work()
     return list_roles_now(table, audience)
 
 
-def list_roles_now(table: _Table, audience: str = "REVIEWER") -> dict[str, str] | None:
+def list_roles_now(table: CaseTable, audience: str = "REVIEWER") -> dict[str, str] | None:
     """None if the newest version has no list yet."""
     changed, listed = table.site.sent("roles.changed"), table.site.sent("roles.listed")
     if not changed:
@@ -33,7 +33,7 @@ def list_roles_now(table: _Table, audience: str = "REVIEWER") -> dict[str, str] 
     return read_roles(CASE, listed[-1]["object"], audience, table.site.vault, Actor("t", "test"))
 
 
-def give_role(table: _Table, role: str = ROLE) -> str:
+def give_role(table: CaseTable, role: str = ROLE) -> str:
     """Both readers agree who Edith is; the answer is her label."""
     table.do("label", EDITH, role=role)
     table.second.do("agree", EDITH)

@@ -8,10 +8,8 @@ from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.handlers.deciding import withholding
 from tests.builders.files import pdf_text, zip_of
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site
-from tests.unit.redaction.service.test_api import ask
-from tests.unit.redaction.service.test_subject_access import HER, make_register, set_request
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site
+from tests.builders.redaction.subject_access import HER, locate_page, make_register, set_request
 
 PUBLIC = "PUBLIC"
 HERS = "Rebecca Ashworth was seen on 3 April 2026. The lamp was broken."
@@ -26,11 +24,6 @@ def site(make_database, clock) -> Site:
     for code in ("C13", "C14"):
         made.hear("deadline.changed", clock=f"ask-1.{code}", code=code, due_on="2027-01-29")
     return made
-
-
-def locate_page(audience: str) -> str:
-    """The address of the request's documents."""
-    return f"/cases/{CASE}/schedule?request=ask-1&audience={audience}"
 
 
 def send_schedule(site: Site, audience: str = HER) -> dict:

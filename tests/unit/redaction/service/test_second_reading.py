@@ -16,9 +16,9 @@ from services.redaction.handlers.deciding import proposals
 from shared.ports.source import BytesSource
 from shared.reader.released import released_picture
 from tests.builders.files import pdf_text
-from tests.plain_words import jargon_in, said
-from tests.unit.redaction.service.room import CASE, REGISTER
-from tests.unit.redaction.service.site import (
+from tests.builders.redaction.room import CASE, REGISTER
+from tests.builders.redaction.second_reading import PAGE, PATH, seen_on, send, ticked
+from tests.builders.redaction.site import (
     APPROVER,
     OFFICER,
     Browser,
@@ -27,11 +27,9 @@ from tests.unit.redaction.service.site import (
     reading_site,
     submitted,
 )
-from tests.unit.redaction.service.test_reader import ticked
+from tests.plain_words import jargon_in, said
 
 PLAIN = b"Amelia lives with Becky.\nAunt Carol came <b>twice</b>."
-PATH = "/documents/doc-1"
-PAGE = f"{PATH}/approval"
 BOARD = f"/cases/{CASE}/board"
 BOTH = ["REVIEWER", "FAMILY:Mother"]
 
@@ -40,19 +38,6 @@ BOTH = ["REVIEWER", "FAMILY:Mother"]
 def site(make_database, clock) -> Site:
     """The service with its people and one case."""
     return reading_site(make_database, clock)
-
-
-def seen_on(page: str) -> str:
-    """What the form says that the second reader was shown."""
-    return re.findall(r'name="seen" value="(\w+)"', page)[0]
-
-
-def send(who: Browser, path: str, action: str, status: int = 303, **form: object) -> str:
-    """Press a button of the second reader's page."""
-    page = f"{path}/approval"
-    text = who.get(page)
-    hidden = {"seen": seen_on(text), "shown": re.findall(r'name="shown" value="([^"]+)"', text)}
-    return who.post(page, f"{path}/{action}", status, **hidden | form)
 
 
 def queue(who: Browser) -> tuple[str, str]:

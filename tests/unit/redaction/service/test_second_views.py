@@ -8,17 +8,17 @@ from services.redaction.domain.second_reading import SecondView
 from services.redaction.handlers.approving import approvals, clearance
 from shared.ports.vault import Actor
 from tests.builders.files import pdf_text
-from tests.unit.redaction.service.room import REGISTER, worded_pages
-from tests.unit.redaction.service.site import (
+from tests.builders.redaction.room import REGISTER, worded_pages
+from tests.builders.redaction.second_reading import PAGE, PATH, seen_on, send
+from tests.builders.redaction.site import (
     APPROVER,
     OFFICER,
     Site,
+    ask,
     make_site,
     reading_site,
     submitted,
 )
-from tests.unit.redaction.service.test_release_api import ask
-from tests.unit.redaction.service.test_second_reading import PAGE, PATH, seen_on, send
 
 
 @pytest.fixture

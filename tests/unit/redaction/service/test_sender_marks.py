@@ -10,9 +10,8 @@ from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.records import ProposalState
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import BY_SENDER, Category, Reason, Span
-from tests.unit.redaction.service.test_case_secrets import copy_for
-from tests.unit.redaction.service.test_withholding import FATHER, opened, words_of
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.withholding import FATHER, copy_for, opened, words_of
+from tests.builders.redaction.workbench import Bench
 
 
 @pytest.fixture
@@ -46,7 +45,7 @@ def test_hidden_rows_are_out_before_anybody_decides(site):
 def test_rows_that_the_officer_shows_still_lose_their_identifiers(site):
     """The marks inside are decided by themselves."""
     [mark] = [one for one in site.proposals("doc-1") if one.detector == BY_SENDER]
-    _Bench(site, "doc-1").do("decide", marks={mark.id: "accepted"}, state="rejected")
+    Bench(site, "doc-1").do("decide", marks={mark.id: "accepted"}, state="rejected")
     words = read_copy(site)
     assert "the lodger is an informant" in words
     assert "ring [telephone number]" in words

@@ -8,12 +8,12 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.reading import Spot, SpotKind
-from tests.unit.redaction.service import test_workbench_api
-from tests.unit.redaction.service.room import worded_pages
-from tests.unit.redaction.service.site import OFFICER
-from tests.unit.redaction.service.test_workbench_api import COLLEAGUE
+from tests.builders.redaction import workbench
+from tests.builders.redaction.room import worded_pages
+from tests.builders.redaction.site import OFFICER
+from tests.builders.redaction.workbench import COLLEAGUE
 
-bench = test_workbench_api.bench
+bench = workbench.bench
 PATH, TOLD = "/documents/doc-1", "Their decision stands"
 
 

@@ -3,57 +3,28 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
-from itertools import count
 
 import pytest
 
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.policy import POLICY_VERSION
-from services.redaction.domain.records import Edition, EditionState
+from services.redaction.domain.records import EditionState
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.approving.decision_hashes import is_as_approved
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
-from tests.journeys.test_unnamed_newborn import words_of
-from tests.unit.redaction.service.room import CASE
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, make_site, submitted
-from tests.unit.redaction.service.test_api import ask
-
-HER, PATH = "FAMILY:Mother", "/documents/doc-1"
-PEOPLE = (
-    ("Child A", "child", "Tilly Doyle", "2019-05-04"),
-    ("Mother", "parent", "Rebecca Ashworth", "1991-11-23"),
-    ("Father A", "parent", "Liam Quarrie", "1985-02-17"),
-    ("Social Worker A", "professional", "Priyanka Oyelaran", ""),
-    ("Psychiatrist A", "professional", "Hugo Brannigan", ""),
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site, submitted
+from tests.builders.redaction.subject_access import (
+    HER,
+    HERS,
+    HIS,
+    PATH,
+    RECORD,
+    get_copy,
+    make_register,
+    read_copy,
+    set_request,
 )
-HERS = (
-    "Rebecca Ashworth, aged 34, was seen on 3 April 2026 by Dr Wendeline Hartigan. "
-    "Priyanka Oyelaran visited on 17 April 2026."
-)
-HIS = (
-    "Liam Quarrie, aged 41, is HIV positive and takes methadone. "
-    "He saw Hugo Brannigan on 9 March 2026."
-)
-CHILDS = "Rebecca Ashworth brought Tilly Doyle (aged 6) who was born on 4 May 2019."
-RECORD = f"{HERS}\n\n{CHILDS}\n\n{HIS}"
-_SEQUENCE = count(1)
-
-
-def make_register(**roles: str) -> dict:
-    """The case's register, with other roles for the people of these first names."""
-    entries = [
-        {
-            "label": label,
-            "kind": "person",
-            "role": roles.get(name.split()[0], role),
-            "names": [name],
-        }
-        | ({"dob": born} if born else {})
-        for label, role, name, born in PEOPLE
-    ]
-    return {"case": CASE, "entries": entries}
 
 
 @pytest.fixture
@@ -63,23 +34,6 @@ def site(make_database, clock) -> Site:
     made.open_case(make_register())
     set_request(made, is_open=True)
     return made
-
-
-def set_request(site: Site, *, is_open: bool) -> None:
-    """Tell redaction that the mother's request is open, or closed."""
-    event = site.event("requester.changed", request="ask-1", audience=HER, open=is_open)
-    site.again(replace(event, sequence=next(_SEQUENCE)))
-
-
-def get_copy(site: Site, audience: str = HER) -> Edition:
-    """The one proved edition for an audience."""
-    [edition] = [e for e in site.editions("doc-1", EditionState.PROVED) if e.audience == audience]
-    return edition
-
-
-def read_copy(site: Site, audience: str = HER) -> str:
-    """The words of that edition."""
-    return " ".join(words_of(site.opened(get_copy(site, audience))).split())
 
 
 def list_asked(site: Site, text: str, kind: str, audience: str = HER) -> list[str]:

@@ -16,13 +16,13 @@ from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.deciding import term_decisions
 from shared.adapters.db import open_engine
 from shared.adapters.uow_sql import sql_unit_of_work
+from tests.builders.redaction.case_table import COLLEAGUE, SECOND, THIRD
+from tests.builders.redaction.case_table import table as table  # noqa: PLC0414 - a fixture
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER
+from tests.builders.redaction.site import HERE
+from tests.builders.redaction.workbench import Bench
 from tests.databases import make_tables
 from tests.platform_kit import fake_sign
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
-from tests.unit.redaction.service.site import HERE
-from tests.unit.redaction.service.test_case_table import COLLEAGUE, SECOND, THIRD
-from tests.unit.redaction.service.test_case_table import table as table  # noqa: PLC0414 - a fixture
-from tests.unit.redaction.service.test_workbench_api import _Bench
 
 _PATIENCE = 1.0  # seconds to wait for a transaction that the database may be holding back
 
@@ -40,7 +40,7 @@ def test_a_keep_that_ends_withdraws_the_copies_of_a_document_that_was_sent_back(
 
 def test_an_agreement_that_is_undone_has_a_relatives_copy_asked_about(table):
     """The officer's own Keep on the page stays, and its question was spared by the agreement."""
-    site, bench = table.site, _Bench(table.site, "two")
+    site, bench = table.site, Bench(table.site, "two")
     bench.decide(bench.marks("Dewsbury"), "rejected", scope="case")
     agreed = table.second.do("agree", "Dewsbury", reason="already-public")
     site.through("two", "REVIEWER", "FAMILY:Mother")
@@ -53,7 +53,7 @@ def test_an_agreement_that_is_undone_has_a_relatives_copy_asked_about(table):
 @pytest.mark.parametrize("way", ["table", "page"])
 def test_taking_out_ends_a_keep_everywhere_of_an_earlier_release(table, way):
     """In the documents that it reached, and in later ones."""
-    bench = _Bench(table.site, "one")
+    bench = Bench(table.site, "one")
     bench.decide(bench.marks("Edith Crabtree"), "rejected", everywhere=True)
     with table.site.units() as uow:
         for one in uow.find(TermDecision):
@@ -83,7 +83,7 @@ def test_a_keep_on_a_page_ends_though_its_document_was_being_corrected(table, wo
     """The table could not reach that place. An exception made afterwards is carried over."""
     site, form = table.site, words.replace("Edith", "Mrs")
     table.do("keep", words)
-    bench = _Bench(site, "two")
+    bench = Bench(site, "two")
     bench.decide(bench.marks(form), "rejected", scope="case")
     site.withdraw("two")
     site.clock.forward(60)
@@ -91,7 +91,7 @@ def test_a_keep_on_a_page_ends_though_its_document_was_being_corrected(table, wo
     site.accept("three", SECOND.encode(), replaces="two")
     assert table.states("three", form) == ["accepted"]
     site.clock.forward(60)
-    bench = _Bench(site, "three")
+    bench = Bench(site, "three")
     bench.decide(bench.marks(form), "rejected", scope="here")
     site.accept("four", SECOND.encode(), replaces="three")
     assert table.states("four", form) == ["rejected"]
@@ -100,7 +100,7 @@ def test_a_keep_on_a_page_ends_though_its_document_was_being_corrected(table, wo
 def test_a_kept_person_who_is_taken_out_on_a_page_is_so_in_every_form(table):
     """Also in those that the page does not have; one Undo brings the Keep back."""
     table.keep("Edith Crabtree")
-    bench = _Bench(table.site, "one")
+    bench = Bench(table.site, "one")
     made = bench.decide(bench.marks("Edith Crabtree"), "accepted", scope="case")
     assert table.states("two", "Mrs Crabtree") == ["accepted"]
     bench.undo(made)
@@ -111,7 +111,7 @@ def test_a_place_is_made_an_exception_while_its_keep_waits(table):
     """It is still taken out then, and must stay so."""
     table.do("take-out", "Dewsbury")
     table.do("keep", "Dewsbury")
-    bench = _Bench(table.site, "two")
+    bench = Bench(table.site, "two")
     bench.decide(bench.marks("Dewsbury"), "accepted", scope="here")
     table.second.do("agree", "Dewsbury", reason="already-public")
     assert table.states("one", "Dewsbury") + table.states("two", "Dewsbury") == [
@@ -122,7 +122,7 @@ def test_a_place_is_made_an_exception_while_its_keep_waits(table):
 @pytest.mark.parametrize("how", [{"scope": "case"}, {"everywhere": True}], ids=["case", "older"])
 def test_a_keep_from_an_outdated_page_leaves_a_colleagues_decision_standing(table, how):
     """The officer is told, and can keep it once they have seen that."""
-    bench = _Bench(table.site, "two", COLLEAGUE)
+    bench = Bench(table.site, "two", COLLEAGUE)
     shown = bench.marks("Dewsbury")
     table.do("take-out", "Dewsbury")
     assert bench.decide(shown, "rejected", **how)["conflicts"] == [shown[0]["id"]]
@@ -207,7 +207,7 @@ class TestAtOnce:
             (200, 409, "taken-out"), (409, 200, "kept"),
         }  # fmt: skip
 
-        bench = _Bench(site, "two", COLLEAGUE)
+        bench = Bench(site, "two", COLLEAGUE)
         shown = bench.marks("Dewsbury")
         out, kept = run_together(
             prepare(OFFICER, "take-out", "Dewsbury"),

@@ -15,21 +15,21 @@ from services.redaction.handlers.reading import name_search, reviews
 from services.redaction.handlers.reading.registers import SALT
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
-from tests.unit.redaction.service.room import APPROVER, CASE, OFFICER
-from tests.unit.redaction.service.site import HERE
-from tests.unit.redaction.service.test_case_table import COLLEAGUE, _read, table
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.case_names import MISSED
+from tests.builders.redaction.case_table import COLLEAGUE, read_first_page, table
+from tests.builders.redaction.room import APPROVER, CASE, OFFICER
+from tests.builders.redaction.site import HERE
+from tests.builders.redaction.workbench import Bench
 
 __all__ = ["table"]
 PUB = "Golden Anchor"
 SOURCE = f"He gave his work as the {PUB}."
 OTHER = f"Her job is given as the {PUB} and nothing more."
 WORDS = f"/cases/{CASE}/table/words"
-MISSED = "it is the zorvath one, or the other zorvath one. It came on the Saturday."
 
 
 def _select(table, document, text, words, **more):
-    bench, start = _Bench(table.site, document), text.index(words)
+    bench, start = Bench(table.site, document), text.index(words)
     made = bench.do("select", item=bench.item, start=start, end=start + len(words), **more)
     table.site.work()
     return made
@@ -61,8 +61,8 @@ def test_selected_words_are_proposed_in_their_own_and_earlier_and_later_document
     assert _list_spread(table, "early") == [("Golden  Anchor", "open")]
     assert _list_spread(table, "source") == _list_spread(table, "late") == [(PUB, "open")]
     assert (table.row(PUB)["places"], table.row(PUB)["undecided"]) == (4, 3)
-    assert _Bench(table.site, "late").marks(PUB)[0]["found_in"] == "Document 4"
-    _Bench(table.site, "source").undo(made)
+    assert Bench(table.site, "late").marks(PUB)[0]["found_in"] == "Document 4"
+    Bench(table.site, "source").undo(made)
     table.site.work()
     assert [_list_spread(table, one) for one in ("early", "source", "late")] == [[]] * 3
 
@@ -81,10 +81,12 @@ def test_one_decision_takes_them_out_under_one_label_but_no_everyday_words(table
     site.work()
     assert _list_spread(table, "other") == [(PUB, "accepted"), ("golden anchor", "open")]
     assert table.row("golden anchor")["doubt"]
-    label = _Bench(site, "source").marks(PUB)[0]["label"]
+    label = Bench(site, "source").marks(PUB)[0]["label"]
     site.through("late")
-    assert f"given as the [{label}]" in _read(site, site.editions("late", EditionState.PROVED)[0])
-    _Bench(site, "source").undo(made)
+    assert f"given as the [{label}]" in read_first_page(
+        site, site.editions("late", EditionState.PROVED)[0]
+    )
+    Bench(site, "source").undo(made)
     site.work()
     assert _list_spread(table, "other") == []
 
@@ -105,7 +107,7 @@ def test_an_everyday_word_that_only_ends_a_link_is_not_sought(table):
     """It would be proposed on every page of the case."""
     cut = "See www.example.com/u/mad-\n\nPage 1\n\fabout and no more."
     table.upload(source=cut, other="It was about noon.")
-    bench = _Bench(table.site, "source")
+    bench = Bench(table.site, "source")
     assert bench.marks("about")
     bench.ask("POST", "/decisions/rest")
     table.site.work()
@@ -116,7 +118,7 @@ def test_a_program_that_accepts_the_rest_can_submit_at_once(table):
     """What that proposes in the same document is accepted with it, doubts too."""
     table.upload(source=SOURCE, other=f"{OTHER} She wore a golden anchor.")
     table.site.add_words("source", PUB)
-    bench = _Bench(table.site, "other")
+    bench = Bench(table.site, "other")
     bench.ask("POST", "/decisions/rest")
     bench.ask("POST", "/submission", 204)
     assert _list_spread(table, "other") == [(PUB, "accepted"), ("golden anchor", "accepted")]
@@ -130,7 +132,7 @@ def test_a_document_that_was_sent_on_asks_and_a_released_one_is_flagged(table):
     site.decide_all("sent")
     site.submit("sent")
     site.add_words("source", PUB)
-    assert _Bench(site, "open").ask("POST", "/submission", 409)
+    assert Bench(site, "open").ask("POST", "/submission", 409)
     with pytest.raises(Conflict, match="risks-unanswered"):
         site.approve("sent")
     assert [one.risk.source for one in site.look("sent").risks] == ["Taken out in Document 3"]

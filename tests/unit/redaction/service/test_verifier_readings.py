@@ -30,12 +30,13 @@ from services.redaction.readers.host.client import ReadResult
 from shared.domain.audience import Audience
 from shared.ports.vault import Actor
 from tests.build_once import SANDBOX
+from tests.builders.editions.scans import DPI, SIZE, scan
 from tests.builders.files import pdf_text
+from tests.builders.redaction.copies import open_certificate
+from tests.builders.redaction.handwritten import change
+from tests.builders.redaction.room import OFFICER, REGISTER
+from tests.builders.redaction.site import Site, make_site
 from tests.platform_kit import START
-from tests.unit.redaction.proof.scans import DPI, SIZE, scan
-from tests.unit.redaction.service.handwritten import change
-from tests.unit.redaction.service.room import OFFICER, REGISTER
-from tests.unit.redaction.service.site import Site, make_site
 
 pytestmark = pytest.mark.slow
 
@@ -107,14 +108,6 @@ def cover_spots(site: Site) -> None:
     """The officer covers every spot."""
     assert not change(site, "spots", spots=[one.id for one in list_spots(site)], state="covered")[
         "error"
-    ]
-
-
-def open_certificate(site: Site, edition) -> dict:
-    """The fields of an edition's certificate."""
-    context = editions.certificate_context(edition)
-    return json.loads(site.vault.read(edition.certificate, context, Actor("test", "test")))[
-        "fields"
     ]
 
 

@@ -3,50 +3,27 @@
 import zipfile
 from email.message import EmailMessage
 from io import BytesIO
-from random import Random
 
 import pytest
-from docx import Document
-from docx.shared import Cm
-from PIL import Image
 
 from services.redaction.domain.passages import TO_THE_END
-from services.redaction.domain.records import EditionState, SpotState
-from services.redaction.handlers.deciding import proposals
-from services.redaction.handlers.reading import reviews
 from shared.domain.errors import Conflict
-from tests.unit.redaction.service.room import APPROVER, OFFICER
-from tests.unit.redaction.service.site import make_site
-from tests.unit.redaction.service.test_withholding import (
-    FATHER,
-    MOTHER,
-    REGISTER,
-    text_of,
-    words_of,
+from tests.builders.redaction.room import APPROVER
+from tests.builders.redaction.site import make_site
+from tests.builders.redaction.withheld_files import (
+    BEGINS,
+    ENDS,
+    check_pictures,
+    list_shown,
+    make_note,
+    make_photo,
+    release,
+    withhold_words,
 )
-from tests.unit.redaction.service.test_workbench_api import _Bench
+from tests.builders.redaction.withholding import FATHER, MOTHER, REGISTER
+from tests.builders.redaction.workbench import Bench
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
-BEGINS, ENDS = "The woman next door sent this message", "She asked us not to name her."
-
-
-def make_photo(seed):
-    """A picture without words."""
-    out = BytesIO()
-    Image.frombytes("L", (40, 30), Random(seed).randbytes(1200)).resize((400, 300)).save(out, "PNG")
-    return out.getvalue()
-
-
-def make_note(*photos):
-    """A Word file whose second picture lies between two sentences."""
-    word, out = Document(), BytesIO()
-    for words, photo in zip(("The plan of the house.", f"{BEGINS}."), photos, strict=True):
-        word.add_paragraph(words)
-        word.add_picture(BytesIO(photo), width=Cm(10))
-    word.add_paragraph(ENDS)
-    word.add_paragraph("The visit ended at noon.")
-    word.save(out)
-    return out.getvalue()
 
 
 def make_mail(**files):
@@ -67,41 +44,6 @@ def site(make_database, clock):
     return site
 
 
-def withhold_words(site, document, first, last):
-    """From the father, in the main file."""
-    item = site.items(document)[0]
-    text = text_of(site, item)
-    place = {"item": item.id, "start": text.index(first), "end": text.index(last) + len(last)}
-    return _Bench(site, document).do("withhold", **place, audiences=[FATHER], reason="informant")
-
-
-def check_pictures(site, document):
-    """Pass every page that no machine read."""
-    for item in site.items(document):
-        for page in item.unread_pages:
-            _Bench(site, document).do("checked", item=item.id, page=page)
-    spots = [one.id for one in site.do(reviews.current_spots, site.review(document))]
-    site.do(
-        proposals.decide_spots, document, spots, SpotState.LEFT, person=OFFICER, clock=site.clock
-    )
-
-
-def release(site, document, *audiences):
-    """Take a document through both readers."""
-    check_pictures(site, document)
-    site.through(document, *audiences)
-
-
-def list_shown(site, document, audience):
-    """The paths of the files of which the audience's copy shows anything."""
-    made = [one for one in site.editions(document, EditionState.PROVED) if one.audience == audience]
-    return sorted(
-        one.item.split(".", 2)[2]
-        for one in made
-        if "whole of this file is withheld" not in words_of(site.opened(one))
-    )
-
-
 def test_a_picture_inside_a_withheld_passage_is_withheld_with_it(site):
     """The picture outside the passage stays, and the mother gets both."""
     site.accept("doc-1", make_note(make_photo(1), make_photo(2)))
@@ -114,7 +56,7 @@ def test_a_picture_inside_a_withheld_passage_is_withheld_with_it(site):
 def test_undoing_the_passage_gives_its_picture_back(site):
     """Nothing of it is left to remove by hand."""
     site.accept("doc-1", make_note(make_photo(1), make_photo(2)))
-    bench = _Bench(site)
+    bench = Bench(site)
     done = withhold_words(site, "doc-1", BEGINS, ENDS)
     assert "doc-1.v1.0.2" in {one["item"] for one in bench.view["withheld"]}
     bench.undo(done)
@@ -158,7 +100,7 @@ def test_a_photograph_that_the_second_reader_withholds_is_withheld_in_its_twin(s
     """The twin is no longer said to be checked, and showing it takes both readers."""
     for document in ("doc-1", "doc-2"):
         site.accept(document, make_photo(1))
-    first, twin = _Bench(site), _Bench(site, "doc-2")
+    first, twin = Bench(site), Bench(site, "doc-2")
     first.do("seen", item=first.item, pages=[1])
     check_pictures(site, "doc-1")
     first.ask("POST", "/submission", 204)
@@ -199,7 +141,7 @@ def test_withholding_one_picture_takes_no_other_that_has_its_number(site):
     site.accept("doc-2", make_note(make_photo(3), make_photo(4)))
     withhold_words(site, "doc-1", "[picture, part 2]", "[picture, part 2]")
     whole = [
-        [one["item"] for one in _Bench(site, document).view["withheld"] if one["end"] == TO_THE_END]
+        [one["item"] for one in Bench(site, document).view["withheld"] if one["end"] == TO_THE_END]
         for document in ("doc-1", "doc-2")
     ]
     assert whole == [["doc-1.v1.0.2"], []]

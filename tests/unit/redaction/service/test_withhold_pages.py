@@ -5,8 +5,8 @@ import re
 import pytest
 
 from services.redaction.handlers.deciding import withholding
-from tests.unit.redaction.service.room import APPROVER, OFFICER
-from tests.unit.redaction.service.test_withholding import FATHER, MOTHER, SECRET, TEXT, opened
+from tests.builders.redaction.room import APPROVER, OFFICER
+from tests.builders.redaction.withholding import FATHER, MOTHER, SECRET, TEXT, opened
 
 PAGE = "/documents/doc-1/withhold"
 RELEASE = f"/documents/doc-1/release?audience={FATHER}&audience={MOTHER}"

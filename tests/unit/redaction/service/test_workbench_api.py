@@ -3,99 +3,23 @@
 from __future__ import annotations
 
 import json
-import secrets
-from dataclasses import dataclass, replace
-from functools import partial
+from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.reading import Block, BlockKind, Spot, SpotKind
 from services.redaction.domain.records import EditionState
 from services.redaction.domain.register import load_register
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.deciding import page_views
-from shared.domain.policy import Role
+from tests.builders.redaction.room import paragraphs, worded_pages
+from tests.builders.redaction.site import APPROVER, OFFICER
+from tests.builders.redaction.workbench import COLLEAGUE, TEXT, bench
 from tests.plain_words import said
-from tests.unit.redaction.service.room import paragraphs, worded_pages
-from tests.unit.redaction.service.site import APPROVER, OFFICER, Site, reading_site
 
-TEXT = "Amelia lives with Becky.\nAunt Carol came to Larch Grove.\nAunt Carol saw Amelia."
+__all__ = ["bench"]
+
 APPROVAL = "/documents/doc-1/approval"
-COLLEAGUE = "per-colleague"
-
-
-@dataclass
-class _Bench:
-    """One person at one document."""
-
-    site: Site
-    document: str = "doc-1"
-    person: str = OFFICER
-
-    def ask(self, method, path, status=200, headers=(), **how):
-        answer = self.site.app.test_client().open(
-            f"/api/v1/documents/{self.document}{path}", method=method,
-            headers={"Authorization": f"Bearer {self.site.token(self.person)}", **dict(headers)},
-            **how,
-        )  # fmt: skip
-        assert answer.status_code == status, answer.text
-        return answer
-
-    @property
-    def view(self):
-        return self.ask("GET", "/workbench").json
-
-    @property
-    def item(self):
-        return f"{self.document}.v1.0"
-
-    def send(self, *changes):
-        keyed = [{"key": secrets.token_hex(16), **one} for one in changes]
-        return self.ask("POST", "/changes", json={"changes": keyed}).json["results"]
-
-    def do(self, op, **arguments):
-        [result] = self.send({"op": op, **arguments})
-        assert result["error"] is None, result
-        return result
-
-    def undo(self, result):
-        return self.do(**result["undo"][0])
-
-    def marks(self, words):
-        view = self.view
-        values = [value for group in view["groups"] for value in group["values"]]
-        ids = {one for value in values if value["text"] == words for one in value["marks"]}
-        return [mark for mark in view["marks"] if mark["id"] in ids]
-
-    def states(self, words):
-        return [mark["state"] for mark in self.marks(words)]
-
-    def decide(self, marks, state, **more):
-        return self.do("decide", marks={m["id"]: m["state"] for m in marks}, state=state, **more)
-
-    def select(self, words, **more):
-        start = TEXT.index(words)
-        return self.do("select", item=self.item, start=start, end=start + len(words), **more)
-
-    def another(self, document, text):
-        self.site.accept(document, text.encode())
-        return replace(self, document=document)
-
-
-@pytest.fixture
-def bench(make_database, clock) -> _Bench:
-    """An officer at a short document, in a case that has a second officer."""
-    site = reading_site(make_database, clock)
-    read = site.consumers["document.accepted"]
-    site.consumers["document.accepted"] = partial(read, certain=CERTAIN)
-    site.hear("person.access-changed", person=COLLEAGUE, revision=1, active=True)
-    site.hear(
-        "membership.granted", membership="mem-2", person=COLLEAGUE,
-        role=Role.REDACTION_OFFICER.value, agency="", audience="",
-    )  # fmt: skip
-    site.accept("doc-1", TEXT.encode())
-    return _Bench(site)
 
 
 def test_work_is_grouped_by_person_and_certain_matches_start_taken_out(bench):

@@ -1,0 +1,47 @@
+"""Cases as an earlier release left them."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager
+from dataclasses import replace
+
+import pytest
+
+from services.redaction.domain.passages import Passage
+from services.redaction.domain.records import CaseRegister
+from services.redaction.domain.secret_records import SecretSearch
+from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.deciding import checked_pages, secret_files
+from services.redaction.handlers.reading import readings
+
+ADDED = {
+    CaseRegister: ("relatives", "copies_checked"),
+    Passage: ("shown_to",),
+    PageCopy: ("stretches",),
+    SecretSearch: ("origins",),
+}
+
+
+def forget_new_columns(site):
+    """Leave the rows as the migration finds them."""
+    with site.units() as uow:
+        for kind, names in ADDED.items():
+            for row in uow.find(kind):
+                uow.save(replace(row, **dict.fromkeys(names)))
+        uow.commit()
+
+
+@contextmanager
+def upgrade_after(site):
+    """Work without today's rules, then start the new release; a second check changes nothing."""
+    with pytest.MonkeyPatch.context() as old:
+        old.setattr(checked_pages, "_find_broken", lambda *_, **__: [])
+        old.setattr(secret_files.SecretFiles, "widen", lambda *given: given[-1])
+        old.setattr(readings, "_replace_earlier", lambda *_: None)
+        yield
+    forget_new_columns(site)
+    (check,) = [one.run for one in site.service.ticks if one.name == "redaction.check-copies"]
+    check()
+    opened_so_far = len(site.vault.openings)
+    check()
+    assert len(site.vault.openings) == opened_so_far

@@ -1,0 +1,189 @@
+"""What is added to a release's whole story, and read before and after an upgrade."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from hashlib import sha256
+from html import unescape
+from typing import Any
+from urllib.parse import urljoin
+
+import requests
+
+from services.commands.demo.client import PATIENCE, wait_for
+from services.commands.demo.command import players
+from services.commands.demo.review_story import ReviewStory
+from shared.settings import Settings
+from tests.builders.upgrade.snapshot import find_losses, list_paths, read_answer
+
+RELEASE = "76543d53"
+FATHER = "FAMILY:Father A"
+PASSAGE = "The cellar door was bolted from outside every night until the lodger moved away."
+GUEST = {"label": "Mother", "name": "Rebecca Ashworth", "email": "rebecca@example.org"}
+ADVOCATE = {"wish": "add", "name": "Ann Okonedo", "reach": "ann@example.org"}
+SEAT = {"seat": "la", "body": "Wharfedale Borough Council"}
+STAFF = ("manager", "panel", "redaction-officer", "hospital-officer", "auditor", "administrator")
+RECIPIENTS = ("reviewer", "family-one", "family-two", "la-partner")
+PERSONAL = re.compile(r"/(releases|chronology|taking-part|decision)\b")
+NEVER_THE_SAME = re.compile(r"(/log/entries|/log/checkpoint|/report-outline|\.ics|\.xlsx)$")
+"""The log grows with each reading. The rest are stamped with the time, and store nothing."""
+
+
+def resume_story(settings: Settings) -> ReviewStory:
+    """The demo's people on its first case, the only one with requests."""
+    people = players(settings)
+    (asked,) = people["hospital-officer"].api("GET", "/api/v1/requests")
+    return ReviewStory(people, lambda _: None, asked["case"], requests={"hospital": asked["id"]})
+
+
+def upload_passage(story: ReviewStory, opening: str) -> str:
+    """The hospital sends a note that holds the passage; its id, once it has been read."""
+    document = story._send("hospital", "note.txt", f"{opening}\n\n{PASSAGE}\n".encode())
+    officer, path = story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
+    wait_for("the note to arrive", lambda: read_answer(officer, path))
+    wait_for("its reading", lambda: read_answer(officer, path)["review"]["state"] == "proposed")
+    return document
+
+
+def withhold_passage(story: ReviewStory) -> str:
+    """Release a note to the mother, and without the passage to the father; the note's id."""
+    document = upload_passage(story, "The ward round was held in the morning.")
+    page = f"/redaction/documents/{document}/withhold"
+    story.players["redaction-officer"].submit(
+        page, page, what="words", first=PASSAGE, audience=FATHER, reason="disclosure"
+    )
+    story.pass_for(document, FATHER, "FAMILY:Mother")
+    wait_for("its release", lambda: document in str(story._items("family-one")))
+    return document
+
+
+def invite_guests(story: ReviewStory) -> list[dict[str, str]]:
+    """Make links for the mother and for the father's advocate."""
+    manager, case = story.players["manager"], f"/api/v1/cases/{story.case}"
+    story.players["family-one"].api("POST", f"{case}/taking-part/advocate", json=ADVOCATE)
+    (wish,) = manager.api("GET", f"{case}/family-advocate")
+    chosen = {"chosen": wish["id"], "email": ADVOCATE["reach"]}
+    return [
+        manager.api("POST", f"{case}/guests", json=GUEST),
+        manager.api("POST", f"{case}/family-part/advocate", json=chosen),
+    ]
+
+
+def drop_corrected(path: str, answer: Any) -> Any:
+    """Without two results that are worked out, not stored, and that 0.2.0 can get wrong.
+
+    Its first lawful day differs from C11's around weekends, and it has steps to do in a review
+    that is not commissioned.
+    """
+    if path.endswith("/publishing"):
+        del answer["first_lawful_on"]
+    elif re.fullmatch("/api/v1/cases/[^/]+/review", path):
+        for task in (one for one in answer["tasks"] if one["status"] == "To do"):
+            del task["status"]
+    return answer
+
+
+def read_everything(
+    story: ReviewStory, drop: Callable[[str, Any], Any] = drop_corrected
+) -> dict[tuple[str, str], Any]:
+    """What users get of every case, request, document and release, by reader and path."""
+    manager, officer = story.players["manager"], story.players["redaction-officer"]
+    releases = [
+        one
+        for key in ("reviewer", "family-one", "family-two")
+        for one in story.players[key].api("GET", "/library/api/v1/releases")
+    ]
+    cases = {row["case"]["id"] for row in story._board()} | {one["case"] for one in releases}
+    ids = {
+        "case": sorted(cases),
+        "release": [one["id"] for one in releases],
+        "request_id": [one["id"] for one in story._of_case("manager", "GET", "requests")],
+        "document": [one["id"] for one in officer.api("GET", story._redaction("documents"))],
+    }
+    found = {}
+    for path in list_paths(manager.base, ids):
+        if NEVER_THE_SAME.search(path):
+            continue
+        for key in (*RECIPIENTS, *STAFF) if PERSONAL.search(path) else STAFF:
+            if (answer := read_answer(story.players[key], path)) is not None:
+                found[key, path] = drop(path, answer)
+                if key in STAFF:
+                    break  # asking all of them would meet the rate limit
+    return found
+
+
+def check_nothing_is_lost(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
+    """Each reader gets at each path all that they got before."""
+    after, unsettled = {}, list(before)
+    deadline = time.monotonic() + PATIENCE
+    while unsettled and time.monotonic() < deadline:  # typed text is hidden until it is checked
+        after |= {(who, path): read_answer(story.players[who], path) for who, path in unsettled}
+        unsettled = [one for one in unsettled if any(find_losses(before[one], after[one]))]
+        time.sleep(1)
+    losses = list(find_losses(before, after))
+    assert not losses, "\n".join(losses)
+
+
+def read_page(story: ReviewStory, key: str, path: str) -> str:
+    """The words of a page, as this person's browser gets it."""
+    player = story.players[key]
+    answer = player.browser().get(player.base + path, timeout=60)
+    answer.raise_for_status()
+    return " ".join(unescape(re.sub(r"<[^>]+>", " ", answer.text)).split())
+
+
+def check_pages(story: ReviewStory, note: str, guests: list[dict[str, str]]) -> None:
+    """The pages show what was typed, and the public gets both reports."""
+    case, (mother, advocate) = f"/cases/{story.case}", guests
+    for key, path, typed in (
+        ("manager", f"{case}/people", [GUEST["name"], ADVOCATE["name"]]),
+        ("manager", f"{case}/seats", [SEAT["body"]]),
+        ("manager", f"{case}/guests/{mother['guest']}", GUEST.values()),
+        ("manager", f"{case}/guests/{advocate['guest']}", [ADVOCATE["name"], ADVOCATE["reach"]]),
+        ("family-one", f"{case}/taking-part", [ADVOCATE["name"]]),
+        ("redaction-officer", f"/redaction/documents/{note}/withhold", [PASSAGE[:-1], "Father A"]),
+    ):
+        page = read_page(story, key, path)
+        assert [one for one in typed if one not in page] == [], path
+    assert len(story.public("reviews")) == 2
+    for one in story.public("reviews"):
+        report = requests.get(story.players["manager"].base + one["download"], timeout=60)
+        assert sha256(report.content).hexdigest() == one["sha256"]
+
+
+def read_as_guest(story: ReviewStory, guest: dict[str, str]) -> Any:
+    """Come in by a guest's link with a new code; their releases."""
+    base = story.players["manager"].base
+    sent = story._of_case("manager", "POST", f"guests/{guest['guest']}/code")
+    with requests.Session() as browser:
+        page = urljoin(base, f"{guest['link']}/code")
+        sent["csrf_token"] = re.search(r'"csrf_token" value="([^"]+)"', browser.get(page).text)[1]
+        browser.post(page, data=sent, headers={"Origin": base}).raise_for_status()
+        bearer = {"Authorization": f"Bearer {browser.cookies['lockgate-access']}"}
+    path = f"{base}/library/api/v1/releases"
+    found = wait_for("a release", lambda: requests.get(path, headers=bearer, timeout=60).json())
+    return {one["id"]: sorted(item["id"] for item in one["items"]) for one in found}
+
+
+def check_passage_is_the_cases(story: ReviewStory, note: str) -> None:
+    """The same sentence in a new document stops its approval, with all else answered."""
+    document = upload_passage(story, "A later note was added to the file.")
+    replace(story, documents=[document]).decide_redactions()
+    approver, path = story.players["approver"], f"/redaction/api/v1/documents/{document}"
+    risks = approver.api("GET", f"{path}/risks", params={"audience": FATHER})["risks"]
+    elsewhere = [one for one in risks if one["kind"] == "withheld-elsewhere"]
+    assert [one["open_for"] for one in elsewhere] == [[FATHER]]
+    for other in (one for one in risks if one not in elsewhere):
+        answers = [{"risk": other["id"], "reason": "needed-for-learning"}]
+        approver.api("POST", f"{path}/risks", json={"audiences": [FATHER], "answers": answers})
+    refused = approver.attempt("POST", f"{path}/approvals", json={"audiences": [FATHER]})
+    assert refused.json()["code"] == "risks-unanswered"
+    assert approver.api("GET", path)["editions"] == []
+    source = read_page(story, "redaction-officer", f"/redaction/documents/{note}/withhold")
+    number = re.search(r"\bH-\d+", source)[0]
+    assert f"Withheld from Father A in {number}" in elsewhere[0]["source"]
+    page = f"/redaction/documents/{document}/release?audience={FATHER}"
+    assert f"Withheld from Father A in {number}" in read_page(story, "approver", page)
