@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from services.redaction.detectors.cells.headings import is_field
 from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
 from services.redaction.detectors.ner.words import (
@@ -24,15 +25,18 @@ from services.redaction.detectors.ner.words import (
     is_listed_name,
     is_mere_word,
     is_role,
+    is_shouted,
     is_small_among_capitals,
     is_term,
     is_verb,
 )
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import before, judge
+from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.language import foreign_sentences
 from services.redaction.detectors.scoring.placeholders import is_optional_ending
 from services.redaction.detectors.scoring.vocabulary import abbreviated, ordinary
+from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, HOME, PEOPLES
 from services.redaction.detectors.tables.places import CITIES, TOWNS
 from services.redaction.detectors.text.folding import lowered
@@ -76,6 +80,7 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
         if span.category in PEOPLE and span.confidence >= DROP_BELOW
     ]
     found |= {span.start: span for span in _find_beside(text, free, people)}
+    found |= {one.start: one._replace(confidence=LISTED) for one in _list_foreign(text, found)}
     names = _join_words(text, sorted(found.values()))
     return [one for one in names if text[one.start : one.end].lower() not in _KEPT]
 
@@ -101,6 +106,14 @@ def _list_untaught(text: str, found: Mapping[int, Span], scores: Scores) -> Iter
             yield span
         elif foreign.touches(*span[:2]) and not is_given_name(fold_word(word)):
             yield from [span] if word.islower() or span.start in openings else ()
+
+
+def _list_foreign(text: str, found: Mapping[int, Span]) -> list[Span]:
+    """Those of its finds that the rules take for mere words of a sentence in another language."""
+    foreign = Covered(foreign_sentences(text) if found else ())
+    inside = [span for span in found.values() if foreign.touches(*span[:2])]
+    names = Covered(span[:2] for span in without_false_names(text, inside))
+    return [span for span in inside if not names.touches(*span[:2])]
 
 
 def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
@@ -134,8 +147,11 @@ def _is_written_as_word(text: str, said: Score) -> bool:
     low = fold_word(text[start:end])
     if is_cued(text, start, end):
         return False
+    written = text[start:end]
+    thing = written in ACRONYMS and has_article(text, start) and not is_shouted(text, start, end)
+    thing = said.person < BELIEVED and (thing or is_field(written))
     joined = _HYPHENED.match(text, max(0, start - 2)) and len(low) > _SHORT  # "co-amoxiclav"
-    if abbreviated(text[start:end]) or (joined and ordinary(low) and not is_listed_name(low)):
+    if thing or abbreviated(written) or (joined and ordinary(low) and not is_listed_name(low)):
         return True
     small = is_small_among_capitals(text, start, end)
     if small and said.person >= BELIEVED and has_article(text, start) and not is_listed_name(low):

@@ -1,6 +1,7 @@
 """The rules' proposals, ranked by what the model, if there is one, says of their words.
 
 Nothing is erased: what is not proposed after all is listed, with the confidence ``LISTED``.
+The model lowers only a guess from a word's own look, never what a cue or another mention shows.
 """
 
 from __future__ import annotations
@@ -26,8 +27,9 @@ from services.redaction.detectors.ner.words import (
     is_term,
 )
 from services.redaction.detectors.scoring.chat_style import unkempt
+from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
@@ -35,6 +37,10 @@ from services.redaction.domain.spans import Category, Span
 _WEAK = 0.7  # of a rule's confidence
 _INITIALS = 3  # letters at most
 _GUESSING = frozenset((runs.NAME, learned.NAME))
+_BY_LOOK = frozenset(
+    (learned.NAME, "recalled", "run.body", "run.named", "run.people", "run.place", "small_pairs")
+)
+"""The rules that can propose a word for its capital or its spelling alone."""
 _RANKED = PEOPLE | {Category.PLACE, Category.ORGANISATION}
 _KINDS = heads.BODIES | heads.PLAIN | AGENCY_WORDS
 _DEFINED = re.compile(r"\([^()]{0,12}?\b([A-Z]{3,5})\W?\)")
@@ -46,6 +52,14 @@ def rank_spans(text: str, spans: Iterable[Span], scores: Scores | None) -> list[
     shown = set((_DEFINED if scores else _SMALL).findall(text))
 
     judgment = learned.of_a_court(text)
+    spans = list(spans)
+    people = (one for one in spans if one.category in PEOPLE and one.confidence >= DROP_BELOW)
+    sure = (one for one in people if one.confidence >= _WEAK or _has_cue(text, one))
+    named = (
+        {fold_word(word) for one in sure for word in WORD.findall(text, *one[:2])}
+        if scores
+        else set()
+    )
 
     def rank(span: Span) -> Span:
         if span.detector not in _GUESSING or span.entry:
@@ -56,12 +70,14 @@ def rank_spans(text: str, spans: Iterable[Span], scores: Scores | None) -> list[
             return span
         if _is_kind_for_person(text, span):
             return span._replace(confidence=LISTED)
-        return _rank(text, span, scores, shown) if scores else _rank_alone(text, span, shown)
+        return _rank(text, span, scores, shown, named) if scores else _rank_alone(text, span, shown)
 
     return [rank(span) for span in spans]
 
 
-def _rank(text: str, span: Span, scores: Scores, defined: Collection[str]) -> Span:
+def _rank(
+    text: str, span: Span, scores: Scores, defined: Collection[str], named: Collection[str]
+) -> Span:
     said = scores.find_best(span.start, span.end)
     if span.rule in allowed_names.RULES:
         believed = span.rule == allowed_names.HELD and said.person >= BELIEVED
@@ -71,11 +87,22 @@ def _rank(text: str, span: Span, scores: Scores, defined: Collection[str]) -> Sp
     if span.confidence >= _WEAK or span.category is Category.STAFF:
         return span
     words = list(WORD.finditer(text, span.start, span.end))
-    if not words:
+    if _has_cue(text, span) or all(fold_word(word[0]) in named for word in words):
         return span
     plain = all(_is_plain(text, one, scores, defined) for one in words)
     plain = plain or (said.named < DOUBTED and _is_phrase(text, span, words))
     return span._replace(confidence=LISTED) if plain else span
+
+
+def _has_cue(text: str, span: Span) -> bool:
+    """Whether other words show that these are a name. A word for kin in small letters is none."""
+    if text[span.start : span.end] in cues.RELATIONS:
+        return False
+    if span.rule not in _BY_LOOK:
+        return True
+    previous, marks = before(text, span.start)
+    surname = marks.isspace() and previous.istitle() and is_given_name(fold_word(previous))
+    return span.category in PEOPLE and (surname or is_cued(text, *span[:2]))
 
 
 def _rank_alone(text: str, span: Span, small: Collection[str]) -> Span:
