@@ -23,7 +23,14 @@ pytest.register_assert_rewrite("tests.builders")
 os.environ.update(RULES_ALONE)
 settings.load_profile("ci")  # the same examples each time, however long one takes
 
-pytest_plugins = ["tests.build_once", "tests.servers", "tests.tiers", "tests.compose.fixture"]
+pytest_plugins = [
+    "tests.build_once",
+    "tests.servers",
+    "tests.chromium",
+    "tests.name_model",
+    "tests.tiers",
+    "tests.compose.fixture",
+]
 
 
 @pytest.hookimpl(wrapper=True)
@@ -52,16 +59,22 @@ def no_work_under_way() -> None:
     trace.forget()
 
 
-@pytest.fixture
-def without_ocr(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
-    """No text recognition and no tesseract, which are half of what a story costs."""
-    monkeypatch.setenv("LOCKGATE_OCR", "false")
+@pytest.fixture(scope="session")
+def programs_but_tesseract(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A folder with a link to every other program on the path."""
     programs = tmp_path_factory.mktemp("programs")
     folders = [Path(folder) for folder in reversed(os.get_exec_path())]
     found = {one.name: one.absolute() for folder in folders for one in folder.glob("*")}
     for name in found.keys() - {"tesseract"}:
         (programs / name).symlink_to(found[name])
-    monkeypatch.setenv("PATH", str(programs))
+    return programs
+
+
+@pytest.fixture
+def without_ocr(monkeypatch: pytest.MonkeyPatch, programs_but_tesseract: Path) -> None:
+    """No text recognition and no tesseract, which are half of what a story costs."""
+    monkeypatch.setenv("LOCKGATE_OCR", "false")
+    monkeypatch.setenv("PATH", str(programs_but_tesseract))
 
 
 @pytest.fixture

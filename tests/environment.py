@@ -5,9 +5,16 @@ from __future__ import annotations
 import os
 
 RULES_ALONE = {"LOCKGATE_NER": "false"}
-"""Tests behave the same whether or not the name model is installed; ``tests/model`` turns it on."""
+"""Tests behave the same whether or not the name model is installed; ``with_model`` turns it on."""
+
+
+def get_model_settings() -> dict[str, str]:
+    """The name model's variables: it is off unless the running test has turned it on."""
+    names = ("LOCKGATE_NER", "LOCKGATE_MODELS_DIR")
+    return RULES_ALONE | {name: os.environ[name] for name in names if name in os.environ}
 
 
 def clear_settings() -> dict[str, str]:
-    """This process's variables without Lockgate's settings, but with the name model turned off."""
-    return {k: v for k, v in os.environ.items() if not k.startswith("LOCKGATE_")} | RULES_ALONE
+    """This process's variables without Lockgate's settings, but for those of the name model."""
+    kept = {name: value for name, value in os.environ.items() if not name.startswith("LOCKGATE_")}
+    return kept | get_model_settings()

@@ -28,7 +28,7 @@ from services.hosting.identity import issue
 from shared.adapters.blobs_s3 import S3Blobs, S3Place
 from shared.contracts.events import SERVICES
 from shared.settings import Settings, load_settings
-from tests.environment import clear_settings
+from tests.environment import clear_settings, get_model_settings
 from tests.server_processes.nginx import Nginx
 from tests.server_processes.process import Process
 
@@ -37,9 +37,10 @@ PLACES = ("web", "work")
 
 
 def fresh_settings(folder: Path) -> Settings:
-    """Settings of one machine in a folder of its own, without the name model."""
+    """Settings of one machine in a folder of its own; the name model is the test's choice."""
     address = f"http://127.0.0.1:{free_port()}"
-    return replace(load_settings(), data_dir=folder, base_url=address, ner=False)
+    ner = get_model_settings()["LOCKGATE_NER"] == "true"
+    return replace(load_settings(), data_dir=folder, base_url=address, ner=ner)
 
 
 class OnThisMachine:

@@ -21,6 +21,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("with_model")
 def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) -> None:
     """From the agencies' uploads to the Panel's receipt, and every promise checked on the result.
 
@@ -44,7 +45,7 @@ def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) 
         assert_each_upload_is_one_trace(collector)
 
 
-@pytest.mark.usefixtures("without_ocr")
+@pytest.mark.usefixtures("without_ocr", "with_model")
 @pytest.mark.parametrize("installation", ["apart"], indirect=True)
 def test_the_story_keeps_them_without_ocr(installation, collector, tmp_path: Path) -> None:
     """The scan is withheld, and all else is the same."""

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import fcntl
 import json
 import os
 import signal
-import subprocess
-import sys
 from dataclasses import replace
 from pathlib import Path
 
@@ -15,69 +12,19 @@ import pytest
 
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
-from services.commands.models.fetching import download_files
 from services.hosting.name_model import open_name_model
 from services.redaction.ner import processes
-from services.redaction.ner.installed import RECIPE, find_installed, hash_file
-from services.redaction.ner.published import DEFAULT, MODELS, STAND_IN, WEIGHTS, Published
+from services.redaction.ner.installed import RECIPE, find_installed
+from services.redaction.ner.published import DEFAULT, STAND_IN, WEIGHTS
 from shared.adapters import sandbox_landlock
 from shared.domain.errors import Unavailable
 from shared.settings import load_settings
 from tests.builders.detectors.tiny_model import list_process_ids
-from tests.installations import PROJECT, Lockgate, fresh_settings
-from tests.servers import absent
+from tests.installations import Lockgate, fresh_settings
+from tests.name_model import run_lockgate
 
 SENTENCE = "The social worker visited Chao at school and then rang Fang about the visit."
 GRAPHS = {(DEFAULT.name, 1): "9392a808cc086d72", (STAND_IN.name, 1): "bf7e970354413631"}
-
-
-def run_lockgate(folder: Path, *words: object) -> subprocess.CompletedProcess[str]:
-    """Run a command with the model in this folder."""
-    return subprocess.run(
-        [sys.executable, "-m", "services.cli", *map(str, words)],
-        env=os.environ | {"LOCKGATE_NER": "true", "LOCKGATE_MODELS_DIR": str(folder)},
-        cwd=PROJECT, capture_output=True, text=True, check=False,
-    )  # fmt: skip
-
-
-def holds_model(folder: Path, model: Published) -> bool:
-    """Whether a folder has all of a model's published files."""
-    files = ((folder / name, file.sha256) for name, file in model.files.items())
-    return all(path.exists() and hash_file(path) == checksum for path, checksum in files)
-
-
-@pytest.fixture(scope="session")
-def published() -> tuple[Published, Path]:
-    """The default model's files, or the stand-in's where the hub does not serve those."""
-    given = os.environ.get("LOCKGATE_TEST_MODEL_FILES")
-    folder = Path(given or PROJECT / "build" / "model-files")
-    (PROJECT / "build").mkdir(exist_ok=True)
-    folder.mkdir(exist_ok=True)
-    with (PROJECT / "build" / "model-files.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        for model in MODELS.values():
-            if holds_model(folder, model):
-                return model, folder
-        for model in () if given else MODELS.values():
-            try:
-                download_files(
-                    model, os.environ.get("HF_ENDPOINT", "https://huggingface.co"), folder
-                )
-            except Unavailable as error:
-                if error.code != "model-hub-refused":
-                    break
-            else:
-                return model, folder
-    return absent("the name model's files, from huggingface.co or LOCKGATE_TEST_MODEL_FILES")
-
-
-@pytest.fixture(scope="session")
-def folder(published, tmp_path_factory) -> Path:
-    """Where the command has installed the model from a folder."""
-    made = tmp_path_factory.mktemp("models")
-    done = run_lockgate(made, "models", "fetch", "--model", published[0].name, published[1])
-    assert done.returncode == 0, done.stderr
-    return made
 
 
 @pytest.fixture
@@ -87,9 +34,9 @@ def texts(published) -> list[str]:
 
 
 @pytest.fixture
-def model(folder):
+def model(models_dir):
     """The model as the service opens it."""
-    return open_name_model(replace(load_settings(), ner=True, models_dir=folder))
+    return open_name_model(replace(load_settings(), ner=True, models_dir=models_dir))
 
 
 def list_people(model, text):
@@ -97,9 +44,9 @@ def list_people(model, text):
     return [text[one.start : one.end] for one in model.score_words(text) if one.person > 0.5]
 
 
-def test_the_recipe_has_a_new_number_whenever_the_graph_changes(published, folder):
+def test_the_recipe_has_a_new_number_whenever_the_graph_changes(published, models_dir):
     """Otherwise an installation would keep its old graph unnoticed."""
-    assert find_installed(folder).sha256[:16] == GRAPHS[published[0].name, RECIPE]
+    assert find_installed(models_dir).sha256[:16] == GRAPHS[published[0].name, RECIPE]
 
 
 def test_other_weights_are_refused(published, tmp_path):
@@ -129,13 +76,13 @@ def test_the_process_has_no_network_and_gets_no_text(model, monkeypatch):
     assert int(status["VmHWM"].split()[0]) * 1024 < 400e6
 
 
-def test_the_process_can_read_no_other_file_of_the_folder(model, folder):
+def test_the_process_can_read_no_other_file_of_the_folder(model, models_dir):
     """Not even the same graph under another name."""
     if not sandbox_landlock.version():
         pytest.skip("this kernel has no Landlock")
-    installed = find_installed(folder)
+    installed = find_installed(models_dir)
     sandbox = model._ask.__self__._start.func.__self__
-    other = replace(installed, graph=(folder / "other.onnx"))
+    other = replace(installed, graph=(models_dir / "other.onnx"))
     other.graph.write_bytes(installed.graph.read_bytes())
     with pytest.raises(Unavailable, match="model-failed"):
         processes.ModelProcesses(other, sandbox).ask([[101, 102]])
@@ -152,14 +99,14 @@ def test_a_repeated_page_asks_nothing_and_a_killed_process_is_replaced(model):
     assert list_process_ids(model) != [pid]
 
 
-def test_redact_hides_names_in_any_letter_case(folder, texts, tmp_path):
+def test_redact_hides_names_in_any_letter_case(models_dir, texts, tmp_path):
     """Nobody is on the register."""
     register, files = tmp_path / "people.json", [tmp_path / f"{at}.txt" for at in range(len(texts))]
     register.write_text('{"entries": []}')
     for file, text in zip(files, texts, strict=True):
         file.write_text(text)
     words = ("--register", register, "--audience", "PUBLIC", "--out", tmp_path / "out")
-    done = run_lockgate(folder, "redact", *words, *files)
+    done = run_lockgate(models_dir, "redact", *words, *files)
     assert done.returncode == 0, done.stderr
     for text, row in zip(
         texts, json.loads((tmp_path / "out/report.json").read_text()), strict=True
@@ -168,9 +115,9 @@ def test_redact_hides_names_in_any_letter_case(folder, texts, tmp_path):
 
 
 @pytest.mark.usefixtures("without_ocr")
-def test_the_service_proposes_names_in_any_letter_case(folder, texts, tmp_path):
+def test_the_service_proposes_names_in_any_letter_case(models_dir, texts, tmp_path):
     """Each text has other names, so that none is found because another document has it."""
-    running = Lockgate(replace(fresh_settings(tmp_path / "data"), ner=True, models_dir=folder))
+    running = Lockgate(replace(fresh_settings(tmp_path / "data"), ner=True, models_dir=models_dir))
     try:
         story = Story(running.players(), lambda _: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import shutil
-
 import flask
 import pytest
 
@@ -13,7 +10,6 @@ from shared.web.guard import guarded
 from tests.builders.intake.people import PASSWORD, Site
 from tests.platform_kit import served
 
-CHROMIUM = shutil.which("chromium") or ""
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 
 
@@ -69,28 +65,17 @@ def site(make_database, clock):
 
 
 @pytest.fixture
-def page(site):
+def page(site, browser):
     """A page of a fresh browser; what its console says against us is kept in ``complaints``."""
-    if not CHROMIUM:
-        if os.environ.get("CI"):
-            pytest.fail("chromium is missing, and CI must have it")
-        pytest.skip("chromium is not installed")
-    from playwright.sync_api import sync_playwright
-
-    with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(
-            executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"]
-        )
-        page = browser.new_page(base_url=site.address)
-        page.set_default_timeout(300_000)
-        page.complaints = []
-        page.on("pageerror", lambda error: page.complaints.append(str(error)))
-        page.on(
-            "console",
-            lambda said: page.complaints.append(said.text) if said.type == "error" else None,
-        )
-        yield page
-        browser.close()
+    page = browser.new_page(base_url=site.address)
+    page.set_default_timeout(300_000)
+    page.complaints = []
+    page.on("pageerror", lambda error: page.complaints.append(str(error)))
+    page.on(
+        "console",
+        lambda said: page.complaints.append(said.text) if said.type == "error" else None,
+    )
+    return page
 
 
 def sign_in(page, site, to: str = "/account") -> None:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import json
 
-from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Span
+from tests.builders.detectors.detecting import detect
+from tests.builders.detectors.model_guesses import drop_known_guesses
 
 EMPTY = Register()
 CASE = load_register(
@@ -59,7 +60,8 @@ def at(text: str, value: str, register: Register = CASE) -> Span | None:
 def covered(text: str, value: str, register: Register = CASE) -> bool:
     """Whether every letter and digit of the first mention of ``value`` is in some span."""
     start = text.index(value)
-    inside = {i for s in detect(text, register) for i in range(s.start, s.end)}
+    spans = drop_known_guesses(text, detect(text, register))
+    inside = {i for s in spans for i in range(s.start, s.end)}
     return all(i in inside for i in range(start, start + len(value)) if text[i].isalnum())
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Entry, EntryKind, Register
+from tests.builders.detectors.detecting import detect
 
 AROUND = [
     "It was noted that {} came home.", "{} was seen at home.", "Seen: {}", "We met {}, who wept.",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-from services.redaction.detectors.base import Detector, detect
+from services.redaction.detectors.base import Detector
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
@@ -14,6 +14,8 @@ from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
 from services.redaction.domain.register import Register
+from tests.builders.detectors.detecting import detect
+from tests.builders.detectors.model_guesses import drop_known_guesses
 
 FOLDER = Path(__file__).parents[2] / "vectors" / "detection"
 
@@ -26,7 +28,7 @@ RULES: tuple[Detector, ...] = (
     EventDetector(),
     CodeDetector(),
 )
-"""The rules alone: what a statistical model adds is measured elsewhere."""
+"""Without the learned detector, whose finds are measured elsewhere."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +54,7 @@ def _vector(line: str) -> Vector:
 
 def failure(vector: Vector, register: Register) -> str:
     """What is wrong, or an empty string."""
-    spans = detect(vector.text, register, RULES)
+    spans = drop_known_guesses(vector.text, detect(vector.text, register, RULES))
     part = vector.covered or vector.text
     start = vector.text.index(part)
     over = [s for s in spans if s.start < start + len(part) and s.end > start]

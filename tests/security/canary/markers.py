@@ -33,11 +33,11 @@ class Markers:
         self._codes: dict[int, str] = {}
 
     def make(self, name: str) -> str:
-        """The marker of this name: in lower case, so that no detector takes it for a person."""
+        """The marker of this name: an adjective, so that neither rules nor model take it for a name."""
         digest = hashlib.sha256(name.encode()).digest()
         letters = "".join("abdefghkmnoprstuvwy"[byte % 19] for byte in digest[:8])
         self._names[letters.encode()] = name
-        return self.words.setdefault(name, f"zq{letters}")
+        return self.words.setdefault(name, f"unzq{letters}able")
 
     def adopt(self, name: str, value: str) -> str:
         """Use a value as a marker where a word will not do, as for a telephone number."""

@@ -14,7 +14,7 @@ from tests.security.canary.full_story import FullStory
 from tests.security.canary.site import open_site
 from tests.security.canary.stages import Canary
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr", "with_model")]
 
 
 @pytest.fixture(autouse=True)

@@ -143,4 +143,4 @@ def _describe_shape(form: dict[str, Any]) -> tuple[Any, ...]:
 
 
 def _remove_markers(text: str) -> str:
-    return re.sub(r"(?i)zq[a-z]{8}", PLAIN, text)
+    return re.sub(r"(?i)unzq[a-z]{8}able", PLAIN, text)

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+import pytest
+
 from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.spans import Category, Reason, Span
+
+pytestmark = pytest.mark.rules_alone("it runs no detection")
 
 
 def digits(text: str) -> Iterator[Span]:

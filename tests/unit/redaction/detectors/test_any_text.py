@@ -9,9 +9,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.redaction.detectors.base import detect, spans_to_json
+from services.redaction.detectors.base import spans_to_json
 from services.redaction.detectors.text.folding import fold, squash
 from tests.builders.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.detecting import detect
 
 ODD = st.text(
     alphabet=st.one_of(

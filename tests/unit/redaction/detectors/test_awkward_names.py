@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.register import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category
+from tests.builders.detectors.detecting import detect
 
 FIRST = ["Di", "Col", "Hon", "Bo", "Om", "Al", "Sam", "Ian", "Iolo", "Bo-Hai", "Sa'id", "Zoë"]
 LAST = [

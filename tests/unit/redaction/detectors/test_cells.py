@@ -7,9 +7,10 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.editions.apply import apply_replacements
-from services.redaction.engine.detection import detection
 from shared.domain.audience import Audience
 from tests.builders.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.detecting import detection
+from tests.builders.detectors.model_guesses import drop_known_guesses
 
 BORN = "[date of birth: March 2016]"
 
@@ -36,7 +37,7 @@ def reading_of(*parts):
 def shown(*parts, register=EMPTY, audience="REVIEWER"):
     """The cells of each block as an edition has them."""
     reading = reading_of(*parts)
-    spans = detection()(with_cells(reading), register)
+    spans = drop_known_guesses(reading.text, detection()(with_cells(reading), register))
     made = replacements(reading.text, spans, Audience.parse(audience), register, Labeller())
     return [
         ["".join(piece.text for piece in cell) for cell in block.cells]

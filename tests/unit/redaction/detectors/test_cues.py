@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from services.redaction.detectors.entities.lettered import lone_letters
 from services.redaction.detectors.tables import cues
 from tests.builders.detectors.case_register import EMPTY
+from tests.builders.detectors.detecting import detect
 
 SENTENCES = [
     (cues.KIN, "The {}, 34, was at home.", "34"),

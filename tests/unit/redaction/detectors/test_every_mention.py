@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.redaction.detectors.base import detect
+from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.mentions import (
     AROUND,
     FORMS,

@@ -6,8 +6,8 @@ import pytest
 
 from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.register import load_register
-from services.redaction.engine.detection import detection
 from services.redaction.readers.base.warnings import WARNINGS
+from tests.builders.detectors.detecting import detection
 
 PEOPLE = {"Mother": "Sarah Okafor", "Father": "Edward Marsh", "Aunt": "Clare Flynn"}
 REGISTER = load_register(

@@ -10,7 +10,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.redaction.detectors.base import detect
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.entities.streets import addresses
@@ -24,6 +23,9 @@ from services.redaction.detectors.structured.illegible import UnreadDetector
 from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.spans import Span
 from tests.builders.detectors.case_register import CASE
+from tests.builders.detectors.detecting import detect
+
+pytestmark = pytest.mark.rules_alone("it measures the rules' own cost")
 
 RULES: dict[str, Callable[[str], list[Span]]] = {
     "identifiers": lambda text: list(IdentifierDetector().find(text, CASE)),

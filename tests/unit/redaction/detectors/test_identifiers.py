@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from services.redaction.detectors.structured import checksums
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables
 from tests.builders.detectors.case_register import EMPTY, at, category, covered
+from tests.builders.detectors.detecting import detect
 
 POSITIVE = [
     ("the number 999 000 0026 was", "999 000 0026", C.HEALTH_NUMBER),

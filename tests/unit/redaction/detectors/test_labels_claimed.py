@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.base import detect
+from services.redaction.detectors import base
 from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.spreading import find_mentions
 from services.redaction.domain.register import Register
+from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.written_model import PERSON, PLACE, find
 
 WITH_AND_WITHOUT = pytest.mark.parametrize("known", [(), ("the",)], ids=["rules", "model"])
@@ -191,7 +192,8 @@ def test_a_word_that_no_list_has_as_a_name_needs_a_sign_in_another_text():
     ]
 
 
+@pytest.mark.rules_alone("it writes the model's scores itself")
 def test_a_post_is_not_sought_as_a_name():
     """It was only taken out with one."""
     model = lambda text, _case: Scores([Score(0, 6, *PERSON)], lambda _word: False)  # noqa: E731
-    assert detect("Doctor Zorvath rang.", Register(()), model=model).names == {"zorvath"}
+    assert base.detect("Doctor Zorvath rang.", Register(()), model=model).names == {"zorvath"}

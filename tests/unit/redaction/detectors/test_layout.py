@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.detectors.base import detect
 from services.redaction.detectors.text.layout import NOTHING, evened, unwrapped
 from services.redaction.readers.layout.hyphens import Hyphens
 from tests.builders.detectors.case_register import CASE
+from tests.builders.detectors.detecting import detect
 
 FULL = "The neighbour had rung the office twice that week, and so we were told"
 

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.detectors.base import DEFAULT, detect
+from services.redaction.detectors.base import DEFAULT
 from services.redaction.detectors.model import weights as model_module
 from services.redaction.detectors.model.detector import (
     NAME,
@@ -30,6 +30,7 @@ from services.redaction.detectors.model.weights import (
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.domain.errors import Corrupt
 from tests.builders.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.detecting import detect
 
 RULES = tuple(d for d in DEFAULT if d.name != NAME)
 KEPT = """

@@ -14,6 +14,8 @@ from benchmarks.train_quasi import of_written
 from benchmarks.uk_cases.written import read
 from services.redaction.detectors.model.weights import decode
 
+pytestmark = pytest.mark.rules_alone("it runs no detection")
+
 ROOT = Path(__file__).parents[4]
 TOWNS = ["Abelton", "Borwick", "Cadmoor", "Dunsley", "Elmstow", "Fernholt"]
 NOTES = "The plan was reviewed at the meeting.\nShe is a [[glass blower]] from [[Borwick]].\n"

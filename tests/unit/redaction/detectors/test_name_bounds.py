@@ -7,10 +7,10 @@ import json
 import pytest
 
 from services.redaction.domain.register import load_register
-from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.proof.needles import derive
 from services.redaction.proof.register import read_values
 from services.redaction.proof.search import View, search
+from tests.builders.detectors.detecting import detection
 
 PEOPLE = {
     "Child A": "Tamsin Rae Holdcroft", "Father": "Łukasz Żółkiewski", "Aunt": "Siobhán O'Dwyer",
@@ -24,7 +24,7 @@ REGISTER = json.dumps(
 
 def label(text: str) -> str:
     """The text with a label for each proposal, those for the verifier's sake included."""
-    for span in reversed(DETECT(text, load_register(REGISTER))):
+    for span in reversed(detection()(text, load_register(REGISTER))):
         text = f"{text[: span.start]}[{span.label}]{text[span.end :]}"
     return text
 

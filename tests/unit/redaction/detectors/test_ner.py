@@ -17,6 +17,8 @@ from services.redaction.ner.wordpiece import Vocabulary
 from tests.builders.chronologies import make_reading
 from tests.builders.detectors.written_model import BODY, PERSON, PLACE, find
 
+pytestmark = pytest.mark.rules_alone("it writes the model's scores itself")
+
 
 @pytest.mark.parametrize(
     ("text", "name"),

@@ -20,7 +20,10 @@ from tests.builders.detectors.case_register import CASE, EMPTY
 
 HERE = "tests.unit.redaction.detectors.brought_recognisers"
 # Presidio's own imports warn of what newer versions of their libraries will change.
-pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning", "ignore::FutureWarning")
+pytestmark = [
+    pytest.mark.filterwarnings("ignore::DeprecationWarning", "ignore::FutureWarning"),
+    pytest.mark.rules_alone("it tries an operator's recognisers"),
+]
 
 
 def named(*factories: str) -> list[str]:

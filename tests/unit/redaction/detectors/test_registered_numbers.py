@@ -6,10 +6,10 @@ from random import Random
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from services.redaction.domain.register import load_register
 from services.redaction.domain.spans import Category
 from tests.builders.detectors.case_register import EMPTY, category, found
+from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.written_numbers import (
     BY_CHANCE,
     POSTCODES,

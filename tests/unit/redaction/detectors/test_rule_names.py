@@ -4,13 +4,12 @@ import copy
 
 from benchmarks.uk_cases.generate import cases
 from benchmarks.uk_cases.stock import noisy_stock
-from services.redaction.detectors.base import detect
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.domain.decisions import proposal_id
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.spans import Category, Reason, Span, made_by
-from services.redaction.engine.verifier_matches import DETECT
 from tests.builders.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.detecting import detect, detection
 
 PLAIN = Span(0, 5, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", 0.5)
 
@@ -21,7 +20,7 @@ def test_no_span_of_benchmark_cases_lacks_a_rule():
         span.rule
         for case in cases(noisy_stock(), 2, 1)
         for document in case.documents
-        for span in DETECT(document.text, case.register)
+        for span in detection()(document.text, case.register)
     }
     assert {"register", "dates", "run.titled"} <= rules
     assert not rules & {"", ProperNameDetector.name}

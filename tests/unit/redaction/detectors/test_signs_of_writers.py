@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from tests.builders.detectors.case_register import CASE, EMPTY
+from tests.builders.detectors.detecting import detect
 
 GONE = [
     ("Key: MO = Moses Oyelaran\n12/3 MO rang.", "MO"),

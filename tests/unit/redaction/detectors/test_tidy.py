@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Register
+from tests.builders.detectors.detecting import detect
 
 
 @pytest.mark.parametrize(

@@ -14,9 +14,9 @@ from structlog.testing import capture_logs
 from services.redaction.detectors.plugged import detecting
 from services.redaction.detectors.scoring.uncased import uncased_stretches
 from services.redaction.domain.register import load_register
-from services.redaction.engine.detection import detection
 from services.redaction.engine.ner_model import NerModel, ner_detectors, tried
 from shared.domain.errors import Invalid
+from tests.builders.detectors.detecting import detection
 
 PROJECT = Path(__file__).parents[4]
 MODEL = "dslim/bert-base-NER-uncased"

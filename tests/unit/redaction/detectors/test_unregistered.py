@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from services.redaction.domain.spans import Category
 from tests.builders.detectors.case_register import EMPTY, at, covered
+from tests.builders.detectors.detecting import detect
+from tests.builders.detectors.model_guesses import drop_known_guesses
+from tests.builders.detectors.written_model import find
 
 PEOPLE = [
     ("spoke to mum's partner darren who was polite", ["darren"]),
@@ -181,4 +183,24 @@ def test_professionals_are_staff_with_their_role(text: str, name: str, role: str
 def test_ordinary_english_names_nobody(text: str) -> None:
     """Roles, kin and headings without a name are left alone."""
     people = {Category.PERSON, Category.STAFF}
-    assert [text[s.start : s.end] for s in detect(text, EMPTY) if s.category in people] == []
+    spans = drop_known_guesses(text, detect(text, EMPTY))
+    assert [text[s.start : s.end] for s in spans if s.category in people] == []
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("Her partner is known as 'Ghost' to police.", "Ghost"),
+        ("Neighbours, the Blacks, complained. Mrs Black says there is banging.", "Blacks"),
+        ("[03/02/2025, 18:02:11] Smudge: u there\n[03/02/2025, 18:02:40] Mum: wheres smudge now", "smudge"),
+        ("Then mr kettle came to the door.", "kettle"),
+        ("Two cats, Mittens and Socks, were taken away.", "Socks"),
+        ("She works at Curl Up on Fridays.", "Curl Up"),
+        ("3\tKaren\tBarefoot\tNurse", "Barefoot"),
+    ],
+)  # fmt: skip
+def test_no_model_overrules_a_cue_a_title_or_an_earlier_mention(text: str, name: str) -> None:
+    """Neither the real one, nor one that takes no word at all for a name."""
+    assert covered(text, name, EMPTY)
+    proposed, _listed = find(text, known=name.lower().split())
+    assert any(name in words for words in proposed)

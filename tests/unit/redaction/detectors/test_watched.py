@@ -8,6 +8,8 @@ import pytest
 
 from services.redaction.detectors.text import keyword_index
 
+pytestmark = pytest.mark.rules_alone("it runs no detection")
+
 
 @pytest.fixture(autouse=True)
 def only_these_sets(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:

@@ -10,6 +10,8 @@ import pytest
 from services.redaction.detectors import wordlist
 from services.redaction.detectors.wordlist import DATA, WordFile
 
+pytestmark = pytest.mark.rules_alone("it runs no detection")
+
 FILES = sorted(DATA.iterdir())
 
 

@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Entry, EntryKind, Register, load_register
 from tests.builders.detectors.case_register import covered
+from tests.builders.detectors.detecting import detect
 
 HOUSEHOLD = load_register(
     json.dumps(

@@ -1,0 +1,40 @@
+"""A real browser, started once for each file of tests."""
+
+from __future__ import annotations
+
+import shutil
+
+import pytest
+
+from tests.servers import absent
+
+CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium") or ""
+"""The shell is the same engine, without the windows and toolbars that take seconds to start."""
+
+
+@pytest.fixture(scope="module")
+def chromium():
+    """Not for the session: Playwright keeps an event loop running, which other libraries refuse."""
+    if not CHROMIUM:
+        absent("chromium")
+    from playwright.sync_api import sync_playwright
+
+    from tests.browser.visitor import AXE
+
+    if not AXE.is_file():
+        absent("axe-core, which `make gate` installs,")
+
+    with sync_playwright() as playwright:
+        opened = playwright.chromium.launch(
+            executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"]
+        )
+        yield opened
+        opened.close()
+
+
+@pytest.fixture
+def browser(chromium):
+    """Chromium, with no page or cookie of an earlier test."""
+    yield chromium
+    for context in chromium.contexts:
+        context.close()
