@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import shlex
+import sys
 from pathlib import Path
 
 PROJECT = Path(__file__).resolve().parents[2]
@@ -18,3 +20,9 @@ def typed(page: str, heading: str, kind: str = "console") -> str:
     blocks = [block for found, block in _BLOCK.findall(section) if found == kind]
     assert blocks, f"{page} has nothing of the kind below {heading}"
     return re.sub(r"^[#$] ", "", "".join(blocks), flags=re.MULTILINE)
+
+
+def resolve_command(script: str) -> str:
+    """A page's commands, with this Python and this checkout as `lockgate`."""
+    command = shlex.join([sys.executable, "-m", "services.cli"])
+    return re.sub(r"\.venv/bin/lockgate|\Alockgate", lambda _: command, script)

@@ -96,7 +96,7 @@ def typed(command: str, running: LeastRights, node: RabbitMQ, folder: Path) -> t
     script = "\n".join(
         [
             "set -o pipefail",
-            f'lockgate() {{ {sys.executable} -m services.cli "$@"; }}',
+            f'lockgate() {{ "{sys.executable}" -m services.cli "$@"; }}',
             node.shell,
             command.replace(":8082/", f":{running.manage_port('intake', 'work')}/"),
         ]

@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 
@@ -23,18 +24,18 @@ from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import answers
 from services.commands.demo.free_port import free_port
 from services.commands.demo.story import SEATS, Story
-from services.commands.packages import keeping
-from shared.crypto.recipients import Suite
+from shared.adapters.keys_file import FileKeys, read_passphrase
+from tests.builders.ceremony import Ceremony, find_steps
 from tests.builders.deploy import systemd
 from tests.builders.notification.mailbox import attachments, pages, parsed
-from tests.builders.project import typed
+from tests.builders.project import resolve_command, typed
 from tests.environment import clear_settings
 from tests.installations import PROJECT
 from tests.server_processes.process import Process
 from tests.simulators.clamd import FakeClamd
 from tests.simulators.smtp import Relay, relay, write_certificate
 
-pytestmark = [pytest.mark.slow, pytest.mark.long]
+pytestmark = pytest.mark.slow
 
 PAGE = "runbooks/install.md"
 NAME, PANEL = "Wharfe Safeguarding Children Partnership", "reviews@panel.internal"
@@ -54,7 +55,6 @@ def shell(tmp_path: Path, mail: Relay) -> Iterator[dict[str, str]]:
     port, passphrase = free_port(), tmp_path / "root.passphrase"
     passphrase.write_text("some words\n")
     passphrase.chmod(0o400)
-    keeping.make_in_shares(tmp_path / "recovery.key", Suite("mlkem768-x25519"), 5, 3)
     values = {
         "BASE_URL": f"http://127.0.0.1:{port}",
         "MAIL_URL": f"smtp://127.0.0.1:{mail.port}",
@@ -68,7 +68,7 @@ def shell(tmp_path: Path, mail: Relay) -> Iterator[dict[str, str]]:
         "COOKIE_NOTICE": "https://wharfe.example/cookies",
         "PANEL_MAILBOX": PANEL,
         **{f"{body}_MAILBOX": "notices@body.internal" for body in ("DFE", "OFSTED", "NSPCC")},
-        "BACKUP_RECOVERY_KEY_FILE": str(tmp_path / "recovery.key.public"),
+        "BACKUP_RECOVERY_KEY_FILE": str(tmp_path / "offline" / "recovery.key.public"),
     }
     example = systemd.HERE / "settings" / "lockgate.env"
     table = "".join(re.findall(r"\n\|.*", (PROJECT / "docs" / PAGE).read_text()))
@@ -99,8 +99,7 @@ def shell(tmp_path: Path, mail: Relay) -> Iterator[dict[str, str]]:
 
 def follow_step(heading: str, shell: dict[str, str]) -> str:
     """What one step's commands print; each must end well."""
-    command = f"{sys.executable} -m services.cli"
-    script = typed(PAGE, heading, "sh").replace(".venv/bin/lockgate", command)
+    script = resolve_command(typed(PAGE, heading, "sh"))
     done = subprocess.run(
         ["bash", "-euc", script], cwd=PROJECT, env=shell, capture_output=True, text=True,
         check=False, timeout=600,
@@ -167,26 +166,50 @@ def set_up_people(administrator: Player, mail: Relay) -> Story:
     return story
 
 
-def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tmp_path):
-    """And doctor finds it ready but for the name model, which tests never fetch, and libheif."""
-    first = follow_step("3.", shell)
+@contextmanager
+def run_unit(shell: dict[str, str], log: Path) -> Iterator[None]:
+    """Run the unit's command until it answers, and stop it afterwards."""
     unit = dict(systemd.parsed(systemd.HERE / "units" / "lockgate.service")["Service"])
     command = [sys.executable, "-m", "services.cli", *unit["ExecStart"].split()[1:]]
-    running = Process(command, tmp_path / "lockgate.log", shell)
+    running = Process(command, log, shell)
     try:
         running.await_ready(lambda: answers(shell["LOCKGATE_BASE_URL"]))
+        yield
+    finally:
+        running.end(signal.SIGTERM, 300)
+
+
+def test_the_root_key_still_opens_after_the_ceremony(shell, tmp_path):
+    """The runbook has made its passphrase by the time that it links there."""
+    key = Path(shell["LOCKGATE_DATA_DIR"], "keys", "root.key")
+    passphrase = Path(shell["LOCKGATE_ROOT_PASSPHRASE_FILE"])
+    made = FileKeys.load_or_create(key, read_passphrase(passphrase)).root_id
+    server = Ceremony(tmp_path / "server", shell)
+    assert re.findall(r"root-\w+", server.follow(find_steps(PAGE, "4."))) == [made, made]
+    assert server.read_paper().startswith(passphrase.read_text())
+    assert FileKeys.load_or_create(key, read_passphrase(passphrase)).root_id == made
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("with_model")
+def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tmp_path):
+    """Its links to the ceremony are followed, and the site starts again after them."""
+    offline, server = Ceremony(tmp_path / "offline", shell), Ceremony(tmp_path / "server", shell)
+    offline.follow(find_steps(PAGE, "2."))
+    first = follow_step("3.", shell)
+    with run_unit(shell, tmp_path / "first.log"):
         follow_step("4.", shell)
+        server.follow(find_steps(PAGE, "4."))
+    with run_unit(shell, tmp_path / "second.log"):
         group = follow_step("5.", shell).partition("\nready for real records\n")[2]
         assert "ok        newest backup" in group
-        noted = set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE))
-        assert noted - {"HEIC pictures"} == {"name model"}
+        assert set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE)) <= {"HEIC pictures"}
+        assert "whole and authentic" in offline.follow(find_steps(PAGE, "5."))
         story = set_up_people(accept_invitation(first, "pat@example.org"), mail)
         story.fill_register()
         story.write_decision()
         story.sign_decision()
         story.wait_for_receipt()
-    finally:
-        running.end(signal.SIGTERM, 300)
     [pack] = [one for one in map(parsed, mail.received) if one["To"] == PANEL and attachments(one)]
     assert NAME in pack["Subject"]
     assert NAME in pack.get_body(("plain",)).get_content()

@@ -28,6 +28,7 @@ from shared.contracts.events import QUEUES
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.runtime.compose import open_bus, open_keys
 from shared.settings import Settings
+from tests.builders.project import resolve_command
 from tests.builders.runbooks import EVERY, PAGES, blocks
 from tests.environment import clear_settings
 from tests.installations import PROJECT, Lockgate, fresh_settings
@@ -66,7 +67,7 @@ def pages() -> list[str]:
 def follow(page: str, place: Place) -> str:
     """Run a page's blocks in one shell; every command must end well. Answers what was said."""
     script = "\n".join(["set -euo pipefail", *blocks(page)])
-    script = script.replace(".venv/bin/lockgate", f"{sys.executable} -m services.cli")
+    script = resolve_command(script)
     done = subprocess.run(
         ["bash", "-c", script], cwd=PROJECT, env=place.environment, capture_output=True, text=True,
         check=False, timeout=_PATIENCE,

@@ -10,7 +10,6 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 from collections.abc import Callable
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -21,7 +20,7 @@ from services.commands.demo.free_port import free_port
 from services.commands.prepare.certificates import authority, certify
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings, load_settings
-from tests.builders.project import PROJECT, typed
+from tests.builders.project import PROJECT, resolve_command, typed
 
 OWN_LAYERS = """
 mount -t tmpfs layers "$LAYERS"
@@ -63,8 +62,7 @@ def test_archives_hold_what_each_part_needs(page: str, heading: str, tmp_path: P
     """Packs are for the Panel whose file was given; the operator has storage's keys."""
     for name in OWN:
         (tmp_path / name).write_text(f"own {name}\n")
-    command = f"{sys.executable} -m services.cli"
-    run(typed(page, heading, "sh").replace(".venv/bin/lockgate", command), tmp_path)
+    run(resolve_command(typed(page, heading, "sh")), tmp_path)
     prepared, held = tmp_path / "prepared", {}
     for name in ("intake", "storage", "notification", "operator"):
         run(
@@ -177,6 +175,31 @@ def test_the_shell_of_the_runbooks_has_what_root_made(
     settings = settings_in(said, monkeypatch)
     assert settings.base_url == "https://lockgate.example"
     assert settings.data_dir == Path("/var/lib/lockgate")
+
+
+def test_following_the_runbook_again_keeps_the_secrets(root: Callable[[str], str]) -> None:
+    """A new passphrase would lock the root key. A person's shell goes on after an error."""
+    made = typed("runbooks/install.md", "2. User, folders and settings")
+    kept = "sha256sum /etc/lockgate/*"
+    said = root(f"{made}\necho >> /etc/lockgate/lockgate.env; {kept}; echo; set +e\n{made}\n{kept}")
+    before, after = said.strip().split("\n\n")
+    assert "root.passphrase" in before
+    assert after == before
+
+
+def test_an_overwritten_passphrase_is_put_back(root: Callable[[str], str]) -> None:
+    """From the copy that systemd holds for the running service, which a folder stands for here."""
+    made = typed("runbooks/install.md", "2. User, folders and settings")
+    mended = typed("runbooks/lost-root-key.md", "The passphrase file was overwritten")
+    said = root(f"""{made}
+        mount -t tmpfs run /run
+        install -D -t /run/credentials/lockgate.service /etc/lockgate/root.passphrase
+        cat /etc/lockgate/root.passphrase; echo six words > /etc/lockgate/root.passphrase
+        {only(mended, "install ")}
+        deploy/systemd/shell.sh lockgate -c 'cat "$LOCKGATE_ROOT_PASSPHRASE_FILE"'
+    """)
+    first, now = said.splitlines()
+    assert now == first
 
 
 def test_the_shell_reads_quoted_settings_as_systemd_does(root: Callable[[str], str]) -> None:
