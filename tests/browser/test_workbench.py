@@ -8,7 +8,7 @@ from services.commands.demo import files
 from services.commands.demo.cast import REGISTER
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import ProposalState, Region, Review, ReviewState
-from services.redaction.handlers.deciding.proposals import decide
+from services.redaction.web.desk import Desk
 from tests.browser.workbench_steps import (
     decide_all,
     keep_all,
@@ -133,7 +133,7 @@ def test_no_decision_is_lost_and_none_overwrites_a_colleague(site, opened):
     assert "decide" in stored
     assert not [one for one in ("Priya", "March", "07700") if one in stored]
     phone = site.proposals("doc-1")[3]
-    site.do(decide, "doc-1", [phone.id], ProposalState.ACCEPTED, person=COLLEAGUE, clock=site.clock)
+    site.act(Desk.decide, "doc-1", [phone.id], ProposalState.ACCEPTED, person=COLLEAGUE)
     page.context.clear_cookies()
     page.context.set_offline(False)
     officer.reads("You were signed out")

@@ -5,12 +5,11 @@ from __future__ import annotations
 import re
 
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.handlers.deciding import withholding
 from services.redaction.handlers.reading import reviews
 from shared.ports.releases import Released
 from shared.ports.vault import Actor
 from tests.builders.chronologies import REGISTER, as_docx
-from tests.builders.redaction.room import CASE, OFFICER
+from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import MANAGER
 
 REVIEWER, MOTHER, FAMILY = "per-reviewer", "per-mother", "FAMILY:Mother"
@@ -87,8 +86,12 @@ class Case:
         """The officer withholds some words from all relatives."""
         [item] = self.site.items(document)
         start = reviews.open_reading(item, self.site.vault, Actor("t", "t")).text.index(words)
-        self.site.do(
-            withholding.withhold, f"pas-{start}", document, item=item.id, start=start,
-            end=start + len(words), audiences=["FAMILY"], reason="informant", person=OFFICER,
-            clock=self.site.clock,
-        )  # fmt: skip
+        self.site.withhold(
+            f"pas-{start}",
+            document,
+            item=item.id,
+            start=start,
+            end=start + len(words),
+            audiences=["FAMILY"],
+            reason="informant",
+        )

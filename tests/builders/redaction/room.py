@@ -10,6 +10,8 @@ from hashlib import sha256
 from random import Random
 from unittest.mock import patch
 
+from flask import Flask, g
+
 from services.redaction.bootstrap import RECORDS
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.policy import POLICY_VERSION
@@ -44,10 +46,13 @@ from services.redaction.handlers.approving import (
 )
 from services.redaction.handlers.approving.clearance import Answered, Clearance
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.deciding import changes, proposals
+from services.redaction.handlers.deciding.withholding import passages_of
 from services.redaction.handlers.reading import readings, registers, rereading, reviews
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.readers.host.client import Attachment, ReadResult
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages.withhold import Chosen, withhold_all
 from shared.adapters.uow_sql import SqlUnits
 from shared.contracts.envelope import Event
 from shared.contracts.events import check_body, spec
@@ -55,9 +60,11 @@ from shared.crypto.document_keys import own_document_key
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
+from shared.domain.policy import Subject
 from shared.ports.source import Source
 from shared.ports.vault import Actor, ObjectContext
 from shared.web import projection
+from shared.web.access import Identity
 from tests.platform_kit import FakeClock
 from tests.simulators.vault import VaultSimulator
 
@@ -73,6 +80,7 @@ REGISTER = {
 AUDIENCES = ("REVIEWER", "PANEL")
 DOCUMENT_KEY = own_document_key(b"d" * 32)
 SIGN_PDF = partial(signed_pdf, signer=DOCUMENT_KEY)
+_APP = Flask(__name__)
 
 
 def paragraphs(text: str, *, pages: int = 0, unread: tuple[int, ...] = ()) -> Reading:
@@ -321,12 +329,38 @@ class Room:
             return [json.loads(row.payload) for row in rows]
 
     # --- what people do -----------------------------------------------------------------------
+    def act(self, action, *args, person: str = OFFICER, **named):
+        """Call what a page or the API calls with the ``Desk``, as this person."""
+        with _APP.app_context():
+            g.identity = Identity(Subject(person=person))
+            return action(Desk(self.units, self.vault, None, self.clock), *args, **named)
+
     def decide_all(self, document: str, person: str = OFFICER) -> int:
-        """Accept what is open."""
-        return self.do(proposals.accept_rest, document, person=person, clock=self.clock)
+        """Accept what is open; the same words are then taken out in the whole case."""
+        return self.act(Desk.accept_rest, document, person=person)
+
+    def decide_here(self, document: str, state: ProposalState = ProposalState.ACCEPTED) -> None:
+        """Give every mark of a document one state, in these places only."""
+        marks = {one.id: one.state for one in self.proposals(document) if one.state is not state}
+        how = {"state": state, "everywhere": False, "scope": "here"}
+        if marks:
+            self.act(Desk.apply_change, document, "decide", marks=marks, **how)
+
+    def withhold(self, key: str, document: str, *, person: str = OFFICER, **what) -> None:
+        """Withhold a passage in the workbench; ``key`` becomes its id."""
+        change = {"key": key, "op": "withhold", "item": "", "start": 0, "whole": False, **what}
+        changes.apply(document, change, self.act(Desk.act_as_officer, person=person), self.units)
+
+    def withhold_at_approval(self, document: str, **what) -> str:
+        """Withhold a passage from the second reader's page; its id."""
+        before = self.do(passages_of, self.review(document))
+        self.act(withhold_all, document, [Chosen(**what)], at_approval=True, person=APPROVER)
+        (made,) = (one for one in self.do(passages_of, self.review(document)) if one not in before)
+        return made.id
 
     def do(self, handler, *args, **named):
-        """A handler in its own transaction."""
+        """A handler in its own transaction. Marks are decided by ``act``, or nothing spreads."""
+        assert handler.__module__ != proposals.__name__
         with self.units() as uow:
             answer = handler(*args, uow=uow, **named)
             uow.commit()
@@ -334,31 +368,20 @@ class Room:
 
     def add_words(self, document: str, words: str, person: str = OFFICER) -> int:
         """Take words out by hand."""
-        read = [
-            (item, reviews.open_reading(item, self.vault, Actor(person, "review")))
-            for item in self.items(document)
-            if item.state == "read"
-        ]
-        with self.units() as uow:
-            salt = registers.open_register(
-                uow.get(CaseRegister, CASE), self.vault, Actor(person, "review")
-            ).salt
-        return self.do(
-            proposals.add_words, document, words, category=Category.PLACE, label="Place 1",
-            reason=Reason.QUASI_ID, readings=read, salt=salt, person=person, clock=self.clock,
-        )  # fmt: skip
+        kind = Category.PLACE, "Place 1", Reason.QUASI_ID
+        return self.act(Desk.add_words, document, words, *kind, person=person)
 
     def draw(self, document: str, item: str, page: int = 1, person: str = OFFICER) -> str:
         """Draw a box on a page."""
         key = proposals.new_region_id()
         box = Region(key, item, document, CASE, page, 1.0, 1.0, 9.0, 9.0, "", person,
                      self.clock.now())  # fmt: skip
-        self.do(proposals.draw_region, box)
+        self.act(Desk.draw, box, person=person)
         return key
 
     def submit(self, document: str, person: str = OFFICER) -> None:
         """Hand it to the second reader."""
-        self.do(approvals.submit, document, person=person, clock=self.clock)
+        self.act(Desk.submit, document, person=person)
 
     def approve(self, document: str, *audiences: str, person: str = APPROVER) -> list[str]:
         """Approve for audiences (for a reviewer unless told); editions are built by ``work``."""

@@ -10,9 +10,8 @@ from docx.shared import Cm
 from PIL import Image
 
 from services.redaction.domain.records import EditionState, SpotState
-from services.redaction.handlers.deciding import proposals
 from services.redaction.handlers.reading import reviews
-from tests.builders.redaction.room import OFFICER
+from services.redaction.web.desk import Desk
 from tests.builders.redaction.withholding import FATHER, text_of, words_of
 from tests.builders.redaction.workbench import Bench
 
@@ -58,9 +57,7 @@ def check_pictures(site, document):
         for page in item.unread_pages:
             Bench(site, document).do("checked", item=item.id, page=page)
     spots = [one.id for one in site.do(reviews.current_spots, site.review(document))]
-    site.do(
-        proposals.decide_spots, document, spots, SpotState.LEFT, person=OFFICER, clock=site.clock
-    )
+    site.act(Desk.decide_spots, document, spots, SpotState.LEFT)
 
 
 def release(site, document, *audiences):

@@ -8,7 +8,6 @@ from openpyxl import Workbook
 from pdfminer.high_level import extract_text
 
 from services.redaction.domain.records import EditionState
-from services.redaction.handlers.deciding import withholding
 from services.redaction.handlers.reading import reviews
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor
@@ -85,7 +84,9 @@ def withhold(site, *audiences: str, person: str = OFFICER, **more) -> str:
     text = text_of(site, item)
     place = {"item": item.id, "start": text.find("Oscar"), "end": text.find("shouted") + 8}
     named = {"audiences": audiences, "reason": "disclosure", **place, **more}
-    site.do(withholding.withhold, key, "doc-1", person=person, clock=site.clock, **named)
+    if named.pop("at_approval", False):
+        return site.withhold_at_approval("doc-1", **named)
+    site.withhold(key, "doc-1", person=person, **named)
     return key
 
 

@@ -10,7 +10,6 @@ import pytest
 
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving import clearance, file_questions
-from services.redaction.handlers.deciding import withholding
 from services.redaction.handlers.reading import by_document, parsed_readings
 from services.redaction.handlers.reading.caches import MINUTE, Cache
 from services.redaction.handlers.reading.taken_words import load_taken
@@ -40,11 +39,13 @@ def _set_state(site, document, words, state):
 
 
 def _withhold(site, document, start, words, person=OFFICER):
-    site.do(
-        withholding.withhold, f"passage-{document}", document, item=f"{document}.v1.0", start=start,
-        end=start + len(words), audiences=[MOTHER], reason="third-party", person=person,
-        clock=site.clock, at_approval=person == APPROVER,
-    )  # fmt: skip
+    place = {"item": f"{document}.v1.0", "start": start, "end": start + len(words)}
+    if person == APPROVER:
+        site.withhold_at_approval(document, audiences=[MOTHER], reason="third-party", **place)
+    else:
+        site.withhold(
+            f"passage-{document}", document, audiences=[MOTHER], reason="third-party", **place
+        )
 
 
 def _relabel(table):
@@ -159,7 +160,7 @@ def test_only_a_changed_document_is_loaded_again(site):
 
     derive()
     derive()
-    site.decide_all("two")
+    site.decide_here("two")
     derive()
     assert loaded == [("asked", "one", "two"), ("two",)]
     assert joined == [{}]

@@ -3,6 +3,7 @@
 import html
 import shutil
 from io import BytesIO
+from unittest.mock import patch
 
 import pytest
 from docx import Document
@@ -10,9 +11,10 @@ from docx import Document
 from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.engine.secret_matching import SecretMatcher
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import proposals, secret_search, withholding
+from services.redaction.handlers.deciding import changes, secret_search, withholding
 from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
 from services.redaction.handlers.reading import reviews
+from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Unavailable
 from tests.builders import files
@@ -96,7 +98,7 @@ def test_a_later_file_loses_the_passage_and_waits_for_an_answer(
     withhold(site, FATHER)
     site.accept("doc-2", make())
     spots = [one.id for one in site.do(reviews.current_spots, site.review("doc-2"))]
-    site.do(proposals.decide_spots, "doc-2", spots, SpotState.LEFT, person=OFFICER, clock=clock)
+    site.act(Desk.decide_spots, "doc-2", spots, SpotState.LEFT)
     site.decide_all("doc-2")
     site.submit("doc-2")
     with pytest.raises(Conflict, match="risks-unanswered"):
@@ -221,7 +223,8 @@ def test_partners_read_no_document_with_names_until_it_was_searched(site):
     """Then only the one that holds the passage stays closed."""
     site.accept("doc-2", ELSEWHERE)
     site.accept("doc-3", b"Nothing happened.")
-    withhold(site, "PARTNER")
+    with patch.object(changes, "apply_secrets"):  # as if the request died before its own search
+        withhold(site, "PARTNER")
 
     def closed():
         return [

@@ -20,6 +20,7 @@ from services.redaction.handlers.building.editions import edition_context
 from services.redaction.handlers.chronology.chronology_files import MERGER, lines_context
 from services.redaction.handlers.deciding import proposals
 from services.redaction.handlers.reading import reviews
+from services.redaction.web.desk import Desk
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
@@ -248,7 +249,7 @@ def test_words_under_a_drawn_box_are_in_no_row(case):
             proposals.new_region_id(), item.id, "doc-h", CASE, 1, word.x0, word.y0 + 2, word.x1,
             word.y1 - 2, "", OFFICER, case.site.clock.now(),
         )  # fmt: skip
-        case.site.do(proposals.draw_region, box)
+        case.site.act(Desk.draw, box)
     case.share("doc-h")
     rows = case.rows(REVIEWER)
     assert column(rows, "date") == ["2016-05-22", "2016-05-23", "2016-05-23", "[Withheld]"]

@@ -26,6 +26,7 @@ from services.redaction.engine import pipeline
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import proposals
+from services.redaction.web.desk import Desk
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.vault import Actor, ObjectContext
@@ -102,7 +103,7 @@ def test_nothing_is_submitted_while_a_proposal_or_a_page_is_open(room: Room):
     with pytest.raises(Conflict, match="pages-not-checked"):
         room.submit("doc-1")
     [item] = room.items("doc-1")
-    room.do(proposals.check_page, "doc-1", item.id, 2, person=OFFICER, clock=room.clock)
+    room.act(Desk.check_page, "doc-1", item.id, 2)
     room.submit("doc-1")
     with pytest.raises(Conflict, match="review-not-open"):
         room.submit("doc-1")
@@ -118,7 +119,7 @@ def test_nobody_approves_their_own_work(room: Room, work: str):
     hands[work] = APPROVER
     room.decide_all("doc-1", hands["decided"])
     room.draw("doc-1", item.id, person=hands["drew"])
-    room.do(proposals.check_page, "doc-1", item.id, 2, person=hands["looked"], clock=room.clock)
+    room.act(Desk.check_page, "doc-1", item.id, 2, person=hands["looked"])
     room.add_words("doc-1", "Larch Grove", hands["added"])
     room.submit("doc-1", hands["submitted"])
     with pytest.raises(Refused, match="own-work"):
@@ -295,10 +296,7 @@ def test_going_back_to_earlier_decisions_makes_an_edition_under_a_new_id(decided
     decided.work()
     decided.do(approvals.send_back, "doc-1")
     [added] = [one for one in decided.proposals("doc-1") if one.detector == "person"]
-    decided.do(
-        proposals.decide, "doc-1", [added.id], ProposalState.REJECTED,
-        person=OFFICER, clock=decided.clock,
-    )  # fmt: skip
+    decided.act(Desk.decide, "doc-1", [added.id], ProposalState.REJECTED)
     decided.submit("doc-1")
     decided.approve("doc-1")
     decided.work()
@@ -406,13 +404,25 @@ def test_a_withheld_page_that_is_uncovered_must_be_looked_at_again(room: Room):
         room.clock.now(),
     )  # fmt: skip
     for _ in range(2):
-        room.do(proposals.withhold_page, whole, clock=room.clock)
+        room.act(Desk.withhold, whole)
     with room.units() as uow:
         [drawn] = uow.find(Region)
         assert uow.count(PageCheck) == 1
-    room.do(proposals.remove_region, "doc-1", drawn.id)
+    room.act(Desk.undraw, "doc-1", drawn.id)
     with pytest.raises(Conflict, match="pages-not-checked"):
         room.submit("doc-1")
+
+
+def test_the_released_handlers_still_decide_marks(room: Room):
+    """No page calls them, but programs written against a release may."""
+    for document in ("doc-1", "doc-2"):
+        room.accept(document, TEXT)
+    first, *_, last = room.proposals("doc-1")
+    with room.units() as uow:
+        by = {"state": ProposalState.REJECTED, "person": OFFICER, "uow": uow, "clock": room.clock}
+        assert proposals.decide("doc-1", [first.id], **by) == 1
+        assert proposals.decide_value("doc-1", last.id, **by) == 2
+        assert proposals.decide_label("doc-1", "Mother", **by) == 2
 
 
 def test_decisions_reach_only_what_is_open_and_present(room: Room):
@@ -420,29 +430,22 @@ def test_decisions_reach_only_what_is_open_and_present(room: Room):
     room.accept("doc-1", TEXT)
     room.accept("doc-2", TEXT)
     room.accept("doc-3", TEXT)
-    room.decide_all("doc-3")
+    room.decide_here("doc-3")
     room.submit("doc-3")
+    for copy in ("doc-1", "doc-2"):  # submitting decided them too
+        room.decide_here(copy, ProposalState.OPEN)
     foreign = room.proposals("doc-2")[0].id
     with pytest.raises(Invalid, match="proposal-missing"):
-        room.do(
-            proposals.decide, "doc-1", [foreign], ProposalState.ACCEPTED,
-            person=OFFICER, clock=room.clock,
-        )  # fmt: skip
+        room.act(Desk.decide, "doc-1", [foreign], ProposalState.ACCEPTED)
     mine = room.proposals("doc-1")[0].id
-    changed = room.do(
-        proposals.decide_value, "doc-1", mine, ProposalState.REJECTED,
-        person=OFFICER, clock=room.clock,
-    )  # fmt: skip
+    changed = room.act(Desk.decide_value, "doc-1", mine, ProposalState.REJECTED)
     assert changed == 1  # a match of the register is kept only where it was seen
-    assert room.do(
-        proposals.decide_value, "doc-1", room.proposals("doc-1")[-1].id, ProposalState.REJECTED,
-        person=OFFICER, clock=room.clock,
-    ) == 2  # fmt: skip
+    assert (
+        room.act(Desk.decide_value, "doc-1", room.proposals("doc-1")[-1].id, ProposalState.REJECTED)
+        == 2
+    )
     assert set(room.states("doc-3")) == {ProposalState.ACCEPTED}
-    assert room.do(
-        proposals.decide_label, "doc-1", "Mother", ProposalState.ACCEPTED,
-        person=OFFICER, clock=room.clock,
-    ) == 2  # fmt: skip
+    assert room.act(Desk.decide_label, "doc-1", "Mother", ProposalState.ACCEPTED) == 2
 
 
 def test_words_that_are_not_there_are_refused(room: Room):
@@ -611,7 +614,7 @@ def test_pages_are_drawn_as_finely_as_the_workshop_is_set(
     room.read.readings[b"scan"] = paragraphs("", pages=1, unread=(1,))
     room.accept("doc-1", b"scan")
     [item] = room.items("doc-1")
-    room.do(proposals.check_page, "doc-1", item.id, 1, person=OFFICER, clock=room.clock)
+    room.act(Desk.check_page, "doc-1", item.id, 1)
     room.submit("doc-1")
     room.approve("doc-1")
     room.work()
@@ -629,10 +632,7 @@ def keep_and_prove(room: Room, document: str, text: str) -> EditionState:
     room.consumers["edition.approved"] = truly
     room.accept(document, text.encode())
     first = room.proposals(document)[0]
-    room.do(
-        proposals.decide, document, [first.id], ProposalState.REJECTED,
-        person=OFFICER, clock=room.clock,
-    )  # fmt: skip
+    room.act(Desk.decide, document, [first.id], ProposalState.REJECTED)
     room.decide_all(document)
     room.submit(document)
     room.answer(document)
@@ -664,10 +664,7 @@ def test_the_verifier_is_told_only_of_what_stays_in_the_edition(room: Room):
     """Kept mentions go with their neighbours; what is taken out for this audience does not."""
     room.accept("doc-1", KEPT_TEXT.encode())
     amelia, _ = room.proposals("doc-1")
-    room.do(
-        proposals.decide, "doc-1", [amelia.id], ProposalState.REJECTED,
-        person=OFFICER, clock=room.clock,
-    )  # fmt: skip
+    room.act(Desk.decide, "doc-1", [amelia.id], ProposalState.REJECTED)
     room.decide_all("doc-1")
     room.submit("doc-1")
     room.answer("doc-1")

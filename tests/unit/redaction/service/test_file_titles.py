@@ -11,7 +11,7 @@ import pytest
 from services.redaction.domain.file_titles import make_standard_titles
 from services.redaction.domain.records import EditionState
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import file_titles, withholding
+from services.redaction.handlers.deciding import file_titles
 from shared.domain.errors import Refused
 from shared.edition_titles import read_title, seal_title
 from shared.ports.vault import Actor
@@ -38,10 +38,7 @@ def list_titles(site: Site, audience: str = "REVIEWER") -> list[str]:
 
 def withhold(site: Site, document: str, **what: object) -> None:
     """Withhold something from the mother."""
-    site.do(
-        withholding.withhold, "passage-1", document, audiences=[MOTHER], reason="third-party",
-        person=OFFICER, clock=site.clock, **what,
-    )  # fmt: skip
+    site.withhold("passage-1", document, audiences=[MOTHER], reason="third-party", **what)
 
 
 def withhold_secret(site: Site) -> None:

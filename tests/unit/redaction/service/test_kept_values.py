@@ -11,7 +11,6 @@ import pytest
 from services.redaction.domain.records import Edition, EditionState, ProposalState, RiskAnswer
 from services.redaction.domain.residual import RiskKind, make_risk
 from services.redaction.handlers.approving.kept_values import shows_unexplained_value
-from services.redaction.handlers.deciding import withholding
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.builders.redaction.older_cases import upgrade_after
@@ -88,10 +87,15 @@ def test_the_page_asks_it_for_the_panel(site: Site):
 
 def test_nobody_is_asked_about_what_they_may_read_or_will_not_get(site: Site):
     """A relative's own name, an agency's own record, and a name inside a withheld passage."""
-    site.do(
-        withholding.withhold, "passage-1", "doc-1", item=site.items("doc-1")[0].id, start=0, end=38,
-        audiences=["REVIEWER"], reason="harm", person=OFFICER, clock=site.clock,
-    )  # fmt: skip
+    site.withhold(
+        "passage-1",
+        "doc-1",
+        item=site.items("doc-1")[0].id,
+        start=0,
+        end=38,
+        audiences=["REVIEWER"],
+        reason="harm",
+    )
     keep(site, "Becky Marsh")
     asked = {one: list_asked(site, one) for one in ("FAMILY:Mother", "OWN", "REVIEWER", "PANEL")}
     assert asked == {"FAMILY:Mother": [], "OWN": [], "REVIEWER": [], "PANEL": ["Becky Marsh"]}

@@ -192,7 +192,7 @@ def test_what_is_not_a_person_is_dismissed(site: Site):
     """What nobody decided stays in the document; what somebody took out stays out."""
     text = b"Her mother sent the Vorquell to the village."
     site.accept("doc-1", text)
-    site.decide_all("doc-1")
+    site.decide_here("doc-1")
     site.accept("doc-2", text + b" It shut.")
     officer, thing = site.browser(OFFICER), people(site)["Vorquell"]
     form = {"stranger": thing["id"], "version": 1, "ask": "yes"}
@@ -223,21 +223,29 @@ def test_a_change_says_first_what_it_withdraws_and_only_that_is_built_again(shar
     assert "[Clerk] took the minutes" in read(shared, "doc-2")
 
 
-def test_an_edition_that_may_show_a_new_value_stays_until_it_may_not(shared: Site):
-    """The mother's online name goes from the reviewer's alone, and from hers once it is not hers."""
+def test_an_edition_that_may_show_a_new_value_stays_until_it_may_not(site: Site):
+    """The mother's online name goes from the reviewer's alone, and from hers once it is not hers.
+
+    Nobody has decided her row: a new mark that follows a row closes every copy of its file.
+    """
+    for document, text in (("doc-1", VISITS), ("doc-2", MEETING)):
+        site.accept(document, text)
+        site.decide_here(document)
+        site.through(document, *BOTH)
     child, mother = REGISTER["entries"]
-    shared.accept("doc-1", b"Becky had written sunflowerpot on it.", version=2)
-    shared.through("doc-1", *BOTH)
+    site.accept("doc-1", b"Becky had written sunflowerpot on it.", version=2)
+    site.decide_here("doc-1")
+    site.through("doc-1", *BOTH)
     mine = {"entries": [child, {**mother, "handles": ["sunflowerpot"]}]}
     body = {"register": mine, "base_version": 1}
-    told = ask(shared, MANAGER, "POST", f"/cases/{CASE}/register/forecast", 200, body)
+    told = ask(site, MANAGER, "POST", f"/cases/{CASE}/register/forecast", 200, body)
     assert [(one["document"], one["audience"]) for one in told["withdraws"]] == [
         ("doc-1", "REVIEWER")
     ]
-    shared.register(mine)
-    shared.work()
-    assert [key[1] for key in proved(shared) if key[0] == "doc-1"] == ["FAMILY:Mother"]
-    shared.register(
+    site.register(mine)
+    site.work()
+    assert [key[1] for key in proved(site) if key[0] == "doc-1"] == ["FAMILY:Mother"]
+    site.register(
         {
             "entries": [
                 child,
@@ -246,8 +254,8 @@ def test_an_edition_that_may_show_a_new_value_stays_until_it_may_not(shared: Sit
             ]
         }
     )
-    shared.work()
-    assert {key[0] for key in proved(shared)} == {"doc-2"}
+    site.work()
+    assert {key[0] for key in proved(site)} == {"doc-2"}
 
 
 def test_a_longer_name_that_was_out_is_not_shown_with_a_shorter_one_that_may_be(room):

@@ -14,7 +14,7 @@ from services.redaction.domain.register import Register
 from services.redaction.editions.pixels import Region
 from services.redaction.engine.pipeline import Wanted
 from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.deciding import file_titles, withholding
+from services.redaction.handlers.deciding import file_titles
 from services.redaction.handlers.deciding.own_titles import quote_opening, write_own_title
 from services.redaction.handlers.reading import readings
 from shared.domain.audience import Audience
@@ -147,10 +147,15 @@ def test_what_is_withheld_is_in_neither_title_nor_order(site: Site, words, title
     """Those from whom it is not withheld have all of it."""
     send(site, reading := lay_out(*REPORT))
     start = reading.text.index(words)
-    site.do(
-        withholding.withhold, "passage-1", "doc-1", item=site.items("doc-1")[0].id, start=start,
-        end=start + len(words), audiences=[MOTHER], reason="harm", person=OFFICER, clock=site.clock,
-    )  # fmt: skip
+    site.withhold(
+        "passage-1",
+        "doc-1",
+        item=site.items("doc-1")[0].id,
+        start=start,
+        end=start + len(words),
+        audiences=[MOTHER],
+        reason="harm",
+    )
     site.through("doc-1", "REVIEWER", MOTHER)
     assert [(said, entry.order) for said, entry in list_entries(site, MOTHER)] == [(title, order)]
     assert list_entries(site)[0][0] == "P-01 Strategy meeting about [Child A], 14 March 2025"

@@ -211,11 +211,11 @@ def test_other_cases_items_and_boxes_are_not_there(site: Site):
     site.accept("doc-2", custody_scan())
     [other] = site.items("doc-2")
     officer, path = site.browser(OFFICER), "/documents/doc-1"
+    region = site.draw("doc-2", other.id)
     opened = len(site.vault.openings)
     box = {"left": "1", "top": "1", "right": "2", "bottom": "2"}
     officer.post(path, f"{path}/items/{other.id}/pages/1/boxes", 404, **box)
     officer.post(path, f"{path}/items/{other.id}/pages/1/checked", 404)
-    region = site.draw("doc-2", other.id)
     officer.post(path, f"{path}/boxes/{region}/remove", 404)
     assert not [one for one in site.vault.openings[opened:] if one[0].startswith("doc-2")]
 

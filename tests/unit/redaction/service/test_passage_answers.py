@@ -10,9 +10,9 @@ import pytest
 from services.redaction.domain.records import EditionState, ProposalState, Review, RiskAnswer
 from services.redaction.handlers.approving import approvals, clearance
 from services.redaction.handlers.approving.clearance import Answered, AskedRisk
-from services.redaction.handlers.deciding import proposals
+from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict
-from tests.builders.redaction.room import OFFICER, REGISTER
+from tests.builders.redaction.room import REGISTER
 from tests.builders.redaction.second_reading import send
 from tests.builders.redaction.site import APPROVER, Site, reading_site, submitted
 from tests.plain_words import jargon_in, said
@@ -176,10 +176,7 @@ def test_a_carried_reason_for_a_kept_name_lets_the_copy_be_built(site: Site):
     for document in ("doc-1", "doc-2"):
         site.accept(document, b"The school knew Amelia well.")
         kept = [one.id for one in site.proposals(document)]
-        site.do(
-            proposals.decide, document, kept, ProposalState.REJECTED, person=OFFICER,
-            clock=site.clock,
-        )  # fmt: skip
+        site.act(Desk.decide, document, kept, ProposalState.REJECTED)
         site.submit(document)
     assert give(site, "doc-1", "PANEL", "needed-for-learning") == 1
     site.approve("doc-2", "PANEL")

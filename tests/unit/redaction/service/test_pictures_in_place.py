@@ -14,6 +14,7 @@ from services.redaction.domain.records import Edition, EditionState, Region
 from services.redaction.handlers.approving import approvals, withdrawals
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import proposals
+from services.redaction.web.desk import Desk
 from shared.domain.errors import Corrupt
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
@@ -78,7 +79,7 @@ def cover(site, part):
         proposals.new_region_id(), f"doc-1.v1.0.{part}", "doc-1", CASE, 1, 0.0, 0.0, 842.0, 631.0,
         "", OFFICER, site.clock.now(),
     )  # fmt: skip
-    site.do(proposals.draw_region, box)
+    site.act(Desk.draw, box)
 
 
 def approve(site, *audiences):

@@ -12,7 +12,6 @@ from PIL import Image
 
 import services
 from services.commands.demo.files import school_chronology
-from services.redaction.handlers.deciding.withholding import withhold
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from tests.builders.files import docx, eml, paragraph, pdf_text
@@ -114,10 +113,7 @@ def test_what_is_withheld_from_the_partners_is_not_read_with_names(site: Site, a
     """Else the source would show what their copy leaves out."""
     site.hear("reading.chosen", names=True, number=1)
     site.accept("doc-1", TEXT)
-    site.do(
-        withhold, "passage-1", "doc-1", whole=True, audiences=[audience], reason="privilege",
-        person=OFFICER, clock=site.clock,
-    )  # fmt: skip
+    site.withhold("passage-1", "doc-1", whole=True, audiences=[audience], reason="privilege")
     page = site.browser(PARTNER).get(f"{READ}?as=names")
     assert ("seen at home" in page) == names
     assert ("withheld from the partners" in page) != names

@@ -19,8 +19,8 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
-from services.redaction.handlers.deciding import proposals
 from services.redaction.handlers.reading import readings
+from services.redaction.web.desk import Desk
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.domain.ids import new_id
@@ -313,7 +313,7 @@ def test_a_kept_name_of_the_register_is_asked_about_again_in_new_surroundings(ro
     """A rejection holds for the same mention only; doubt goes to the person."""
     room.accept("doc-1", b"Amelia is the name of a boat in this letter, and it sails every summer.")
     [one] = room.proposals("doc-1")
-    room.do(proposals.decide, "doc-1", [one.id], KEPT, person=OFFICER, clock=room.clock)
+    room.act(Desk.decide, "doc-1", [one.id], KEPT)
     before = b"Amelia is the name of a boat in this letter, and it sails every summer."
     room.accept("doc-1", before + b"\nFar away, little Amelia cried.", version=2)
     assert room.states("doc-1") == [KEPT, OPEN]
@@ -367,7 +367,7 @@ def test_a_kept_name_that_is_registered_later_withdraws_what_shows_it(room: Room
     """Carol was nobody's name when she was kept; now she is, and the edition shows her."""
     room.accept("doc-1", TEXT)
     [carol] = [one for one in room.proposals("doc-1") if one.label == "Person"]
-    room.do(proposals.decide, "doc-1", [carol.id], KEPT, person=OFFICER, clock=room.clock)
+    room.act(Desk.decide, "doc-1", [carol.id], KEPT)
     room.through("doc-1")
     told = len(room.sent("document.proposed"))
     room.add_name("Aunt 1", "Carol")

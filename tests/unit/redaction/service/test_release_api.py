@@ -9,8 +9,8 @@ from services.redaction.domain.records import EditionState, ProposalState, Regio
 from services.redaction.domain.records import Spot as SpotRecord
 from services.redaction.handlers.approving.approvals import approve, send_back
 from services.redaction.handlers.approving.clearance import Clearance
-from services.redaction.handlers.deciding.proposals import decide_spots, remove_region
 from services.redaction.handlers.reading.reviews import current_spots
+from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.builders.redaction.room import CASE, REGISTER, worded_pages
@@ -168,15 +168,16 @@ def test_an_undecided_or_undetected_value_in_a_copy_blocks_both_ways(site: Site)
     """Words taken out by hand in one copy stand open in the other."""
     site.accept("doc-1", LETTER.encode())
     site.accept("doc-2", LETTER.encode())
-    site.decide_all("doc-1")
+    site.decide_here("doc-2")
+    site.submit("doc-2")
     site.add_words("doc-1", "clinic")
     site.submit("doc-1")
-    seen = {one.seen for one in site.look("doc-1").clashes}
-    assert {str(one) for one in seen} == {"undecided", "undetected"}
-    site.decide_all("doc-2")
-    site.submit("doc-2")
     [clash] = site.look("doc-2").clashes
     assert (clash.hidden.number, clash.open.number, str(clash.seen)) == (1, 2, "undetected")
+    site.act(Desk.send_back, "doc-2", person=APPROVER)
+    site.decide_here("doc-2", ProposalState.OPEN)
+    seen = {one.seen for one in site.look("doc-1").clashes}
+    assert {str(one) for one in seen} == {"undecided", "undetected"}
 
 
 def test_copies_inside_one_document_are_compared_too(site: Site):
@@ -212,7 +213,10 @@ def test_the_same_value_decided_two_ways_is_listed_and_does_not_block(site: Site
 def test_a_withdrawn_copy_is_no_copy(site: Site):
     """What is closed cannot leak and blocks nothing."""
     site.accept("doc-2", LETTER.encode())
-    submitted(site, "doc-1", LETTER.encode())
+    site.accept("doc-1", LETTER.encode())
+    site.decide_here("doc-1")
+    site.submit("doc-1")
+    site.decide_here("doc-2", ProposalState.OPEN)  # submitting decided the copy too
     assert site.look("doc-1").clashes
     site.withdraw("doc-2")
     assert site.look("doc-1").clashes == ()
@@ -257,7 +261,7 @@ def test_whoever_left_a_region_is_an_author_of_the_document(site: Site):
     site.accept("doc-1", b"scan")
     [spot] = spots(site)
     left = SpotState.LEFT
-    site.do(decide_spots, "doc-1", [spot.id], left, person="per-third", clock=site.clock)
+    site.act(Desk.decide_spots, "doc-1", [spot.id], left, person="per-third")
     site.submit("doc-1")
     with pytest.raises(Refused) as refused:
         site.approve("doc-1", person="per-third")
@@ -272,10 +276,10 @@ def test_a_spot_whose_box_is_taken_away_waits_again(site: Site):
     with site.units() as uow:
         [spot] = uow.find(SpotRecord)
     wanted = SpotState.COVERED
-    site.do(decide_spots, "doc-1", [spot.id], wanted, person=OFFICER, clock=site.clock)
+    site.act(Desk.decide_spots, "doc-1", [spot.id], wanted)
     with site.units() as uow:
         [box] = uow.find(Region)
-    site.do(remove_region, "doc-1", box.id)
+    site.act(Desk.undraw, "doc-1", box.id)
     with pytest.raises(Conflict) as refused:
         site.submit("doc-1")
     assert refused.value.code == "spots-open"
@@ -287,7 +291,7 @@ def test_what_was_made_of_a_spot_carries_to_a_new_version_of_the_same_page(site:
     site.read.readings[b"two"] = worded_pages("Amelia sleeps", "Becky shouts", spots=SPOTS)
     site.accept("doc-1", b"one")
     ids = [one.id for one in spots(site)]
-    site.do(decide_spots, "doc-1", ids, SpotState.COVERED, person=OFFICER, clock=site.clock)
+    site.act(Desk.decide_spots, "doc-1", ids, SpotState.COVERED)
     site.accept("doc-1", b"two", version=2)
     assert [one.state for one in spots(site)] == [SpotState.COVERED, SpotState.OPEN]
     assert spots(site)[0].decided_by == OFFICER

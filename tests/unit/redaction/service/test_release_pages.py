@@ -97,7 +97,10 @@ def test_copies_that_differ_and_values_decided_two_ways_are_shown_with_links(sit
     """The approver sees where, by number, and cannot approve past it."""
     site.read.readings[b"scan"] = worded_pages("A first page.", LETTER)
     site.accept("doc-2", b"scan")
-    submitted(site, "doc-1", LETTER.encode())
+    site.accept("doc-1", LETTER.encode())
+    site.decide_here("doc-1")
+    site.submit("doc-1")
+    site.decide_here("doc-2", ProposalState.OPEN)  # submitting decided the copy too
     approver = site.browser(APPROVER)
     page = approver.get(PATH)
     assert "the copies differ" in page

@@ -6,11 +6,10 @@ import json
 
 import pytest
 
-from services.redaction.handlers.deciding import withholding
 from shared.label_roles import read_roles
 from shared.ports.vault import Actor
 from tests.builders.redaction.case_table import FIRST, PAGE, CaseTable, table
-from tests.builders.redaction.room import APPROVER, CASE, OFFICER, REGISTER
+from tests.builders.redaction.room import APPROVER, CASE, REGISTER
 from tests.plain_words import said
 
 __all__ = ["table"]
@@ -75,11 +74,15 @@ def test_nobody_reads_the_role_of_a_person_in_a_passage_withheld_from_them(table
     """It could tell in other words what the passage says, though she is named elsewhere too."""
     label, site = give_role(table), table.site
     assert list_roles(table) == {label: ROLE}
-    site.do(
-        withholding.withhold, "passage-1", "one", item=site.items("one")[0].id,
-        start=FIRST.index("Edith Crabtree rang"), end=FIRST.index(" 07700"), audiences=["REVIEWER"],
-        reason="informant", person=OFFICER, clock=site.clock,
-    )  # fmt: skip
+    site.withhold(
+        "passage-1",
+        "one",
+        item=site.items("one")[0].id,
+        start=FIRST.index("Edith Crabtree rang"),
+        end=FIRST.index(" 07700"),
+        audiences=["REVIEWER"],
+        reason="informant",
+    )
     assert list_roles_now(table) is None
     assert (list_roles(table), list_roles(table, "PANEL")) == ({}, {label: ROLE})
 

@@ -6,7 +6,6 @@ import pytest
 
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.second_reading import EditionSummary
-from services.redaction.handlers.deciding import withholding
 from tests.builders.files import pdf_text, zip_of
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site
 from tests.builders.redaction.subject_access import HER, locate_page, make_register, set_request
@@ -42,10 +41,14 @@ def list_ways(site: Site, audience: str = HER) -> list[str]:
 
 def withhold(site: Site, file: int = 0, **place) -> None:
     """Withhold a part of the document from the mother."""
-    site.do(
-        withholding.withhold, "passage-1", "doc-1", item=site.items("doc-1")[file].id,
-        audiences=[HER], reason="informant", person=OFFICER, clock=site.clock, **place,
-    )  # fmt: skip
+    site.withhold(
+        "passage-1",
+        "doc-1",
+        item=site.items("doc-1")[file].id,
+        audiences=[HER],
+        reason="informant",
+        **place,
+    )
 
 
 def test_words_that_were_removed_are_listed(site: Site):

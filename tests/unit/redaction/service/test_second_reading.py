@@ -13,6 +13,7 @@ from services.redaction.domain.second_reading import SendBack
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving import withdrawals
 from services.redaction.handlers.deciding import proposals
+from services.redaction.web.desk import Desk
 from shared.ports.source import BytesSource
 from shared.reader.released import released_picture
 from tests.builders.files import pdf_text
@@ -93,10 +94,7 @@ def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(sit
     site.hear("document.named", document="doc-1", reference="H-03", purpose="health", audience="")
     due = site.hear("deadline.changed", clock="clock-1", code="C5", due_on="2026-03-04")
     officer, approver = site.browser(OFFICER), site.browser(APPROVER)
-    site.do(
-        proposals.decide, "doc-1", [site.proposals("doc-1")[-1].id], ProposalState.REJECTED,
-        person=OFFICER, clock=site.clock,
-    )  # fmt: skip
+    site.act(Desk.decide, "doc-1", [site.proposals("doc-1")[-1].id], ProposalState.REJECTED)
     decided = sum(one != "open" for one in site.states("doc-1"))
     waiting = queue(officer)[0]
     for page in ("/", BOARD):
@@ -197,7 +195,7 @@ def test_the_preview_is_the_file_that_leaves(make_database, clock, without_ocr):
     [item] = site.items("doc-1")
     box = Region(proposals.new_region_id(), item.id, "doc-1", CASE, 6, 5.0, 5.0, 500.0, 400.0,
                  "Signature", OFFICER, clock.now())  # fmt: skip
-    site.do(proposals.draw_region, box)
+    site.act(Desk.draw, box)
     officer = site.browser(OFFICER)
     page = officer.get(f"{PATH}/preview?part=2")
     assert "[Signature]" in page

@@ -9,11 +9,12 @@ from services.redaction.domain.passages import EVERY_RELATIVE, TO_THE_END
 from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.domain.residual import RiskKind
 from services.redaction.engine import pipeline
-from services.redaction.handlers.deciding import proposals, withholding
+from services.redaction.handlers.deciding import withholding
 from services.redaction.handlers.reading import reviews
+from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict, Invalid, Refused
 from tests.builders import files
-from tests.builders.redaction.room import APPROVER, OFFICER
+from tests.builders.redaction.room import APPROVER
 from tests.builders.redaction.withholding import (
     FATHER,
     LINES,
@@ -73,7 +74,7 @@ def test_a_scan_loses_the_passage_and_what_is_drawn_beside_it(make_database, clo
     page.save(out, "PNG", dpi=(150, 150))
     site = opened(make_database, clock, out.getvalue(), really_prove=True)
     spots = [one.id for one in site.do(reviews.current_spots, site.review("doc-1"))]
-    site.do(proposals.decide_spots, "doc-1", spots, SpotState.LEFT, person=OFFICER, clock=clock)
+    site.act(Desk.decide_spots, "doc-1", spots, SpotState.LEFT)
     withhold(site, FATHER)
     site.through("doc-1", FATHER)
     (made,) = proved(site, FATHER)
@@ -134,7 +135,8 @@ def test_whoever_withheld_as_an_officer_does_not_approve_and_bad_input_is_refuse
         ("withhold-audiences", {"audiences": []}),
         ("audience-unknown", {"audiences": ["NEIGHBOUR"]}),
         ("item-missing", {"item": "doc-2.v1.0"}),
-        ("passage-range", {"start": 9, "end": 9}),
+        ("selection-empty", {"start": 9, "end": 9}),
+        ("passage-range", {"start": TO_THE_END, "end": TO_THE_END}),
     ):
         with pytest.raises(Invalid, match=code):
             withhold(site, FATHER, **more)
