@@ -15,6 +15,7 @@ SECTIONS = (
     "A whole case",
     "The table and the board",
     "Decisions and questions",
+    "Clicks and keystrokes",
     "Scans",
     "A long scan",
     "A changed decision",

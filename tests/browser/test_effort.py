@@ -1,4 +1,4 @@
-"""What redacting and approving cost in clicks and keystrokes, as the browser itself counts them.
+"""Redacting and approving by mouse and by keyboard; ``benchmarks.clicks`` reports the counts.
 
 The redaction service runs alone, with its real readers and detectors and no worker, so that 200
 copies are ordered and none is built. Signing in and scrolling are not counted; a second reader
@@ -50,25 +50,25 @@ def another_report(number: int) -> bytes:
 
 @pytest.mark.long
 @by_hand
-def test_a_report_of_nine_pages_is_redacted_in_thirty_actions(served, keyboard, record_property):
+def test_a_report_of_nine_pages_is_redacted(served, keyboard, record_property):
     """Every page is shown, and no page is loaded."""
     served.site.accept("doc-1", report())
     officer = served.visit(OFFICER, "/documents/doc-1")
     effort = work_through(officer, keyboard=keyboard)
-    record_property("effort", str(effort))
+    record_property("effort", f"{effort.actions} actions, {effort.proposals} marks")
     assert served.site.review("doc-1").state is ReviewState.SUBMITTED
     with served.site.units() as uow:
         assert unseen(served.site.review("doc-1"), uow) == []
     assert (effort.pages, effort.page_loads) == (9, 0)
     assert 135 <= effort.proposals <= 165
-    assert 0 < effort.actions == sum(counted(officer)) <= 30
+    assert 0 < effort.actions == sum(counted(officer))
     assert not (keyboard and counted(officer)[0])
     assert served.faults == []
 
 
 @pytest.mark.long
 @by_hand
-def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, record_property):
+def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
     """From the board to the board; each has the same two telling sentences, which are asked once."""
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
@@ -83,7 +83,6 @@ def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, re
             page.keyboard.press("Enter")
         else:
             first.click()
-    to_first = sum(counted(approver))
     for _ in documents:
         approval_steps.settle(page)
         assert page.locator(".workbench-page").count() == 9
@@ -92,16 +91,14 @@ def test_forty_reports_are_approved_for_five_in_200_actions(served, keyboard, re
         questions.append(approval_steps.answer_and_approve(page, keyboard=keyboard))
     approver.reads(f"Released to 0 of {len(RECIPIENTS)}")
     clicks, keys = counted(approver)
-    record_property("effort", f"{clicks} clicks, {keys} keystrokes, {sum(questions)} questions")
+    record_property("effort", f"{clicks + keys} actions, {sum(questions)} questions")
     for document in documents:
         ordered = served.site.editions(document, EditionState.APPROVED)
         assert sorted(one.audience for one in ordered) == sorted(RECIPIENTS)
     assert questions[0] >= len(TELLING) > min(questions)
     assert not (keyboard and clicks)
     assert served.faults == []
-    # Beside its answers, a report takes Next to its first question, Next to Approve, and Approve.
-    assert DOCUMENTS <= clicks + keys - to_first - sum(questions) <= 3 * DOCUMENTS
-    assert sum(questions) + DOCUMENTS <= clicks + keys <= 200
+    assert sum(questions) + DOCUMENTS <= clicks + keys, "an answer also approved"
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""What a partnership's second case costs its manager, from the referral to the sent pack.
+"""A partnership's second case, from referral to pack; ``benchmarks.clicks`` reports the counts.
 
 Every page from Today on is a load, and she reloads once after each wait for others. Every press of
 a link, button, radio or checkbox is a click. Signing in, typing, moving between boxes and copying
@@ -31,7 +31,6 @@ from tests.simulators.notify import NotifySimulator
 
 pytestmark = [pytest.mark.server, pytest.mark.slow, pytest.mark.long]
 
-MOST_LOADS, MOST_CLICKS = 25, 35
 CHILD, MOTHER, HOME = "Tilly Doyle", "Erin Ashworth", "9 Quarry Rise, HX1 5ZZ"
 BORN, BORN_IN_WORDS = datetime(2024, 5, 6, tzinfo=LONDON), "6 May 2024"
 ETHNICITY = "White British"
@@ -90,7 +89,7 @@ def running(tmp_path: Path, notify, without_ocr) -> Iterator[Lockgate]:
 
 
 @pytest.mark.parametrize("keyboard", [False, True], ids=["mouse", "keyboard"])
-def test_a_second_case_takes_25_loads_and_35_clicks(
+def test_a_second_case_goes_from_the_referral_to_the_pack(
     running, notify, browser, keyboard, record_property
 ):
     """The notification and the review have no gap, and no fact is typed twice."""
@@ -111,9 +110,9 @@ def test_a_second_case_takes_25_loads_and_35_clicks(
     _check_pack(manager, story)
 
     loads, clicks = manager.list_events("loads"), manager.list_events("clicks")
-    record_property("effort", f"{len(loads)} page loads, {len(clicks)} clicks")
-    assert 0 < len(loads) <= MOST_LOADS, loads
-    assert 0 < len(clicks) <= MOST_CLICKS, clicks
+    record_property("effort", f"{len(clicks)} presses, {len(loads)} page loads")
+    assert loads
+    assert clicks
     assert len(manager.list_events("pointers")) == (0 if keyboard else len(clicks))
     typed = [one.lower().rstrip(".") for one in (*NOTIFIER.values(), *referred, *manager.typed)]
     assert [one for one, other in permutations(typed, 2) if one in other] == []

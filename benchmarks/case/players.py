@@ -17,10 +17,12 @@ from tests.browser.workbench_steps import saved
 
 _MOST_STEPS = 5000
 _WAIT = """async () => {{
-    const one = (what) => document.querySelector(what), all = (what) => [...document.querySelectorAll(what)];
+    const one = (what) => document.querySelector(what);
+    const all = (what) => [...document.querySelectorAll(what)];
     const words = (what) => one(what)?.textContent.trim() ?? '';
     for (const end = Date.now() + 300000; !(document.readyState === 'complete' && ({ready}));) {{
-        if (Date.now() > end) throw new Error(`never ready: ${{one('main').innerText.slice(0, 2000)}}`);
+        if (Date.now() > end)
+            throw new Error(`never ready: ${{one('main').innerText.slice(0, 2000)}}`);
         await new Promise((go) => setTimeout(go, 20));
     }}
     const frame = one('#workbench-pages')?.getBoundingClientRect();
@@ -113,7 +115,7 @@ class Reader:
                 self.press("n", "next")
 
     def visit_documents(self, state: str) -> Iterator[str]:
-        """Be at each listed document in this state once, by the page's own lead where it has one."""
+        """Be at each listed document in this state once, by the page's own lead if it has one."""
         rows = self.page.locator("main tr", has_text=state).get_by_role("link")
         left = rows.evaluate_all("links => links.map(link => link.href)")
         while left:

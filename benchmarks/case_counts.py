@@ -1,8 +1,8 @@
 """Counts what a case asks of its two readers, beside release 0.3.0, for docs/benchmarks.md.
 
-python -m tests.browser.case_counts FOLDER
+python -m benchmarks.case_counts [FOLDER]
 
-The folder keeps each step's data and counts, and a step that is there is not played again.
+A folder keeps each step's data and counts, and a step that is there is not played again.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 import shutil
 import sys
+import tempfile
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -22,6 +23,7 @@ from playwright.sync_api import Browser, sync_playwright
 
 from benchmarks.case.measure import make_case, read_case, serve_folder, wait_until_idle
 from benchmarks.case.papers import Paper, make_notes
+from benchmarks.case.players import Reader, Release, Today
 from benchmarks.case.review import RECIPIENTS
 from benchmarks.case.server import UNBUILT
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
@@ -29,8 +31,7 @@ from benchmarks.speed import release
 from benchmarks.speed.report import Row, format_cells
 from services.commands.demo.command import players
 from services.redaction.domain.register import Register
-from tests.browser.case_players import Reader, Release, Today
-from tests.browser.conftest import CHROMIUM
+from tests.chromium import CHROMIUM
 
 COMMIT, NAME = "c3768a0e", "0.3.0"
 CASES: dict[str, Callable[[], tuple[Register, Sequence[Paper]]]] = {
@@ -46,10 +47,11 @@ _MOVES = (("pages shown", "pages shown"), ("presses of Next", "next"), ("page lo
 _TEXT = """\
 ## Decisions and questions
 
-Counted by `python -m tests.browser.case_counts FOLDER` on commit {commit}: {machine}.
+Counted by `python -m benchmarks.case_counts` on commit {commit}: {machine}.
 
-An officer and a second reader work a case for five recipients in Chromium, at 1,280 by 1,440 pixels,
-without the name model. They take out all that is proposed, and give each question its first answer.
+An officer and a second reader work a case for five recipients in Chromium, at 1,280 by 1,440
+pixels, without the name model. They take out all that is proposed, and give each question its first
+answer.
 Nobody uses **Take out clear matches**, which decides marks unseen. On 0.3.0 the officer uses
 **Take out everywhere**, or **Take out all** where that takes other words too, and every document is
 for everybody.
@@ -184,9 +186,11 @@ def format_cases(lot: Iterable[Row], notes: Iterable[Row]) -> str:
 
 def main() -> int:
     """Plays what the folder lacks, and writes the section."""
-    folder = Path(sys.argv[1]).resolve()
-    folder.mkdir(parents=True, exist_ok=True)
-    with sync_playwright() as playwright:
+    if why := release.lacks(COMMIT) or ("" if CHROMIUM else "Chromium is not installed"):
+        sys.exit(f"Decisions and questions cannot be counted: {why}.")
+    with tempfile.TemporaryDirectory() as fresh, sync_playwright() as playwright:
+        folder = Path(sys.argv[1] if sys.argv[1:] else fresh).resolve()
+        folder.mkdir(parents=True, exist_ok=True)
         browser = playwright.chromium.launch(
             executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"]
         )
