@@ -28,6 +28,8 @@ def _field(field: fields.Field[Any]) -> dict[str, Any]:
     pattern = next((c.regex.pattern for c in checks if isinstance(c, validate.Regexp)), "")
     if isinstance(field, fields.List):
         return {"kind": "list", "of": _field(field.inner)}
+    if isinstance(field, fields.Dict):
+        return {"kind": "map", "by": _field(field.key_field), "of": _field(field.value_field)}
     kinds = {fields.AwareDateTime: "instant", fields.Integer: "count", fields.Boolean: "flag"}
     kind = next((kind for made, kind in kinds.items() if isinstance(field, made)), "text")
     return {"kind": kind, "pattern": pattern} if kind == "text" else {"kind": kind}
@@ -45,6 +47,10 @@ def _fits(rule: Mapping[str, Any], value: Any) -> bool:
     match rule["kind"]:
         case "list":
             return isinstance(value, list) and all(_fits(rule["of"], one) for one in value)
+        case "map":
+            return isinstance(value, dict) and all(
+                _fits(rule["by"], key) and _fits(rule["of"], one) for key, one in value.items()
+            )
         case "count":
             return type(value) is int and value >= 0
         case "flag":

@@ -6,10 +6,7 @@ is built once however the tests are shared out.
 
 from __future__ import annotations
 
-import json
-import re
 from datetime import date, timedelta
-from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -19,9 +16,6 @@ import pytest
 from services.commands.demo.client import Player, wait_for
 from services.commands.demo.people import PLAYERS
 from services.commands.demo.review_story import ReviewStory
-from services.storage.fsck.public import LogKey, reader, verify_public
-from shared.settings import Settings
-from tests.builders import exports as kit
 from tests.builders.intake.case_start import boxes
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
@@ -29,7 +23,6 @@ from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.installations import PROJECT, fresh_settings
 
 RELEASE = "c3768a0e"
-EXPORT = "/library/export"
 WIDENER, LEAVER, DEPUTY = "housing-officer", "school-officer", "police-officer"
 
 
@@ -92,24 +85,6 @@ def check_team(story: ReviewStory) -> None:
     assert readers == [DEPUTY]
 
 
-def export_cases(story: ReviewStory, source: Path, settings: Settings, out: Path) -> None:
-    """Two people agree, and the code in ``source`` exports every case."""
-    partner = story.players["la-partner"]
-    story.players["manager"].submit(EXPORT, EXPORT, step="propose", recipient="")
-    shown = partner.browser().get(partner.base + EXPORT, timeout=60).text
-    partner.submit(EXPORT, EXPORT, step="confirm", export=re.search(r'value="(exp-\w+)', shown)[1])
-    lockgate(source, settings, "export", "--out", str(out))
-
-
-def check_export(story: ReviewStory, out: Path) -> None:
-    """It is whole and signed, and the site shows the fingerprints to compare it with."""
-    kit.check_manifest(out)
-    assert kit.passes_own_commands(out)
-    shown = whole.read_page(story, "la-partner", EXPORT)
-    for name in ("SHA256SUMS", "signer.pem"):
-        assert sha256((out / name).read_bytes()).hexdigest() in shown
-
-
 def decide_rows(story: ReviewStory) -> None:
     """The officer takes out every row that holds no Keep, and the second reader confirms one."""
     officer, table = story.players["redaction-officer"], story._redaction("table")
@@ -142,9 +117,8 @@ def check_board(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "ocr", [False, pytest.param(True, marks=pytest.mark.long)], ids=["without-ocr", "ocr"]
-)
+@pytest.mark.long
+@pytest.mark.parametrize("ocr", [False, True], ids=["without-ocr", "ocr"])
 def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
     ocr, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
@@ -161,7 +135,7 @@ def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
         guests, note = whole.invite_guests(story), whole.withhold_passage(story)
         guests_read = [whole.read_as_guest(story, one) for one in guests]
         keep_team(story)
-        export_cases(story, release, settings, export)
+        whole.export_cases(story, release, settings, export)
         published = story.public("reviews")
         before = whole.read_everything(story, lambda _path, answer: answer)
         enter_deputy(story, WIDENER, WIDENER, "Partnership business manager", range(-1, 3000))
@@ -178,16 +152,10 @@ def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
         check_board(story, before)
         assert story.public("reviews") == published
         whole.check_pages(story, note, guests)
-        check_export(story, export)
+        whole.check_export(story, export)
         whole.check_passage_is_the_cases(story, note)
         assert [whole.read_as_guest(story, one) for one in guests] == guests_read
         assert all(read_answer(story.players[w], path) == before[w, path] for w, path in bundles)
         check_team(story)
 
-    account = json.loads(lockgate(PROJECT, settings, "fsck", "--deep", "--json"))
-    assert (account["findings"], account["log"]["problems"]) == ([], [])
-    log, exported = str(tmp_path / "log"), reader(str(export / "log"))
-    lockgate(PROJECT, settings, "log", "export", log)
-    key, checkpoint = LogKey.parse(exported("key").decode()), exported("checkpoint").decode()
-    assert verify_public(reader(log), key, [checkpoint], need_entries=True).ok
-    lockgate(release, settings, "log", "verify", log)  # a verifier that was handed out
+    whole.check_account_and_log(release, settings, export, tmp_path / "log")

@@ -126,10 +126,10 @@ def up_and_down(release: Path, service: str, url: str) -> Outcome:
         rows.load(connection, [before])
 
     migrate(service, units.engine)
-    tables = {json.loads(line)["table"] for line in before.splitlines() if line.startswith(b"{")}
+    tables = by_column(before)
     with units() as uow:
         for one in RECORDS[service]:
-            assert len(uow.find(one.kind)) == (2 if one.table in tables else 0)
+            assert len(uow.find(one.kind)) == len(tables.get(one.table, ()))
     migrate(service, units.engine, step)
 
     were, are = _counted(by_column(before)), _counted(dumped(units.engine))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import compileall
 import os
 import shutil
 import subprocess
@@ -13,8 +14,7 @@ from pathlib import Path
 from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import wait_until_up
 from shared.settings import Settings
-from shared.web import assets
-from tests.environment import RULES_ALONE
+from tests.environment import get_model_settings
 from tests.installations import PROJECT
 from tests.servers import absent, program
 
@@ -34,15 +34,17 @@ def extract_release(commit: str, tmp_path: Path) -> Path:
     folder = tmp_path / "release"
     folder.mkdir()
     subprocess.run([program("tar"), "-x", "-C", folder], input=taken.stdout, check=True)
-    shutil.copytree(assets.FOLDER / "govuk", folder / "shared" / "web" / "static" / "govuk")
+    for built in ("web/static/govuk", "font_files", "word_files"):
+        shutil.copytree(PROJECT / "shared" / built, folder / "shared" / built)
+    compileall.compile_dir(folder, quiet=1)  # as `make venv` does: the sandbox writes no bytecode
     return folder
 
 
 def environment(source: Path, settings: Settings) -> dict[str, str]:
     """The variables of an installation on one machine, and no path to other code."""
     kept = {k: v for k, v in os.environ.items() if not k.startswith(("LOCKGATE_", "PYTHONPATH"))}
-    if source == PROJECT:  # an earlier release refuses a setting that it does not know
-        kept |= RULES_ALONE
+    if (source / "services/redaction/ner").is_dir():  # a release refuses an unknown setting
+        kept |= get_model_settings()
     return kept | {
         "LOCKGATE_DATA_DIR": str(settings.data_dir),
         "LOCKGATE_BASE_URL": settings.base_url,

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 import time
 from collections.abc import Callable
 from dataclasses import replace
 from hashlib import sha256
 from html import unescape
+from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin
 
@@ -16,10 +18,15 @@ import requests
 from services.commands.demo.client import PATIENCE, wait_for
 from services.commands.demo.command import players
 from services.commands.demo.review_story import ReviewStory
+from services.storage.fsck.public import LogKey, reader, verify_public
 from shared.settings import Settings
+from tests.builders import exports as kit
+from tests.builders.upgrade.releases import lockgate
 from tests.builders.upgrade.snapshot import find_losses, list_paths, read_answer
+from tests.installations import PROJECT
 
 RELEASE = "76543d53"
+EXPORT = "/library/export"
 FATHER = "FAMILY:Father A"
 PASSAGE = "The cellar door was bolted from outside every night until the lodger moved away."
 GUEST = {"label": "Mother", "name": "Rebecca Ashworth", "email": "rebecca@example.org"}
@@ -41,7 +48,12 @@ def resume_story(settings: Settings) -> ReviewStory:
 
 def upload_passage(story: ReviewStory, opening: str) -> str:
     """The hospital sends a note that holds the passage; its id, once it has been read."""
-    document = story._send("hospital", "note.txt", f"{opening}\n\n{PASSAGE}\n".encode())
+    return upload_note(story, f"{opening}\n\n{PASSAGE}")
+
+
+def upload_note(story: ReviewStory, text: str) -> str:
+    """The hospital sends a note; its id, once it has been read."""
+    document = story._send("hospital", "note.txt", f"{text}\n".encode())
     officer, path = story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
     wait_for("the note to arrive", lambda: read_answer(officer, path))
     wait_for("its reading", lambda: read_answer(officer, path)["review"]["state"] == "proposed")
@@ -187,3 +199,32 @@ def check_passage_is_the_cases(story: ReviewStory, note: str) -> None:
     assert f"Withheld from Father A in {number}" in elsewhere[0]["source"]
     page = f"/redaction/documents/{document}/release?audience={FATHER}"
     assert f"Withheld from Father A in {number}" in read_page(story, "approver", page)
+
+
+def export_cases(story: ReviewStory, source: Path, settings: Settings, out: Path) -> None:
+    """Two people agree, and the code in ``source`` exports every case."""
+    partner = story.players["la-partner"]
+    story.players["manager"].submit(EXPORT, EXPORT, step="propose", recipient="")
+    shown = partner.browser().get(partner.base + EXPORT, timeout=60).text
+    partner.submit(EXPORT, EXPORT, step="confirm", export=re.search(r'value="(exp-\w+)', shown)[1])
+    lockgate(source, settings, "export", "--out", str(out))
+
+
+def check_export(story: ReviewStory, out: Path) -> None:
+    """It is whole and signed, and the site shows the fingerprints to compare it with."""
+    kit.check_manifest(out)
+    assert kit.passes_own_commands(out)
+    shown = read_page(story, "la-partner", EXPORT)
+    for name in ("SHA256SUMS", "signer.pem"):
+        assert sha256((out / name).read_bytes()).hexdigest() in shown
+
+
+def check_account_and_log(release: Path, settings: Settings, export: Path, out: Path) -> None:
+    """Everything is accounted for, and the log extends that of the release's export."""
+    account = json.loads(lockgate(PROJECT, settings, "fsck", "--deep", "--json"))
+    assert (account["findings"], account["log"]["problems"]) == ([], [])
+    log, exported = str(out), reader(str(export / "log"))
+    lockgate(PROJECT, settings, "log", "export", log)
+    key, checkpoint = LogKey.parse(exported("key").decode()), exported("checkpoint").decode()
+    assert verify_public(reader(log), key, [checkpoint], need_entries=True).ok
+    lockgate(release, settings, "log", "verify", log)  # a verifier that was handed out
