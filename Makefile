@@ -2,6 +2,7 @@
 SHELL := /bin/sh
 PYTHON ?= python3
 VENV := .venv
+DIST := dist
 AXE := tests/browser/node_modules/axe-core/axe.min.js
 BIN := $(VENV)/bin
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
@@ -15,7 +16,7 @@ IN_GATE := not long
 
 .DEFAULT_GOAL := help
 .PHONY: help venv dev assets models run demo test gate gate-rest test-fast test-long bench load faults runbooks fuzz check lint lint-js types imports format lock clean up down logs mail administrator sbom \
-  journey-compose pictures
+  journey-compose pictures release test-containers
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -40,9 +41,10 @@ $(VENV)/.demo: $(VENV)/.base requirements/demo.txt
 	@$(PIP) install --require-hashes -r requirements/demo.txt
 	@touch $@
 
+# The tests import a small part of these packages, and compile that part when they do.
 $(VENV)/.dev: $(VENV)/.demo requirements/dev.txt
 	@echo "Installing what the tests need"
-	@$(PIP) install --require-hashes -r requirements/dev.txt
+	@$(PIP) install --no-compile --require-hashes -r requirements/dev.txt
 	@touch $@
 
 $(VENV)/.bench: $(VENV)/.dev requirements/bench.txt
@@ -52,7 +54,7 @@ $(VENV)/.bench: $(VENV)/.dev requirements/bench.txt
 
 # Compiled here: neither the sandbox nor a service's user may write bytecode beside the source.
 venv: $(VENV)/.base assets ## Make the virtual environment, the fonts and the lockgate command
-	@$(BIN)/python -m compileall -q services shared
+	@$(BIN)/python -m compileall -q -j 0 services shared
 
 dev: venv $(VENV)/.dev ## Add what checking and testing needs
 
@@ -74,10 +76,10 @@ $(AXE): tests/browser/package-lock.json | assets
 	@PATH="$$PATH:$(abspath $(BIN))" npm ci --prefix tests/browser --ignore-scripts --no-audit --no-fund --silent
 	@touch $@
 
-test: dev assets check ## Run the checks and the unit tests; needs no server (MARKER=server: those only)
-	@$(PYTEST) --dist worksteal -m "$(IN_GATE) and ($(or $(MARKER),not gate))"
+test: dev assets check ## Run the checks, and try each service and guarantee; needs no server
+	@$(PYTEST) --dist worksteal $(if $(MARKER),,--quick) -m "$(IN_GATE) and ($(or $(MARKER),not gate))"
 
-gate: dev assets check ## Run `make test` and the tests of servers, browser, guarantees and upgrades
+gate: dev assets check ## Run `make test` and the rest: pages, servers, name model, browser, upgrades
 	@$(PYTEST) --dist worksteal -m "$(IN_GATE)$(if $(MARKER), and ($(MARKER)))"
 
 # For CI: what is left of the gate after `make test` has run with only Python and make.
@@ -85,12 +87,16 @@ gate-rest: dev assets $(AXE)
 	@$(PYTEST) --dist worksteal -m "$(IN_GATE) and (gate or outside)"
 
 test-fast: dev assets ## Run the unit tests that are quick and need no server
-	@$(PYTEST) --dist worksteal -m "not (long or slow or gate)" tests/unit tests/architecture
+	@$(PYTEST) --dist worksteal --quick -m "not (long or slow or gate)"
+
+test-containers: dev assets ## Run the tests of PostgreSQL and RabbitMQ on containers; needs Docker
+	@docker version >/dev/null
+	@LOCKGATE_TEST_CONTAINERS=1 $(PYTEST) --dist worksteal -m "$(IN_GATE) and containers"
 
 test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, faults, installing
 	@$(PYTEST) --dist loadfile -m long
 
-bench: $(VENV)/.bench assets models ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
+bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.case_table $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.scans
@@ -102,6 +108,8 @@ bench: $(VENV)/.bench assets models ## Measure speed and quality beside peers (h
 	@$(BIN)/python -m benchmarks.workbench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.busy_workbench $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.chronology $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.clicks
+	$(if $(QUICK),,@$(BIN)/python -m benchmarks.case_counts)
 
 pictures: dev assets $(AXE) ## Make the pictures of the README and the guides from the real pages
 	@$(BIN)/python -m tests.browser.pictures
@@ -154,7 +162,7 @@ lint-js: $(AXE)
 	  --config tests/browser/eslint.config.mjs shared tests/browser
 
 types: dev
-	@$(BIN)/mypy
+	@$(BIN)/mypy --num-workers 2
 
 imports: dev
 	@$(BIN)/lint-imports --no-logo 2>/dev/null || $(BIN)/lint-imports
@@ -168,5 +176,9 @@ lock: dev ## Resolve the requirements again (hashes, no index addresses)
 	    --no-emit-index-url --no-emit-find-links --no-header --no-strip-extras --upgrade \
 	    requirements/$$name.in -o requirements/$$name.txt; done
 
+release: dev assets ## Build the wheel and the source archive, with their checksums, in dist/
+	@$(BIN)/python -m hatchling build --clean --directory "$(DIST)"
+	@cd "$(DIST)" && sha256sum lockgate-*.whl lockgate-*.tar.gz > SHA256SUMS && cat SHA256SUMS
+
 clean: ## Remove what was built (never the data)
-	@rm -rf build .pytest_cache .mypy_cache .ruff_cache .hypothesis .import_linter_cache
+	@rm -rf build dist .pytest_cache .mypy_cache .ruff_cache .hypothesis .import_linter_cache

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
-from sqlalchemy import Engine, MetaData
+from sqlalchemy import Engine, MetaData, event
 
-from shared.adapters.db import create_all, writing
+from shared.adapters.db import create_all
 
-_STATEMENTS: dict[MetaData, list[str]] = {}
-_MADE = "SELECT sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'"
+_EMPTY: dict[MetaData, bytes] = {}
 
 
 class _CompiledStatements(dict):
@@ -26,20 +26,21 @@ _COMPILED = _CompiledStatements()
 
 
 def make_tables(engine: Engine, room: str, metadata: MetaData) -> None:
-    """As ``create_all``; an empty SQLite file gets the statements that made the first one."""
-    if engine.dialect.name == "sqlite":
-        engine.update_execution_options(compiled_cache=_COMPILED)
-    if engine.dialect.name != "sqlite" or _made(engine):
+    """As ``create_all``; a new SQLite file is a copy of the first one with these tables.
+
+    It does not wait for the disk, which only a power cut would show.
+    """
+    if engine.dialect.name != "sqlite":
         create_all(engine, room, metadata)
-    elif metadata in _STATEMENTS:
-        with writing(engine) as connection:
-            for statement in _STATEMENTS[metadata]:
-                connection.exec_driver_sql(statement)
+        return
+    engine.update_execution_options(compiled_cache=_COMPILED)
+    event.listen(engine, "connect", lambda opened, _: opened.execute("PRAGMA synchronous=OFF"))
+    file = Path(engine.url.database)
+    if file.stat().st_size:
+        create_all(engine, room, metadata)
+    elif metadata in _EMPTY:
+        file.write_bytes(_EMPTY[metadata])
     else:
         create_all(engine, room, metadata)
-        _STATEMENTS[metadata] = _made(engine)
-
-
-def _made(engine: Engine) -> list[str]:
-    with engine.connect() as connection:
-        return list(connection.exec_driver_sql(_MADE).scalars())
+        engine.dispose()  # the last connection writes the log into the file
+        _EMPTY[metadata] = file.read_bytes()

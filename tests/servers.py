@@ -36,6 +36,9 @@ FIXTURES = {
 }  # fmt: skip
 PARAMETERS = {"postgresql", "rabbitmq", "s3", "folder and s3", "apart"}
 """Those for which a fixture asks for a server only when it runs."""
+_IN_CONTAINERS = {"postgres_cluster", "amqp_url", "postgresql", "rabbitmq", "apart"}
+_PRIVATE = {"postgres_pair", "rabbitmq", "rabbit_cluster"}
+"""Fixtures whose tests kill or reconfigure the server's own processes."""
 _LOOKS = re.compile(r"\b(?:which|program|absent|started)\(|tests\.installations|tesseract|skipif")
 _VERIFY_WITH_OCR = tuple(
     f"tests/unit/redaction/{folder}/test_{name}.py"
@@ -54,9 +57,12 @@ _VERIFY_WITH_OCR = tuple(
 def mark_needs(item: pytest.Item) -> None:
     """Mark a test that asks for a server or another program."""
     given = item.callspec.params.values() if hasattr(item, "callspec") else ()
-    by_name = any(isinstance(one, str) and one in PARAMETERS for one in given)
-    if by_name or FIXTURES & set(getattr(item, "fixturenames", ())):
+    asked = {one for one in given if isinstance(one, str)} & PARAMETERS
+    fixtures = FIXTURES & set(getattr(item, "fixturenames", ()))
+    if asked or fixtures:
         item.add_marker(pytest.mark.server)
+    if (asked | fixtures) & _IN_CONTAINERS and not fixtures & _PRIVATE:
+        item.add_marker(pytest.mark.containers)
     uses_program = _looks_for_programs(item.path) or item.nodeid.startswith(_VERIFY_WITH_OCR)
     if uses_program or item.get_closest_marker("server"):
         item.add_marker(pytest.mark.outside)
@@ -101,8 +107,8 @@ def started(*ways: Callable[[Path], object]) -> Iterator[object]:
 def preferred(
     variable: str, installed: Callable[[Path], object], contained: Callable[[Path], object]
 ) -> tuple[Callable[[Path], object], ...]:
-    """What is installed before a container, unless an image is asked for."""
-    return (contained,) if os.environ.get(variable) else (installed, contained)
+    """What is installed before a container, unless a container is asked for."""
+    return (contained,) if containers.is_wanted(variable) else (installed, contained)
 
 
 def absent(what: str) -> NoReturn:
@@ -166,10 +172,8 @@ def postgres_pair() -> Iterator[PostgresPair]:
 @pytest.fixture(scope="session")
 def amqp_url(request: pytest.FixtureRequest) -> Iterator[str]:
     """The URL of a RabbitMQ node."""
-    given, image = (
-        os.environ.get(name) for name in ("LOCKGATE_TEST_AMQP_URL", containers.RABBITMQ)
-    )
-    if given or (SERVER.exists() and not image):
+    given = os.environ.get("LOCKGATE_TEST_AMQP_URL")
+    if given or (SERVER.exists() and not containers.is_wanted(containers.RABBITMQ)):
         yield given or request.getfixturevalue("rabbitmq").url
         return
     with started(containers.ContainedRabbitMQ) as server:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -10,10 +11,54 @@ from tests.servers import mark_needs
 
 LEAK_VECTORS = "tests/security/test_leak_vectors.py"
 """Its cases carry their own marks."""
-IN_MAKE_TEST = ("tests/architecture/", "tests/unit/", LEAK_VECTORS)
-"""Tests elsewhere, those that need a server, and slow ones that use a program are marked `gate`."""
-LONGEST = "tests/security/canary/test_canary.py"
-"""The file of the longest test in the gate."""
+_FILES = {
+    "architecture": "docs duties house licences one_word possessive_groups typed_text",
+    "ports": "crash",
+    "security": "leak_vectors vault_tamper",
+    "unit": "durable typesetting witness zip_stream",
+    "unit/backup": "rows",
+    "unit/export": "formats",
+    "unit/intake": "api board bootstrap cases clock_table clocks decisions documents kind_names "
+    "later_clocks local_review multipart referrals refused_files requests signing times uploads "
+    "worked_examples",
+    "unit/intake/people": "email_addresses sign_in throttle_moving_clock",
+    "unit/notification": "account_notices daily_email guest_contacts own_links packs sending web",
+    "unit/platform": "columns consumer disk_errors identity retry runtime sealed_files settings",
+    "unit/readers": "assemble client closed_files mail_and_text meaning_kept office pdf_cells "
+    "protocols",
+    "unit/redaction": "action_dates line_states page_cache secret_matching signing",
+    "unit/redaction/chronology": "accounting when",
+    "unit/redaction/editions": "apply characters chips covers kept rules table_edition text_edition",
+    "unit/redaction/proof": "certificate control matcher needles numbers register structure views",
+    "unit/redaction/service": "api case_table kept_values second_reading withholding workbench_api",
+    "unit/storage": "destruction keys_file leaving log log_vectors releases retention_rules vault web",
+    "unit/web": "access_tokens again app body forms layout paths projection",
+}
+_FOLDERS = "crypto domain inspection panel_gateway redaction/detectors redaction/domain scanner"
+IN_MAKE_TEST = (
+    *(f"tests/unit/{folder}/" for folder in _FOLDERS.split()),
+    *(f"tests/{at}/test_{name}.py" for at, names in _FILES.items() for name in names.split()),
+)
+"""The quick tests of pure code, and each service and each guarantee once.
+
+Tests elsewhere, those that need a server, and slow ones that use a program are marked `gate`.
+"""
+LONGEST = ("tests/security/canary/test_canary.py", "tests/upgrade/test_fourth_release_folder.py")
+"""The files of the longest tests in the gate."""
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """``-m`` chooses only after every worker has imported every file."""
+    parser.addoption("--quick", action="store_true", help="collect only the files of `make test`")
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """With ``--quick``, pass over the files and folders that hold nothing of `make test`."""
+    if config.getoption("quick"):
+        name = str(collection_path.relative_to(config.rootpath))
+        if not any(name.startswith(one) or one.startswith(f"{name}/") for one in IN_MAKE_TEST):
+            return True
+    return None
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -27,7 +72,7 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Start the longest test first, or it runs alone at the end while the other workers wait."""
+    """Start the longest tests first, or they run alone at the end while the other workers wait."""
     items.sort(key=lambda item: not item.nodeid.startswith(LONGEST))
 
 

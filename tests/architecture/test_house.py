@@ -122,3 +122,14 @@ def test_no_error_is_swallowed_without_a_word() -> None:
 
 def _me() -> str:
     return str(Path(__file__).resolve().relative_to(PROJECT))
+
+
+def test_no_test_file_is_imported() -> None:
+    """What tests share is in tests/builders. A file may name itself, for a process that it starts."""
+    imports = re.compile(r"^ *(?:from|import) tests\S*(?:\.| import )(test_\w+)", re.MULTILINE)
+    assert imports.findall("from tests.a import test_b\nfrom tests.test_c import d") == [
+        "test_b",
+        "test_c",
+    ]
+    files = (one for top in ("tests", "benchmarks") for one in (PROJECT / top).rglob("*.py"))
+    assert [one for one in files if set(imports.findall(one.read_text())) - {one.stem}] == []

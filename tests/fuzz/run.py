@@ -20,11 +20,11 @@ from typing import Any
 
 from services.redaction.readers.host.client import read_document, render_pages
 from services.redaction.readers.program import RENDERERS
-from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.errors import Invalid
 from shared.domain.refusals import REFUSALS
 from shared.ports.sandbox import Frame, Limits, Sandbox
 from shared.ports.source import BytesSource, Source
+from tests.builders.sandbox import LastingSandbox
 from tests.fuzz import dies, lies
 from tests.fuzz.mutate import mutated
 from tests.fuzz.seeds import every_seed
@@ -56,7 +56,7 @@ def outcome(sandbox: Sandbox, data: bytes, number: int, kind: str = "") -> str:
     return "read"
 
 
-class _Limited(ProcessSandbox):
+class _Limited(LastingSandbox):
     """The sandbox of the service under the limits given here, perhaps with one program only."""
 
     def __init__(self, program: str = "") -> None:

@@ -55,7 +55,7 @@ class _Answering(BaseHTTPRequestHandler):
 def store():
     """A store that answers what it is told to."""
     server = Store()
-    thread = threading.Thread(target=server.serve_forever)
+    thread = threading.Thread(target=server.serve_forever, args=(0.01,))
     thread.start()
     yield server
     server.shutdown()

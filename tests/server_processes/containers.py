@@ -2,6 +2,7 @@
 
 Which image: LOCKGATE_TEST_POSTGRES_IMAGE and LOCKGATE_TEST_RABBITMQ_IMAGE; where one is set, its
 container is used even where the server is installed, so that another version can be tried.
+`make test-containers` asks for both containers, by LOCKGATE_TEST_CONTAINERS.
 """
 
 from __future__ import annotations
@@ -25,6 +26,11 @@ POSTGRES = "LOCKGATE_TEST_POSTGRES_IMAGE"
 RABBITMQ = "LOCKGATE_TEST_RABBITMQ_IMAGE"
 _PUBLIC = {POSTGRES: "postgres:17", RABBITMQ: "rabbitmq:4.0-management"}
 _PATIENCE = 90.0
+
+
+def is_wanted(chosen: str) -> bool:
+    """Whether the server whose image this variable names must be a container."""
+    return bool(os.environ.get(chosen) or os.environ.get("LOCKGATE_TEST_CONTAINERS"))
 
 
 @cache
@@ -56,6 +62,8 @@ class _Contained:
             made.ports[f"{port}/tcp"] = ("127.0.0.1", None)
             self._container = made.start()
         except DockerException as error:
+            if is_wanted(chosen):
+                raise
             raise NotInstalled(f"{image} in Docker") from error
         self.port = int(self._container.get_exposed_port(port))
 

@@ -144,7 +144,7 @@ class VaultSimulator:
             data += chunk
         sealed = _encrypt(key, bytes(data), _bound(object_id, context))
         digest = sha256(data).hexdigest()
-        receipt = self._append(
+        index = self._append(
             LogEntry(
                 f"seal-{object_id}",
                 "object-sealed",
@@ -160,6 +160,7 @@ class VaultSimulator:
                 },
             )
         )
+        receipt = self._receipt(index)
         answer = SealedObject(object_id, len(data), digest, sha256(sealed).hexdigest(), receipt)
         self.objects[object_id] = Stored(context, sealed, answer)
 
@@ -235,7 +236,7 @@ class VaultSimulator:
         """Append a fact; the same entry again returns the first receipt."""
         fails = self._called()
         with self._lock:
-            receipt = self._append(entry)
+            receipt = self._receipt(self._append(entry))
         _fail_if(fails)
         return receipt
 
@@ -269,12 +270,13 @@ class VaultSimulator:
         except KeyError as error:
             raise Invalid("object-missing", "There is no such object.") from error
 
-    def _append(self, entry: LogEntry) -> LogReceipt:
+    def _append(self, entry: LogEntry) -> int:
+        """Add the entry unless it is there; its index."""
         for index, known in enumerate(self.entries):
             if known.entry.id == entry.id:
                 if known.entry != entry:
                     raise Conflict("log-entry-differs", "Another fact has this id.")
-                return self._receipt(index)
+                return index
         body = canonical_json(
             {
                 "at": datetime.now(UTC).isoformat(),
@@ -285,7 +287,7 @@ class VaultSimulator:
             }
         )
         self.entries.append(Logged(entry, body))
-        return self._receipt(len(self.entries) - 1)
+        return len(self.entries) - 1
 
     def _receipt(self, index: int) -> LogReceipt:
         """The receipt as it was given: for the tree that the entry completed."""
