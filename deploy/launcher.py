@@ -6,11 +6,16 @@ built or installed.
 
 from __future__ import annotations
 
+import shlex
 import sys
 from pathlib import Path
 
 PROJECT = Path(__file__).resolve().parent.parent
-SCRIPT = """#!{python}
+# The shell starts Python, because a "#!" line cannot hold a path with a space. Python reads the
+# shell's line as a string.
+SCRIPT = """#!/bin/sh
+'''exec' {python} "$0" "$@"
+'''
 import sys
 
 sys.path.insert(0, {project!r})
@@ -24,7 +29,7 @@ def install() -> Path:
     """Write the launcher whole and executable, and return where it is."""
     target = Path(sys.prefix) / "bin" / "lockgate"
     fresh = target.with_suffix(".new")
-    fresh.write_text(SCRIPT.format(python=sys.executable, project=str(PROJECT)))
+    fresh.write_text(SCRIPT.format(python=shlex.quote(sys.executable), project=str(PROJECT)))
     fresh.chmod(0o755)
     fresh.replace(target)
     return target

@@ -46,7 +46,7 @@ class Requirements(MetadataHookInterface):
 
 
 class Assets(BuildHookInterface):
-    """No wheel is made without the front-end assets."""
+    """No wheel or source archive is made without the front-end assets."""
 
     def dependencies(self) -> list[str]:
         """A Node.js for the build alone, where the assets are due and the machine has none."""

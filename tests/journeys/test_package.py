@@ -6,6 +6,8 @@ import re
 import shutil
 import subprocess
 import sys
+import sysconfig
+import tarfile
 import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -24,7 +26,7 @@ from shared.version import __version__
 from shared.web import assets
 from tests.environment import clear_settings
 from tests.installations import PROJECT
-from tests.servers import program
+from tests.servers import absent, program
 
 PACKAGES = ("services", "shared")
 OUTSIDE = {k: v for k, v in clear_settings().items() if k != "PYTHONPATH"}
@@ -39,11 +41,44 @@ def run(*words: str | Path, cwd: Path, **variables: str) -> str:
     return done.stdout
 
 
-def test_the_wheel_holds_every_file_the_command_and_the_version(tmp_path: Path) -> None:
+@pytest.fixture(scope="module")
+def dist(tmp_path_factory) -> Path:
+    """What `make release` builds."""
+    folder = tmp_path_factory.mktemp("dist")
+    run(program("make"), "--old-file=dev", "release", f"DIST={folder}", cwd=PROJECT)
+    return folder
+
+
+def test_the_source_archive_holds_the_repository_and_the_assets(dist: Path) -> None:
+    """Nothing that git ignores is in it but the assets, and both files have their checksums."""
+    assert run("sha256sum", "--check", "SHA256SUMS", cwd=dist).count(": OK") == 2
+    with tarfile.open(dist / f"lockgate-{__version__}.tar.gz") as archive:
+        modes = {one.name.partition("/")[2]: one.mode for one in archive}
+    assert modes[".ci/run"] == modes["deploy/systemd/shell.sh"] == 0o755
+    built = ("shared/web/static/govuk/", "shared/font_files/", "shared/word_files/")
+    assert {f"{one}STAMP" for one in built} <= modes.keys()
+    if not (PROJECT / ".git").exists():
+        absent("the repository")
+    tracked, new = (
+        set(run(program("git"), "ls-files", which, "--exclude-standard", cwd=PROJECT).splitlines())
+        for which in ("--cached", "--others")
+    )
+    assert {one for one in modes if not one.startswith(built)} - new == tracked | {"PKG-INFO"}
+
+
+def test_the_command_starts_from_a_folder_with_a_space(tmp_path: Path) -> None:
+    """As `make venv` writes it."""
+    home = tmp_path / "Pat's own folder"
+    run(sys.executable, "-m", "venv", "--without-pip", home, cwd=tmp_path)
+    run(home / "bin" / "python", PROJECT / "deploy" / "launcher.py", cwd=tmp_path)
+    libraries = sysconfig.get_path("purelib")
+    assert __version__ in run(home / "bin/lockgate", "--version", cwd=home, PYTHONPATH=libraries)
+
+
+def test_the_wheel_holds_every_file_the_command_and_the_version(dist: Path) -> None:
     """Templates, weights and assets too, and nothing else; what it needs has a lowest version."""
-    run(sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", tmp_path, cwd=PROJECT)
     about = f"lockgate-{__version__}.dist-info/"
-    with zipfile.ZipFile(tmp_path / f"lockgate-{__version__}-py3-none-any.whl") as wheel:
+    with zipfile.ZipFile(dist / f"lockgate-{__version__}-py3-none-any.whl") as wheel:
         held = {name for name in wheel.namelist() if not name.startswith(about)}
         scripts = wheel.read(f"{about}entry_points.txt").decode()
         needs = message_from_bytes(wheel.read(f"{about}METADATA")).get_all("Requires-Dist")
