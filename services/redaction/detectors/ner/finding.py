@@ -37,6 +37,7 @@ from services.redaction.detectors.scoring.language import foreign_sentences
 from services.redaction.detectors.scoring.placeholders import is_optional_ending
 from services.redaction.detectors.scoring.vocabulary import abbreviated, ordinary
 from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.tables.function_words import WELSH
 from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, HOME, PEOPLES
 from services.redaction.detectors.tables.places import CITIES, TOWNS
 from services.redaction.detectors.text.folding import lowered
@@ -97,21 +98,27 @@ def _list_untaught(text: str, found: Mapping[int, Span], scores: Scores) -> Iter
     """Those of its finds that stand where it learned nothing: in headings, or another language."""
     if not found:
         return
-    headings = Covered((row.start, row.end) for row in rows_of(text) if row.header)
+    rows = rows_of(text)
+    headings = Covered((row.start, row.end) for row in rows if row.header)
+    ends = {row.end for row in rows}
+    first_rows = Covered((row.start, row.end) for row in rows if row.start - 1 not in ends)
     sentences = foreign_sentences(text)
     foreign, openings = Covered(sentences), {start for start, _ in sentences}
     for span in found.values():
         word = text[span.start : span.end]
-        if headings.touches(*span[:2]) and scores.find_best(*span[:2]).person < _CERTAIN:
+        heads = headings.touches(*span[:2]) or (first_rows.touches(*span[:2]) and is_field(word))
+        if heads and scores.find_best(*span[:2]).person < _CERTAIN:
             yield span
         elif foreign.touches(*span[:2]) and not is_given_name(fold_word(word)):
             yield from [span] if word.islower() or span.start in openings else ()
 
 
 def _list_foreign(text: str, found: Mapping[int, Span]) -> list[Span]:
-    """Those of its finds that the rules take for mere words of a sentence in another language."""
-    foreign = Covered(foreign_sentences(text) if found else ())
-    inside = [span for span in found.values() if foreign.touches(*span[:2])]
+    """Those of its finds that only open or join a sentence in another language, by the rules."""
+    sentences = foreign_sentences(text) if found else []
+    foreign, openings = Covered(sentences), {start for start, _ in sentences}
+    small = (s for s in found.values() if s.start in openings or text[s.start : s.end] in WELSH)
+    inside = [span for span in small if foreign.touches(*span[:2])]
     names = Covered(span[:2] for span in without_false_names(text, inside))
     return [span for span in inside if not names.touches(*span[:2])]
 
@@ -149,7 +156,7 @@ def _is_written_as_word(text: str, said: Score) -> bool:
         return False
     written = text[start:end]
     thing = written in ACRONYMS and has_article(text, start) and not is_shouted(text, start, end)
-    thing = said.person < BELIEVED and (thing or is_field(written))
+    thing = thing and said.person < BELIEVED  # "the ED"
     joined = _HYPHENED.match(text, max(0, start - 2)) and len(low) > _SHORT  # "co-amoxiclav"
     if thing or abbreviated(written) or (joined and ordinary(low) and not is_listed_name(low)):
         return True

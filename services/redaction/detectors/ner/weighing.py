@@ -53,13 +53,7 @@ def rank_spans(text: str, spans: Iterable[Span], scores: Scores | None) -> list[
 
     judgment = learned.of_a_court(text)
     spans = list(spans)
-    people = (one for one in spans if one.category in PEOPLE and one.confidence >= DROP_BELOW)
-    sure = (one for one in people if one.confidence >= _WEAK or _has_cue(text, one))
-    named = (
-        {fold_word(word) for one in sure for word in WORD.findall(text, *one[:2])}
-        if scores
-        else set()
-    )
+    named = _list_named(text, spans) if scores else set()
 
     def rank(span: Span) -> Span:
         if span.detector not in _GUESSING or span.entry:
@@ -92,6 +86,13 @@ def _rank(
     plain = all(_is_plain(text, one, scores, defined) for one in words)
     plain = plain or (said.named < DOUBTED and _is_phrase(text, span, words))
     return span._replace(confidence=LISTED) if plain else span
+
+
+def _list_named(text: str, spans: Iterable[Span]) -> set[str]:
+    """The words, folded, that some mention shows to be a person's name."""
+    people = (one for one in spans if one.category in PEOPLE and one.confidence >= DROP_BELOW)
+    sure = (one for one in people if one.confidence >= _WEAK or _has_cue(text, one))
+    return {fold_word(word) for one in sure for word in WORD.findall(text, *one[:2])}
 
 
 def _has_cue(text: str, span: Span) -> bool:
