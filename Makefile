@@ -32,7 +32,9 @@ $(VENV)/.made:
 
 $(VENV)/.base: $(VENV)/.made requirements/base.txt deploy/launcher.py
 	@echo "Installing the locked, hashed requirements (about a minute the first time)"
-	@$(PIP) install --require-hashes -r requirements/base.txt
+	@$(PIP) install --no-compile --require-hashes -r requirements/base.txt
+	@# On every core, which pip does not do. Like pip, go on if a package ships a file for another Python.
+	@$(BIN)/python -c 'import compileall; compileall.compile_dir("$(VENV)/lib", quiet=2, workers=0)'
 	@$(BIN)/python deploy/launcher.py
 	@touch $@
 

@@ -55,6 +55,7 @@ def cli() -> None:
 def main() -> int:
     """What the ``lockgate`` command calls; returns the exit status."""
     share_heaps()
+    gc.set_threshold(10_000)  # at the default, a fifth of the time to load goes on collecting
     return int(cli.main(prog_name="lockgate", standalone_mode=True) or 0)
 
 

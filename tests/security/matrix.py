@@ -91,6 +91,7 @@ ON_CASE = (
 )
 
 
+@functools.cache
 def visitors() -> tuple[Visitor, ...]:
     """Everybody who could come: each role everywhere and on a case, and those who must not."""
     everywhere = [

@@ -13,6 +13,7 @@ import pytest
 
 from shared.contracts.events import SERVICES
 from shared.domain.policy import Action, Role
+from shared.web import problems
 from shared.web.app import UnguardedRouteError
 from tests.builders.intake.people import Site
 from tests.security.matrix import REACHED, Tested, Whose, crossed, straight, visitors
@@ -52,9 +53,10 @@ def test_a_route_without_an_action_stops_the_start(make_database, clock):
         Site(units, clock, extra=(careless,))
 
 
-def test_each_view_is_reached_by_exactly_those_the_policy_names(service: Tested):
+def test_each_view_is_reached_by_exactly_those_the_policy_names(service: Tested, monkeypatch):
     """The whole matrix: nobody reaches too much, and nobody is kept from what is theirs."""
     service.without_views()
+    monkeypatch.setattr(problems, "render_template", lambda *_, **__: "")  # the next test reads it
     wrong = []
     count = 0
     for rule, method, mark in service.routes():
