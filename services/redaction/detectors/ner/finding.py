@@ -71,9 +71,11 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
         and fold_word(text[one.start : one.end]) not in _KEPT
         and not _is_said_of(text, one, taken)
     ]
+    foreign = foreign_sentences(text) if free else []
     found = {span.start: span for span in (_judge_word(text, one, scores) for one in free) if span}
     found |= {
-        one.start: one._replace(confidence=LISTED) for one in _list_untaught(text, found, scores)
+        one.start: one._replace(confidence=LISTED)
+        for one in _list_untaught(text, found, scores, foreign)
     }
     people = [
         span
@@ -81,7 +83,9 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
         if span.category in PEOPLE and span.confidence >= DROP_BELOW
     ]
     found |= {span.start: span for span in _find_beside(text, free, people)}
-    found |= {one.start: one._replace(confidence=LISTED) for one in _list_foreign(text, found)}
+    found |= {
+        one.start: one._replace(confidence=LISTED) for one in _list_foreign(text, found, foreign)
+    }
     names = _join_words(text, sorted(found.values()))
     return [one for one in names if text[one.start : one.end].lower() not in _KEPT]
 
@@ -94,7 +98,9 @@ def _is_said_of(text: str, word: Score, taken: Covered) -> bool:
     return named and written.islower() and ordinary(written) and not is_listed_name(written)
 
 
-def _list_untaught(text: str, found: Mapping[int, Span], scores: Scores) -> Iterator[Span]:
+def _list_untaught(
+    text: str, found: Mapping[int, Span], scores: Scores, sentences: Sequence[tuple[int, int]]
+) -> Iterator[Span]:
     """Those of its finds that stand where it learned nothing: in headings, or another language."""
     if not found:
         return
@@ -102,7 +108,6 @@ def _list_untaught(text: str, found: Mapping[int, Span], scores: Scores) -> Iter
     headings = Covered((row.start, row.end) for row in rows if row.header)
     ends = {row.end for row in rows}
     first_rows = Covered((row.start, row.end) for row in rows if row.start - 1 not in ends)
-    sentences = foreign_sentences(text)
     foreign, openings = Covered(sentences), {start for start, _ in sentences}
     for span in found.values():
         word = text[span.start : span.end]
@@ -113,9 +118,10 @@ def _list_untaught(text: str, found: Mapping[int, Span], scores: Scores) -> Iter
             yield from [span] if word.islower() or span.start in openings else ()
 
 
-def _list_foreign(text: str, found: Mapping[int, Span]) -> list[Span]:
+def _list_foreign(
+    text: str, found: Mapping[int, Span], sentences: Sequence[tuple[int, int]]
+) -> list[Span]:
     """Those of its finds that only open or join a sentence in another language, by the rules."""
-    sentences = foreign_sentences(text) if found else []
     foreign, openings = Covered(sentences), {start for start, _ in sentences}
     small = (s for s in found.values() if s.start in openings or text[s.start : s.end] in WELSH)
     inside = [span for span in small if foreign.touches(*span[:2])]
