@@ -10,7 +10,6 @@ import json
 import os
 import re
 import secrets
-import shutil
 import statistics
 import sys
 import tempfile
@@ -30,6 +29,7 @@ from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.story import Story
 from services.redaction.domain.register import dump_register
+from tests.chromium import CHROMIUM
 from tests.installations import Lockgate, fresh_settings
 
 SHORT = 9
@@ -174,7 +174,7 @@ def measure(lockgate: Lockgate, pages: int) -> list[Row]:
     officer, base = lockgate.players()["redaction-officer"], lockgate.settings.base_url
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
-            executable_path=shutil.which("chromium"), args=["--no-sandbox", "--disable-gpu"]
+            executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"]
         )
         page = browser.new_page(base_url=base, viewport={"width": 1280, "height": 800})
         for cookie in officer.browser().cookies:
