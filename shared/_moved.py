@@ -59,6 +59,31 @@ MODULES = {
         "chronology_checks chronology_copies chronology_files chronology_filters chronology_marks "
         "chronology_views"
     ),
+    ("services.redaction.handlers.reading", "services.redaction.handlers.documents"): (
+        "caches by_document parsed_readings reviews"
+    ),
+    ("services.redaction.handlers.approving", "services.redaction.handlers.documents"): (
+        "authorship requesters relatives withdrawals outdated decision_hashes kept_values"
+    ),
+    ("services.redaction.handlers.deciding", "services.redaction.handlers.documents"): (
+        "labels reopenings"
+    ),
+    ("services.redaction.handlers.deciding", "services.redaction.handlers.rules"): (
+        "role_changes secret_origins case_secrets secret_files secret_search checked_pages "
+        "case_terms"
+    ),
+    ("services.redaction.handlers.reading", "services.redaction.handlers.rules"): (
+        "found_names name_search taken_words"
+    ),
+    ("services.redaction.handlers.approving", "services.redaction.handlers.reading"): (
+        "outdated_copies"
+    ),
+    ("services.redaction.handlers.deciding", "services.redaction.handlers.approving"): (
+        "differences"
+    ),
+    ("services.redaction.handlers.building", "services.redaction.handlers.approving"): (
+        "edition_plans action_dates picture_editions"
+    ),
     ("services.storage", "services.storage.web"): (
         "api pages schemas downloads words desk bundles packaging public_log vault_api "
         "package_api package_pages key_desk key_pages seen_desk seen_pages scrub_pages "
@@ -163,10 +188,13 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
-    "services.redaction.handlers.reading.reviews": {
+    "services.redaction.handlers.documents.reviews": {
+        "replace": "dataclasses:replace",
+        "Event": "shared.contracts.envelope:Event",
+        "ReviewState": "services.redaction.domain.records:ReviewState",
         "on_membership_granted": (
             "services.redaction.handlers.approving.waiting_work:on_membership_granted"
-        )
+        ),
     },
     "services.intake.review.handlers.information_answers": {
         "FOI_EXEMPTIONS": "services.intake.review.handlers.refusal_notices:FOI_EXEMPTIONS"
@@ -211,3 +239,34 @@ NAMES = {
         "after_races": "shared.ports.retry:retry_transaction",
     },
 }
+
+# Among redaction's handlers. (module, the module that has them today): their names.
+_HANDLERS = {
+    ("deciding.term_decisions", "released"): ("follow_decisions follow_if_undecided has_decisions"),
+    ("deciding.term_decisions", "rules.case_rules"): "list_kept_marks",
+    ("deciding.term_decisions", "rules.following"): "end_outdated_keeps",
+    ("deciding.withholding", "documents.withheld_passages"): "withheld_from withheld_hash",
+    ("deciding.withholding", "reading.carried_passages"): "carried_passages",
+    ("documents.reviews", "documents.withdrawals"): "withdraw_editions",
+    ("documents.reviews", "reading.ended_versions"): (
+        "on_document_replaced on_document_withdrawn supersede"
+    ),
+    ("documents.reviews", "rules.checked_pages"): "reopen_twins",
+    ("documents.reviews", "rules.found_names"): "announce_names",
+    ("reading.outdated_copies", "released"): "withdraw_showing_more",
+    ("reading.registers", "documents.stored_register"): "linked_part",
+    ("rules.case_secrets", "deciding.typed_labels"): "refuse_secret_labels",
+    ("rules.case_secrets", "documents.case_files"): "SEARCHER open_noted_text",
+    ("rules.case_secrets", "released"): "find_in_typed_text open_secret_finder seal_wordings",
+    ("rules.found_names", "released"): "announce_reopened",
+    ("rules.name_search", "released"): "on_names_changed spread_and_follow spread_names",
+    ("rules.role_changes", "released"): "note_roles",
+    ("rules.secret_origins", "released"): "list_secrets",
+    ("rules.secret_search", "documents.case_files"): "find_files list_files",
+    ("rules.secret_search", "released"): "apply_secrets on_secrets_changed",
+    ("rules.taken_words", "released"): "load_taken",
+}
+for (_old, _new), _names in _HANDLERS.items():
+    NAMES.setdefault(f"services.redaction.handlers.{_old}", {}).update(
+        {name: f"services.redaction.handlers.{_new}:{name}" for name in _names.split()}
+    )

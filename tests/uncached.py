@@ -6,7 +6,7 @@ from typing import Any
 from unittest.mock import patch
 
 from services.redaction.handlers.approving.clearance import Clearance, look
-from services.redaction.handlers.reading.caches import Cache
+from services.redaction.handlers.documents.caches import Cache
 
 
 def look_both_ways(*arguments: Any, **named: Any) -> Clearance:

@@ -22,21 +22,29 @@ from services.redaction.engine.signing import SignPdf
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.approving import (
     answer_texts,
-    authorship,
     deadlines,
     decision_texts,
-    outdated_copies,
-    requesters,
     role_lists,
     waiting_work,
 )
+from services.redaction.handlers.approving.text_checker import Prove
 from services.redaction.handlers.approving.title_checker import TitleChecker
 from services.redaction.handlers.building import case_reading, editions
 from services.redaction.handlers.chronology import chronology_copies, chronology_files
-from services.redaction.handlers.deciding import secret_origins, secret_search
-from services.redaction.handlers.deciding.checked_pages import reopen_twins
-from services.redaction.handlers.reading import name_search, readings, registers, rereading, reviews
+from services.redaction.handlers.documents import authorship, requesters
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.reading import (
+    destroyed_files,
+    ended_versions,
+    outdated_copies,
+    readings,
+    registers,
+    rereading,
+)
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
+from services.redaction.handlers.rules import likenesses, secret_origins
+from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.rules.reconciling import catch_up, catch_up_passages, open_rules
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
 from services.redaction.web import (
@@ -63,6 +71,7 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.sealed_text import ignore_destroyed_key
 from shared.service import Consumer, Service, Tick
 from shared.settings import load_settings
 from shared.web import projection, titles
@@ -94,7 +103,7 @@ def build(
     sign_pdf: SignPdf,
     web: WebSettings,
     verify: Verify,
-    prove: editions.Prove = pipeline.prove,
+    prove: Prove = pipeline.prove,
     detect: Detect = DETECT,
     page_dpi: int = pipeline.DPI,
     releases: Releases = nothing_released,
@@ -194,15 +203,35 @@ def _consumers(
         finally:
             title_checker.withdraw_failing(event.case)
 
+    def follow_rules(event: Event, _uow: UnitOfWork | None = None) -> None:
+        """What a change leaves to a worker."""
+        case = event.case
+        with ignore_destroyed_key():
+            destroyed = destroyed_files.list_destroyed(case, units, vault)
+            for item in destroyed:
+                commit_with_retry(
+                    partial(destroyed_files.forget_hashes, item, uow := units(), vault), uow
+                )
+            catch_up(case, units, vault, workshop.clock.now())
+            if destroyed and event.type != "names.changed":
+                rules, read_text = open_rules(case, units, vault), partial(read, ocr=False)
+                destroyed_files.close_surviving_copies(destroyed, rules, read_text, units, vault)
+            likenesses.compare_files(case, units, vault, sandbox)
+
     def read_again(event: Event) -> None:
         rereading.read_again(
             event, units=units, vault=vault, detect=detect, verifier=workshop.verifier
         )
-        commit_with_retry(partial(reopen_twins, event.case, uow := units()), uow)
+        follow_rules(event)
 
-    def on_secrets_changed(event: Event, uow: UnitOfWork) -> None:
+    def on_secrets_changed(event: Event, _uow: UnitOfWork) -> None:
+        with units() as uow:
+            if get_version(event.case, uow) > event.body["version"]:
+                return  # a newer one follows
         try:
-            secret_search.on_secrets_changed(event, uow, units=units, vault=vault)
+            follow_rules(event)
+            for damaged in catch_up_passages(event.case, units, vault):
+                open_text(damaged, vault)  # raises the alarm
         finally:
             check_texts(event)
 
@@ -246,8 +275,8 @@ def _consumers(
         ),
         "services.asked": chronology_files.on_services_asked,
         "reading.chosen": waiting_work.follow_recipients(case_reading.on_reading_chosen),
-        "document.replaced": reviews.on_document_replaced,
-        "document.withdrawn": reviews.on_document_withdrawn,
+        "document.replaced": ended_versions.on_document_replaced,
+        "document.withdrawn": ended_versions.on_document_withdrawn,
         "document.written": authorship.on_document_written,
         "register.changed": partial(
             registers.on_register_changed,
@@ -255,9 +284,9 @@ def _consumers(
             texts=check_texts,
         ),
         "roles.changed": partial(role_lists.on_roles_changed, checker=title_checker),
-        "names.changed": partial(
-            name_search.on_names_changed, units=units, vault=vault, clock=workshop.clock
-        ),
+        "names.changed": follow_rules,
+        "sources.destroyed": follow_rules,
+        "document.deleted": partial(destroyed_files.on_document_deleted, vault=vault),
         "secrets.changed": on_secrets_changed,
         "edition.approved": partial(editions.on_edition_approved, workshop=workshop),
         **dict.fromkeys(

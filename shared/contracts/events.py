@@ -440,6 +440,7 @@ _event("reading.requested", "redaction", ("redaction.work",), document=_id(), ve
 _event("roles.changed", "redaction", ("redaction.work", "storage.facts"), version=_count())
 _event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+_event("copies.closed", "redaction", ("intake.facts",), copies=_count())
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 _event(
     "register.people-listed",
@@ -560,6 +561,8 @@ _event(
     audience=_audience(),
     person=_id(),
 )
+_event("document.deleted", "storage", ("redaction.work", "intake.facts"), document=_id())
+_event("sources.destroyed", "storage", ("redaction.work",), key=_id())
 _event("case.destroyed", "storage", ("intake.facts",), key=_id())
 # --- notification -----------------------------------------------------------------------------
 _event(

@@ -10,6 +10,8 @@ WITHHELD = "withheld"
 """Words that the case withholds from the reader, or took out everywhere; nobody can pass them."""
 LIKE_WITHHELD = "like-withheld"
 """Words that may retell a withheld passage."""
+PROFESSIONAL = "professional"
+"""Hidden words that may be a professional's name, body or number: a second reader can pass them."""
 MAX_MARKS = 500
 _CONTEXT = 200
 

@@ -26,12 +26,12 @@ from services.redaction.chronology.merged import Source, merged
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile, RowMark
 from services.redaction.domain.records import UNDER_REVIEW, Edition, EditionState, Item, Review
 from services.redaction.domain.register import Register
-from services.redaction.handlers.building.editions import edition_context
 from services.redaction.handlers.chronology.chronology_files import (
     is_outdated,
     lines_context,
     open_rows,
 )
+from services.redaction.handlers.documents.reviews import edition_context
 from services.storage.domain.key_sets import sources_of
 from services.storage.domain.records import CaseKey, KeyState
 from shared.domain.audience import Audience, AudienceKind

@@ -8,7 +8,7 @@ does no I/O.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
@@ -18,7 +18,7 @@ from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.records import ProposalState
 from services.redaction.domain.residual import Answer
-from services.redaction.domain.spans import Category
+from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.domain.term_records import FOR_CASE, TermConfirmation, TermDecision
 from services.redaction.domain.terms import Owner, RowKey, Term, derive_id
 
@@ -72,10 +72,48 @@ class Decisions:
 
     def is_agreed_keep(self, term: Term) -> bool:
         """Whether both readers want a term kept."""
-        made, said = self.made.get(term.id), self.said.get(term.id)
-        if made is None or made.take_out or said is None or term.registered:
-            return False
-        return said.agreed and said.saw == derive_id(made.change)
+        said = self.find_answer_to_keep(term.id)
+        return said is not None and said.agreed and not term.registered
+
+    def find_answer_to_keep(self, term: str) -> TermConfirmation | None:
+        """What a second reader said of the Keep that the term with this id has, if it has one."""
+        made, said = self.made.get(term), self.said.get(term)
+        return (
+            said
+            if made and said and not made.take_out and said.saw == derive_id(made.change)
+            else None
+        )
+
+    def is_lifted(self, term: str) -> bool:
+        """Whether an agreed Keep has ended whatever hid the term with this id."""
+        said = self.find_answer_to_keep(term)
+        return said is not None and said.agreed
+
+    def find_hiding(self, term: str) -> TermDecision | None:
+        """The decision that hides the term with this id. One that binds outlasts a waiting Keep."""
+        made = self.made.get(term)
+        return (
+            made
+            if made and (made.take_out or (made.binds_since and not self.is_lifted(term)))
+            else None
+        )
+
+    def find_binding(self, term: str) -> TermDecision | None:
+        """That decision, if it binds."""
+        made = self.find_hiding(term)
+        return made if made and made.binds_since else None
+
+    def choose_state(self, term: Term, now: ProposalState, *, with_row: bool) -> ProposalState:
+        """The state for a mark that no person decided; ``with_row`` if its row is taken out."""
+        if term.id not in self.made:
+            return _OUT if with_row else _OPEN
+        if self.is_agreed_keep(term):
+            return _KEPT
+        return _OUT if now is _OUT or self.find_hiding(term.id) else _OPEN
+
+    def list_read_sentences(self, term: Term) -> Collection[str]:
+        """The keys of the sentences that an agreed Keep covers."""
+        return (self.said[term.id].sentences or ()) if self.is_agreed_keep(term) else ()
 
     def is_waiting_keep(self, term: Term) -> bool:
         """Whether an officer wants a term kept, and no second reader has agreed."""
@@ -140,7 +178,13 @@ class Row:
         """The terms on which a decision on the whole row is recorded."""
         if self.key.owner is not Owner.KIND:
             return list(self.terms)
-        return [one for one in self.terms if not one.marks or one.id in self.decisions.made]
+        return [
+            one
+            for one in self.terms
+            if not one.written
+            or one.id in self.decisions.made
+            or any(marks.key.detector == BY_HAND for marks in one.marks)
+        ]
 
     @cached_property
     def takes_new(self) -> bool:
@@ -155,7 +199,8 @@ class Row:
         made = self.decisions.made
         if any(m.state is _OPEN for t in self.terms if t.id not in made for m in t.marks):
             return RowState.TAKEN_OUT if self.takes_new else RowState.OPEN
-        kept = not any(one.take_out for one in self.made) if self.made else not self.counts[_OUT]
+        on_pages = self.counts[_KEPT] and not self.counts[_OUT]
+        kept = not any(one.take_out for one in self.made) if self.made else on_pages
         return RowState.KEPT if kept else RowState.TAKEN_OUT
 
     @property
@@ -206,12 +251,7 @@ class Row:
 
     def follow(self, term: Term, now: ProposalState) -> ProposalState:
         """The state for a mark of this term that no person decided, and that is so ``now``."""
-        made = self.decisions.made.get(term.id)
-        if made is None:
-            return _OUT if self.takes_new else _OPEN
-        if made.take_out:
-            return _OUT
-        return _KEPT if self.decisions.is_agreed_keep(term) else _OUT if now is _OUT else _OPEN
+        return self.decisions.choose_state(term, now, with_row=self.takes_new)
 
 
 def derive_kind_id(case: str, row: RowKey) -> str:

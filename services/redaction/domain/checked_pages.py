@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from services.redaction.domain.carried_decisions import MarkIndex
+from services.redaction.domain.decisions import span_of
 from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.records import Proposal, Region
@@ -72,7 +73,7 @@ def _is_covered(place: Range, theirs: Proposal, marks: MarkIndex) -> bool:
 
 
 def _hides_as_well(own: Proposal, theirs: Proposal) -> bool:
-    always = hides_from_everybody(own.category, own.detector)
+    always = hides_from_everybody(own.category, span_of(own).detector)
     if theirs.detector == BY_HAND:
         return always and own.entry in {"", theirs.entry}  # a relative reads their own entry
     return always or own.category == theirs.category

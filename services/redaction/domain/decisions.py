@@ -309,13 +309,14 @@ def whole_words(text: str, words: str) -> list[tuple[int, int]]:
 
 def span_of(proposal: Proposal) -> Span:
     """The span a proposal was made from; words that a person chose elsewhere count as added."""
+    added = proposal.from_all or is_given(proposal.detector, proposal.entry)
     return Span(
         start=proposal.start,
         end=proposal.end,
         category=Category(proposal.category),
         label=proposal.label,
         reason=Reason(proposal.reason),
-        detector=BY_HAND if is_given(proposal.detector, proposal.entry) else proposal.detector,
+        detector=BY_HAND if added else proposal.detector,
         confidence=proposal.confidence,
         entry=proposal.entry,
     )
@@ -356,7 +357,7 @@ def decisions_hash(
     body = {
         "item": item.id,
         "accepted": sorted(
-            [p.start, p.end, p.category, p.label]
+            [p.start, p.end, p.category, p.label, *["from all"] * bool(p.from_all)]
             for p in proposals
             if p.state is ProposalState.ACCEPTED
         ),

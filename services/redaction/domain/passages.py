@@ -81,6 +81,14 @@ class Passage:
         return self.whole or self.end - self.start == TO_THE_END
 
 
+@dataclass(frozen=True, slots=True)
+class LiftedPassage(Passage):
+    """One that an officer stopped withholding after it was approved.
+
+    It stays a secret of the case until a second reader lets a copy show it.
+    """
+
+
 def concerns(
     passage: Passage | Secret, audience: Audience, register: Register | None = None
 ) -> bool:

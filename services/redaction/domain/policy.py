@@ -69,6 +69,9 @@ TABLE: dict[tuple[Category, AudienceKind], Treatment] = {
     for column, kind in enumerate(_ORDER)
 } | {(category, _A.OWN): _K for category in Category}
 
+PARTLY_READ = frozenset(kind for kind, row in _ROWS.items() if row != _EVERYBODY) - {_C.STAFF}
+"""The kinds of which some recipient reads something although they are taken out."""
+
 DATE_STYLES: dict[AudienceKind, DateStyle] = {
     _A.OWN: DateStyle.EXACT,
     _A.REVIEWER: DateStyle.EXACT,

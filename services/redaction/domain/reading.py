@@ -207,7 +207,8 @@ class Reading:
     so ask ``reader_notes.list_notes``. ``picture_sizes`` are the number of each part that is a
     picture in the text, and its width and height there in points, where the file says so.
     ``formatting`` is how a file without pages looks. ``spot_hashes`` has one for each of the
-    ``spots``, of its pixels if it is a picture and else empty; or it has none.
+    ``spots``, of its pixels if it is a picture and else empty; or it has none. ``comment_anchors``
+    are the start of a Word comment, and the range of the paragraphs or the table that it is on.
     """
 
     file_type: str
@@ -230,3 +231,4 @@ class Reading:
     picture_sizes: tuple[tuple[int, int, int], ...] = ()
     formatting: Formatting = UNFORMATTED
     spot_hashes: tuple[str, ...] = ()
+    comment_anchors: tuple[tuple[int, int, int], ...] = ()

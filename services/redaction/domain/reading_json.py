@@ -22,7 +22,7 @@ from services.redaction.domain.reading import (
 
 _OPTIONAL = (
     "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
-    "spot_hashes"
+    "spot_hashes comment_anchors"
 ).split()
 
 
@@ -69,6 +69,7 @@ def from_bytes(data: bytes) -> Reading:
         engine=raw.get("engine", ""),
         formatting=load_formatting(raw["formatting"]) if "formatting" in raw else UNFORMATTED,
         picture_sizes=tuple(map(tuple, raw.get("picture_sizes", ()))),
+        comment_anchors=tuple(map(tuple, raw.get("comment_anchors", ()))),
         spot_hashes=tuple(raw.get("spot_hashes", ())),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
     )

@@ -17,7 +17,7 @@ from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
 from services.redaction.domain.found_names import RECORDS as FINDINGS_RECORDS
 from services.redaction.domain.linked import LinkedRegister
-from services.redaction.domain.passages import Passage
+from services.redaction.domain.passages import LiftedPassage, Passage
 from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.secret_records import SECRET_RECORDS
 from services.redaction.domain.term_records import RECORDS as TERM_RECORDS
@@ -95,6 +95,8 @@ class CaseRegister:
     """``Register.relatives`` of this version; None for one that an earlier release saved."""
     copies_checked: bool | None = None
     """None until the copies that an earlier release made were held to today's rules."""
+    rules_checked: bool | None = None
+    """None while its decisions are as release 0.4.0 stored them; False until all files follow."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,6 +185,8 @@ class Proposal:
     decided_at: datetime | None
     revision: int = 0
     candidates: tuple[str, ...] = ()
+    from_all: bool | None = None
+    """Whether the case hides its words even from those whom the policy lets read their kind."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -351,7 +355,13 @@ RECORDS = (
     Record(
         Proposal,
         "proposal",
-        indexed=(("item", "start"), ("document",), ("case", "fingerprint"), ("case", "detector")),
+        indexed=(
+            ("item", "start"),
+            ("document",),
+            ("case", "fingerprint"),
+            ("case", "detector"),
+            ("case", "state", "document"),
+        ),
         tracked_by="document",
     ),
     Record(Region, "region", indexed=(("item",),)),
@@ -363,6 +373,7 @@ RECORDS = (
     Record(CheckedText, "checked_text", indexed=(("case",),)),
     Record(PassedWords, "passed_words", indexed=(("case",),)),
     Record(Passage, "passage", indexed=(("document", "version"), ("case",))),
+    Record(LiftedPassage, "lifted_passage", indexed=(("case",),)),
     *WORKBENCH_RECORDS,
     *SECRET_RECORDS,
     *FINDINGS_RECORDS,
@@ -371,6 +382,6 @@ RECORDS = (
         Edition,
         "edition",
         unique=(("item", "audience", "version", "decisions"),),
-        indexed=(("document",), ("case", "audience")),
+        indexed=(("document",), ("case", "audience"), ("case", "state")),
     ),
 )

@@ -44,6 +44,7 @@ class RiskKind(StrEnum):
     QUOTE = "quote"
     NAME_KEPT = "name-kept"
     PLACE_KEPT = "place-kept"
+    TRAIT_KEPT = "trait-kept"
     NUMBER_KEPT = "number-kept"
     REPORTED = "reported-speech"
     WITHHELD_ELSEWHERE = "withheld-elsewhere"
@@ -198,8 +199,8 @@ def residual_risks(
     Nothing is asked about what is ``withheld`` from this audience. ``registered`` are kept
     registered values, which have a question of their own. ``own`` is what a subject access
     requester reads as written: it is asked about only where it gives something else away. So
-    is a Keep that both readers ``agreed`` for the case, unless the public is to read it. Calls for
-    one file may share their ``wordings``.
+    is a Keep that both readers ``agreed`` in that sentence, unless the public is to read it. Calls
+    for one file may share their ``wordings``.
     """
     wanted = _ASKED[audience.kind]
     if not wanted:
@@ -305,7 +306,7 @@ def _shown(text: str, proposals: Sequence[Proposal], visible: Sequence[Visible])
 
 
 def _kept(item: str, visible: Sequence[Visible]) -> Iterator[Risk]:
-    """What a person decided to keep: people and places each, numbers in one line."""
+    """What a person decided to keep: people, places and traits each, numbers in one line."""
     values: dict[tuple[RiskKind, str], list[tuple[int, int]]] = {}
     for one in visible:
         if not one.refused:
@@ -323,7 +324,9 @@ def _kind_kept(category: Category) -> RiskKind | None:
         return RiskKind.NAME_KEPT
     if category in _WHERE:
         return RiskKind.PLACE_KEPT
-    if category in {_C.DATE, _C.DATE_OF_BIRTH, _C.AGE, _C.TRAIT, _C.RELATIONSHIP, _C.EVENT}:
+    if category is _C.TRAIT:
+        return RiskKind.TRAIT_KEPT
+    if category in {_C.DATE, _C.DATE_OF_BIRTH, _C.AGE, _C.RELATIONSHIP, _C.EVENT}:
         return None
     return RiskKind.NUMBER_KEPT
 

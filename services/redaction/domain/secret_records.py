@@ -86,11 +86,12 @@ class SealedSecret:
 
 @dataclass(frozen=True, slots=True)
 class SecretsVersion:
-    """How often the secrets of the case ``id`` have changed."""
+    """How often the secrets of the case ``id`` have changed, and a hash of them as they were."""
 
     id: str
     version: int
     revision: int = 0
+    digest: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,7 +139,27 @@ class SecretHit:
         return [SecretPlace(int(start), int(end), Match(match)) for start, end, match in parts]
 
 
+@dataclass(frozen=True, slots=True)
+class Likeness:
+    """What resembles the withheld passage ``secret`` in the ``files`` of a case. No words.
+
+    ``counts`` and ``sentences`` are those of ``engine.retellings``, the latter as JSON, likeliest
+    first. ``pictures`` are the files and pages, as ``item:page``, with one like the ``withheld``.
+    """
+
+    id: str
+    case: str
+    secret: str
+    withheld: tuple[str, ...]
+    files: tuple[str, ...] = ()
+    counts: tuple[int, ...] = ()
+    sentences: tuple[str, ...] = ()
+    pictures: tuple[str, ...] = ()
+    revision: int = 0
+
+
 SECRET_RECORDS = (
+    Record(Likeness, "likeness", indexed=(("case",),)),
     Record(SealedSecret, "sealed_secret", indexed=(("case",),)),
     Record(SecretsVersion, "secrets_version"),
     Record(SecretSearch, "secret_search", indexed=(("case",),)),

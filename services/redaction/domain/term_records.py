@@ -19,7 +19,12 @@ WORD_PURPOSE = "redaction-listed-word"
 
 @dataclass(frozen=True, slots=True)
 class TermDecision:
-    """An officer's decision on the term ``id``, made by the ``AppliedChange`` ``change``."""
+    """An officer's decision on the term ``id``, made by the ``AppliedChange`` ``change``.
+
+    From ``binds_since`` its words are hidden on every way out, until a Keep is agreed. A decision
+    that only spread from a page does not bind. ``from_all`` overrules what the policy would let
+    some recipients read. ``confirmed`` is the change that a second reader confirmed.
+    """
 
     id: str
     case: str
@@ -28,6 +33,9 @@ class TermDecision:
     decided_by: str
     decided_at: datetime
     sealed_role: bytes = b""
+    binds_since: datetime | None = None
+    from_all: bool | None = None
+    confirmed: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +43,8 @@ class TermConfirmation:
     """What a second reader said of the term ``id``. It holds while that is as they ``saw`` it.
 
     ``reason`` is the ``Answer`` with which they agreed to a Keep. ``entry_role`` is the register's
-    role that they were shown, if it is one of the fixed ones.
+    role that they were shown, if it is one of the fixed ones. ``sentences`` are the keys of those
+    in which they read the kept words.
     """
 
     id: str
@@ -46,13 +55,14 @@ class TermConfirmation:
     said_by: str
     said_at: datetime
     entry_role: str | None = None
+    sentences: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class WordDecision:
     """What an officer said of a word on the last list: it is no name, or it is taken out.
 
-    ``id`` is the case and the word's key. The last three fields are those of one that is taken out.
+    ``id`` is the case and the word's key. Only release 0.4.0 wrote the last three fields.
     """
 
     id: str
@@ -79,9 +89,25 @@ class FileTerms:
     sealed: bytes
 
 
+@dataclass(frozen=True, slots=True)
+class SealedWords:
+    """One piece of the words that were taken out of a file: see ``domain.hidden_words``.
+
+    It is sealed under the case's key, so that decisions outlast the file.
+    """
+
+    id: str
+    case: str
+    document: str
+    item: str
+    piece: int
+    sealed: bytes
+
+
 RECORDS = (
-    Record(TermDecision, "term_decision", indexed=(("case",),)),
-    Record(TermConfirmation, "term_confirmation", indexed=(("case",),)),
+    Record(SealedWords, "sealed_words", indexed=(("document",),), tracked_by="document"),
+    Record(TermDecision, "term_decision", indexed=(("case",),), tracked_by="case"),
+    Record(TermConfirmation, "term_confirmation", indexed=(("case",),), tracked_by="case"),
     Record(WordDecision, "word_decision", indexed=(("case",),)),
     Record(FileTerms, "file_terms", indexed=(("case",), ("item",))),
 )

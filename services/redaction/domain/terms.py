@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import hmac
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import lru_cache
@@ -36,6 +36,8 @@ LISTED = tuple(one for one in Category if one not in BY_RULES)
 """The kinds that have rows."""
 SOUGHT = tuple(one for one in LISTED if one not in DETAILS)
 """The kinds that are proposed wherever else they stand, once they are taken out."""
+KEPT_BY_SENTENCE = NAMED | {Category.ADDRESS, Category.POSTCODE, Category.TRAIT}
+"""The kinds of which a relative reads a Keep only in the sentences that a reader was shown."""
 IN_PLACE = frozenset({BY_SENDER, BY_VERIFIER})
 _BY_VALUE = DETAILS | {Category.OTHER}
 _LONGEST = 200
@@ -92,10 +94,20 @@ class Marks(NamedTuple):
 
 
 class FileWords(NamedTuple):
-    """A file's proposed words by fingerprint, and the form of each name by its start."""
+    """A file's proposed words by fingerprint, and the form of each name by its start.
+
+    ``sentences`` has, by the same keys as ``words``, the start, end and sentence's key of each
+    mark that is ``KEPT_BY_SENTENCE``. Release 0.4.0 noted none.
+    """
 
     words: dict[str, str]
     forms: dict[str, str]
+    sentences: dict[str, list[tuple[int, int, str]]] | None = None
+
+    def list_sentences(self, key: MarkKey) -> list[tuple[int, int, str]]:
+        """Those of the marks with this key."""
+        every = (self.sentences or {}).get(_name_words(key), ())
+        return [one for one in every if key.start in {-1, one[0]}]
 
     def has(self, key: MarkKey) -> bool:
         """Whether a mark was there when these were noted."""
@@ -138,15 +150,23 @@ def is_settled_alone(marks: Marks) -> bool:
     return alone and marks.state is not ProposalState.OPEN and marks.decided_by != FOR_CASE
 
 
-def note_words(text: str, marks: Iterable[Proposal]) -> FileWords:
-    """What the table needs of a file's text."""
+def note_words(
+    text: str, marks: Iterable[Proposal], hash_sentence: Callable[[int, int], str] | None = None
+) -> FileWords:
+    """What the table needs of a file's text; ``hash_sentence`` is given a mark's range."""
     listed = sorted((one for one in marks if one.category in LISTED), key=lambda one: one.start)
     people = [p for p in listed if is_stranger(p.category, p.entry, p.detector)]
     forms = forms_in(text, [(one.start, one.end) for one in people])
+    sentences: dict[str, list[tuple[int, int, str]]] = {}
+    for one in listed:
+        if hash_sentence and one.category in KEPT_BY_SENTENCE and one.detector != "register":
+            place = (one.start, one.end)
+            sentences.setdefault(_name_words(one), []).append((*place, hash_sentence(*place)))
     listed.sort(key=lambda one: (one.detector == BY_HAND, one.detector not in SPREAD))  # last wins
     return FileWords(
         {_name_words(one): " ".join(text[one.start : one.end].split()) for one in listed},
         {str(one.start): form.key for one, form in zip(people, forms, strict=True)},
+        sentences,
     )
 
 
@@ -192,6 +212,10 @@ class Terms:
             term = self._by_mark[known] = self.meet_value(marks.key, words)
         term.marks.append(marks)
         term.written[words] = term.written.get(words, 0) + marks.many
+
+    def add_term(self, term: Term) -> Term:
+        """Add a term that has no marks, once; gives the one that is there then."""
+        return self._terms.setdefault((term.id,), term)
 
     def _meet_people(self, keys: Sequence[MarkKey], noted: FileWords) -> None:
         forms = {key: _read_form(noted.forms[str(key.start)]) for key in keys}

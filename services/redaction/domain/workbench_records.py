@@ -28,7 +28,7 @@ class PageCopy:
 
     ``identical`` files have the same bytes. ``runs`` are threes and ``differences`` pairs, one
     after another. ``checked_by`` submitted the other file, if this page was spared a look for
-    that; ``handlers.deciding.checked_pages`` says whether it still is. ``stretches`` are threes
+    that; ``handlers.rules.checked_pages`` says whether it still is. ``stretches`` are threes
     too, of a page that is the ``same``; release 0.3.0 kept none.
     """
 
@@ -64,7 +64,7 @@ class PageCopy:
 
 @dataclass(frozen=True, slots=True)
 class CaseDecision:
-    """A decision on a value "everywhere", which holds for the documents that come later.
+    """A decision on a value "everywhere" as 0.4.0 stored it, until it becomes a term's.
 
     ``sealed_words`` are the words that a person selected, since no detector may propose them;
     ``category`` and ``label`` are then what they gave them. All three are empty otherwise.
@@ -93,6 +93,8 @@ class AppliedChange:
     changed: int
     conflicts: tuple[str, ...]
     rows: tuple[Mapping[str, Any], ...]
+    closed: tuple[str, ...] | None = None
+    """The editions that it withdrew."""
 
 
 WORKBENCH_RECORDS = (

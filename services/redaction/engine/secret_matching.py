@@ -33,6 +33,7 @@ _ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|ly|s|e)$")
 _SENTENCE_END = re.compile(
     r"(?<!\b[DM][rs])(?<!\bMrs)(?<!\b[A-Z])[.!?]+[\"'\u201d\u2019)]*\s|[\t\n]"
 )
+_WRAPPED = re.compile(r"(?<=[a-z,])\n")
 _NO_CONTENT = ENGLISH | cues.SPEECH | cues.KIN
 _CHUNK = 1024
 _LEAST_WORDS = 4  # fewer occur elsewhere by chance
@@ -73,8 +74,8 @@ _SIGNS = bytes(code for code in range(128) if not chr(code).isalnum())
 _BEYOND_ASCII = re.compile(r"[^\x00-\x7f]+")
 
 
-def _fold(text: str) -> str:
-    """ASCII is folded as bytes, which is several times as fast."""
+def fold_letters(text: str) -> str:
+    """The bare letters and digits. ASCII is folded as bytes, which is several times as fast."""
     text = text.encode(errors="replace").translate(_BYTES, _SIGNS).decode()
     return text if text.isascii() else _BEYOND_ASCII.sub(lambda m: m[0].translate(_FOLDING), text)
 
@@ -83,7 +84,7 @@ class FoldedText:
     """A text with its bare letters, which can be mapped back to offsets."""
 
     def __init__(self, text: str) -> None:
-        chunks = [_fold(text[at : at + _CHUNK]) for at in range(0, len(text), _CHUNK)]
+        chunks = [fold_letters(text[at : at + _CHUNK]) for at in range(0, len(text), _CHUNK)]
         self.text, self.letters = text, "".join(chunks)
         self._starts = [0, *accumulate(map(len, chunks))]
 
@@ -95,20 +96,20 @@ class FoldedText:
         chunk = bisect_right(self._starts, letter) - 1
         at, left = chunk * _CHUNK, letter - self._starts[chunk] + 1
         while left:
-            at, left = at + left, left - len(_fold(self.text[at : at + left]))
+            at, left = at + left, left - len(fold_letters(self.text[at : at + left]))
         return at - 1
 
 
 def find_words(words: str, within: FoldedText) -> Iterator[Range]:
     """Where words occur whole, whatever their case, their accents and the signs between them."""
-    sought, text = _fold(words), within.text
-    parts = [_fold(one) for one in _WORD.findall(words)]
+    sought, text = fold_letters(words), within.text
+    parts = [fold_letters(one) for one in _WORD.findall(words)]
     at = within.letters.find(sought) if sought else -1
     while at >= 0:
         start, end = within.locate_letters(at, at + len(sought))
         found = _WORD.findall(text[start:end].replace("-\n", ""))
         # A short word must be divided in the same places: "Alan" is not in "a lan".
-        alike = len(sought) >= _LEAST_LETTERS // 2 or list(map(_fold, found)) == parts
+        alike = len(sought) >= _LEAST_LETTERS // 2 or list(map(fold_letters, found)) == parts
         if alike and _widen_to_words(text, start, end) == (start, end):
             yield start, end
         at = within.letters.find(sought, at + 1)
@@ -154,17 +155,19 @@ class SecretMatcher:
 
     def __init__(self, kind: SecretKind, wording: Wording) -> None:
         self._kind, self._wording = kind, wording
-        self._short = kind is SecretKind.WORDS or len(_fold(wording.text)) < _LEAST_LETTERS
+        self._short = kind is SecretKind.WORDS or len(fold_letters(wording.text)) < _LEAST_LETTERS
         self._short |= wording.text.isascii() and len(_WORD.findall(wording.text)) < _LEAST_WORDS
         if self._short:
             return
         self._rule = rule = _RULES[kind]
-        self._letters = letters = _fold(wording.text)
+        self._letters = letters = fold_letters(wording.text)
         nameless = wording.text
         for name in sorted(wording.names, key=len, reverse=True):
             nameless = re.sub(rf"\b{re.escape(name)}\b", " ", nameless)
         self._forms = [
-            one for one in dict.fromkeys((letters, _fold(nameless))) if len(one) >= _LEAST_LETTERS
+            one
+            for one in dict.fromkeys((letters, fold_letters(nameless)))
+            if len(one) >= _LEAST_LETTERS
         ]
         seeds: dict[str, list[int]] = {}
         for at in range(0, len(letters) - rule.seed + 1, rule.step):
@@ -298,8 +301,30 @@ def _list_topics(text: str) -> Iterator[tuple[frozenset[str], Any]]:
     return ((stems, _build_automaton((one, one) for one in stems)) for stems in topics)
 
 
+def list_stems(text: str) -> list[str]:
+    """The stem of each word that carries content, in order."""
+    return [
+        _stem_word(one)
+        for one in _WORD.findall(text.lower())
+        if one not in ENGLISH and one not in cues.SPEECH
+    ]
+
+
+def list_sentences(text: str) -> Iterator[Range]:
+    """Each sentence, line or cell. A line that ends within a sentence goes on."""
+    start = 0
+    for stop in _SENTENCE_END.finditer(join_wrapped_lines(text) + "\n"):
+        yield start, stop.end() - 1
+        start = stop.end()
+
+
+def join_wrapped_lines(text: str) -> str:
+    """The same with a space for each line break after a small letter or a comma."""
+    return _WRAPPED.sub(" ", text)
+
+
 def _stem_word(word: str) -> str:
-    return _ENDING.sub("", _fold(word))
+    return _ENDING.sub("", fold_letters(word))
 
 
 def _is_rare(word: str) -> bool:

@@ -1,7 +1,7 @@
 """Words that a person took out somewhere in a case, sought in one of its files.
 
-They match as whole words, in any case and spacing. A file's *index* says whether it may hold them
-unproposed, so that no other file is opened.
+They match as whole words, in any case and spacing; unless they are everyday words, also with other
+signs between them. A file's *index* says whether it may hold them, so that no other is opened.
 """
 
 from __future__ import annotations
@@ -12,8 +12,12 @@ from array import array
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from functools import cache, cached_property, partial
+from datetime import datetime
+from functools import cache, cached_property
 from itertools import pairwise
+from typing import Any
+
+import numpy as np
 
 from services.redaction.detectors.ner.spreading import is_mention
 from services.redaction.detectors.ner.words import (
@@ -25,18 +29,22 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.text.keyword_index import finished
-from services.redaction.domain.decisions import list_covering
+from services.redaction.domain.decisions import Covered, list_covering
+from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import BY_EVERYDAY, Span
 from services.redaction.engine.past_notes import restore_spans
+from services.redaction.engine.secret_matching import FoldedText, find_words, fold_letters
 
 TOKEN = re.compile(r"(?:[^\W_]|[\u0300-\u036f])+")
 UNSURE = 0.5
 """The confidence of a place that a person should look at by itself."""
 _SPACING = re.compile(r"[\s\u00ad\u2010-\u2015'\u2019-]+")
 _FEW_DIGITS = 4
-_COVERED = 1  # added to the key of a pair of which both words are proposed
+_COVERED = 1  # added to the key of words that are proposed
+_EDGE = 8  # letters, from which on words are found however they are divided
+_BROKEN = re.compile(r"[^\W_]+(?:-\n[^\W_]+)?")
 
 
 @dataclass(frozen=True)
@@ -44,7 +52,8 @@ class Taken:
     """Words that were taken out, what to propose them ``like``, and how they were ``written``.
 
     ``key`` stands for them in questions. If they were chosen ``from_list``, a person has seen that
-    they are no everyday word where they are written so.
+    they are no everyday word where they are written so. ``binds_since``, ``from_all`` and
+    ``decided_by`` are those of the decision that hides them.
     """
 
     key: int
@@ -52,6 +61,15 @@ class Taken:
     like: Span
     written: frozenset[str]
     from_list: bool = False
+    fingerprint: str = ""
+    binds_since: datetime | None = None
+    from_all: bool = False
+    decided_by: str = ""
+
+    @cached_property
+    def letters(self) -> str:
+        """Equal for all ways of writing them."""
+        return fold_letters(self.words)
 
     @cached_property
     def parts(self) -> tuple[str, ...]:
@@ -66,20 +84,33 @@ class Taken:
 
     def list_keys(self, salt: bytes) -> list[int]:
         """What an index has of them: the key of the one word, or of each pair of neighbours."""
+        return self.list_key_sets(salt)[0]
+
+    def list_key_sets(self, salt: bytes) -> list[list[int]]:
+        """Those keys, and those of their bare letters: a file that holds them has a whole set."""
         if salt not in self._keys:
-            pieces = map(" ".join, pairwise(self.parts)) if self.parts[1:] else self.parts
-            self._keys[salt] = list(map(partial(_derive_key, salt), pieces))
+            sets = [[*map(" ".join, pairwise(self.parts))] or [*self.parts]]
+            if not self.is_everyday:
+                long, letters = len(self.letters) >= _EDGE, self.letters
+                sets.append([f"<{letters[:_EDGE]}", f"{letters[-_EDGE:]}>"] if long else [letters])
+            self._keys[salt] = [[_derive_key(salt, one) for one in its] for its in sets]
         return self._keys[salt]
 
     @cached_property
-    def _keys(self) -> dict[bytes, list[int]]:
+    def is_indexed(self) -> bool:
+        """Not in a script without case: some put no spaces between words."""
+        return self.letters.isascii() or self.letters.islower()
+
+    @cached_property
+    def _keys(self) -> dict[bytes, list[list[int]]]:
         return {}
 
     @cached_property
     def description(self) -> str:
         """All that its proposals follow from."""
         written = sorted(self.written) if self.is_everyday else ()
-        return repr((self.key, self.parts, self.like[2:], written, self.from_list))
+        firmly = (self.binds_since.timestamp(), self.from_all) if self.binds_since else ()
+        return repr((self.key, self.parts, self.like[2:], written, self.from_list, *firmly))
 
 
 def split_parts(words: str) -> tuple[str, ...]:
@@ -115,47 +146,61 @@ def _mask_own(own: SendersWords, spans: Iterable[Span]) -> bytearray:
 
 
 def index_words(reading: Reading, spans: Iterable[Span], salt: bytes) -> bytes:
-    """The keyed hashes of a file's unproposed words, and of all its pairs of neighbouring words."""
+    """The keyed hashes of a file's words, their pairs, and the letters from and up to each."""
     own, fold = SendersWords(reading), cache(fold_word)
     mask = _mask_own(own, spans)
     words = [(one[0], 0 in mask[one.start() : one.end()]) for one in TOKEN.finditer(own.text)]
-    pairs = {(fold(a), fold(b), one or two) for (a, one), (b, two) in pairwise(words)}
-    keys = {_derive_key(salt, _fold_alone(word)) for word, free in set(words) if free}
-    keys |= {_derive_key(salt, f"{a} {b}") + _COVERED * (not free) for a, b, free in pairs}
+    pieces = {(f"{fold(a)} {fold(b)}", one or two) for (a, one), (b, two) in pairwise(words)}
+    pieces |= {(_fold_alone(word), free) for word, free in set(words)}
+    pieces.update(_list_edges(own.text, mask))
+    keys = {_derive_key(salt, piece) + _COVERED * (not free) for piece, free in pieces}
     return array("I", sorted(keys)).tobytes()
+
+
+def _list_edges(text: str, mask: bytearray) -> Iterator[tuple[str, bool]]:
+    fold = cache(fold_letters)
+    words = [(fold(one[0]), 0 in mask[one.start() : one.end()]) for one in _BROKEN.finditer(text)]
+    letters, at = "".join(word for word, _ in words), 0
+    for word, free in words:
+        yield f"<{letters[at : at + _EDGE]}", free
+        at += len(word)
+        yield f"{letters[max(0, at - _EDGE) : at]}>", free
+        if len(word) < _EDGE:
+            yield word, free
 
 
 class TakenWords:
     """All that was taken out in a case."""
 
     def __init__(self, every: Iterable[Taken], salt: bytes) -> None:
-        self._by_key: dict[int, list[tuple[Taken, list[int]]]] = defaultdict(list)
-        self._every = list(every)
-        for one in self._every:
-            keys = one.list_keys(salt)
-            for key in keys:
-                self._by_key[key].append((one, keys))
-        self._keys = {key + more for key in self._by_key for more in (0, _COVERED)}
-        self._selected: dict[bytes, list[Taken]] = {}
+        self.every = list(every)
+        sets = [(one, keys) for one in self.every if salt for keys in one.list_key_sets(salt)]
+        self._sets = [one for one in sets if one[1]]
+        self._firsts = np.array([keys[0] for _, keys in self._sets], np.uint32)
+        self._unindexed = [one for one in self.every if not (salt and one.is_indexed)]
 
-    def select_for(self, index: bytes) -> list[Taken]:
+    def select_for(self, index: bytes, *, under_marks: bool = False) -> list[Taken]:
         """Those that a file with this index may hold unproposed, the longest first.
 
-        One without an index may hold any.
+        One without an index may hold any. Words that bind count ``under_marks`` too if that is
+        asked for, or if they are hidden from all: not every mark hides from all.
         """
-        if index not in self._selected:
-            self._selected[index] = self._select(index)
-        return list(self._selected[index])
+        found = dict.fromkeys(self._select(index, under_marks=under_marks) if index else self.every)
+        return sorted(found, key=lambda one: (-len(one.parts), one.parts))
 
-    def _select(self, index: bytes) -> list[Taken]:
-        there = self._keys.intersection(array("I", index)) if self._keys else set()
-        found = {
-            one
-            for key in there
-            for one, keys in self._by_key.get(key, ())
-            if all(each in there or each + _COVERED in there for each in keys)
-        }
-        return sorted(found if index else self._every, key=lambda one: (-len(one.parts), one.parts))
+    def _select(self, index: bytes, *, under_marks: bool) -> Iterator[Taken]:
+        there = np.frombuffer(index, np.uint32)
+
+        def find_next(keys: Any) -> Any:
+            return there.take(there.searchsorted(keys), mode="clip")
+
+        yield from self._unindexed
+        for at in np.flatnonzero(find_next(self._firsts) ^ self._firsts <= _COVERED):
+            one, keys = self._sets[at]
+            states = {a ^ b for a, b in zip(find_next(keys).tolist(), keys, strict=True)}
+            anywhere = one.binds_since and (under_marks or one.from_all)
+            if states <= {0, _COVERED} and (anywhere or 0 in states):
+                yield one
 
 
 def find_taken(
@@ -168,25 +213,58 @@ def find_taken(
         finished()
 
 
+def find_in_text(text: str, taken: Iterable[Taken]) -> list[tuple[Taken, Span]]:
+    """Each place of these words in any text, also within one another."""
+    letters = fold_letters(text) if text.isascii() else None
+    near = [
+        one for one in taken if letters is None or not one.words.isascii() or one.letters in letters
+    ]
+    try:
+        return list(_list_matches(text, near)) if near else []
+    finally:
+        finished()
+
+
+def is_certain(taken: Taken, span: Span) -> bool:
+    """Whether a place must be hidden unasked: its words bind, and are no everyday words there."""
+    return taken.binds_since is not None and span.detector != BY_EVERYDAY
+
+
 def _find_places(
     reading: Reading, taken: Sequence[Taken], standing: Iterable[Span]
 ) -> Iterator[tuple[Taken, Span]]:
-    own, fold = SendersWords(reading), cache(fold_word)
-    text, mask = own.text, _mask_own(own, standing)
+    own, marks = SendersWords(reading), list(standing)
+    mask = _mask_own(own, marks)
+    details = Covered(
+        (own.shift(s.start), own.shift(s.end)) for s in marks if s.category in DETAILS
+    )
+    for one, span in sorted(_list_matches(own.text, taken), key=lambda at: not is_certain(*at)):
+        start, end = span[:2]
+        free = any(0 in mask[slice(*word.span())] for word in TOKEN.finditer(own.text, start, end))
+        if free and not (span.category in DETAILS and details.touches(start, end)):
+            if span.category not in DETAILS:
+                mask[start:end] = b"\1" * (end - start)
+            yield from ((one, piece) for piece in restore_spans([span], own, reading.text))
+
+
+def _list_matches(text: str, taken: Sequence[Taken]) -> Iterator[tuple[Taken, Span]]:
+    fold, within = cache(fold_word), FoldedText(text)
     tokens, starts = list(TOKEN.finditer(text)), defaultdict(list)
     for at, token in enumerate(tokens):
         starts[fold(token[0])].append(at)
     for one in taken:
-        for at in starts[fold(one.parts[0])]:
-            run = tokens[at : at + len(one.parts)]
-            place = _match(text, run, one)
-            if place and any(0 in mask[token.start() : token.end()] for token in run):
-                start, end = place
-                mask[start:end] = b"\1" * (end - start)
-                span = one.like._replace(start=start, end=end)
-                if one.is_everyday and not _is_firm(text, span, one):
-                    span = span._replace(detector=BY_EVERYDAY, confidence=UNSURE)
-                yield from ((one, piece) for piece in restore_spans([span], own, reading.text))
+        runs = (tokens[at : at + len(one.parts)] for at in starts[fold(one.parts[0])])
+        places = [place for run in runs if (place := _match(text, run, one))]
+        if not one.is_everyday:
+            exact = Covered(places)
+            places += [
+                place for place in find_words(one.words, within) if not exact.touches(*place)
+            ]
+        for start, end in sorted(places):
+            span = one.like._replace(start=start, end=end)
+            if one.is_everyday and not _is_firm(text, span, one):
+                span = span._replace(detector=BY_EVERYDAY, confidence=UNSURE)
+            yield one, span
 
 
 def _match(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[int, int] | None:
@@ -205,9 +283,12 @@ def _match(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[int, 
 
 
 def _is_firm(text: str, span: Span, taken: Taken) -> bool:
-    """Whether everyday words are written as they were, and one by itself reads as a name."""
+    """Whether everyday words have the capitals that they had, and one alone reads as a name."""
     start, end = span[:2]
-    if " ".join(text[start:end].split()) not in taken.written:
+    here = " ".join(text[start:end].split())
+    if here not in taken.written and not any(
+        here in {one.upper(), one.title(), one[:1].upper() + one[1:]} for one in taken.written
+    ):
         return False
     inside = not opens_sentence(*before(text, start)) and not is_shouted(text, start, end)
     plain = taken.from_list or len(taken.parts) > 1 or (text[start].isupper() and inside)

@@ -6,7 +6,7 @@ import io
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from functools import cache, partial
-from itertools import zip_longest
+from itertools import islice, zip_longest
 from typing import Any
 
 from PIL import Image
@@ -15,31 +15,43 @@ from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.domain.case_table import Row, Section
 from services.redaction.domain.person_labels import suggest_people
 from services.redaction.domain.pictures import PICTURE
+from services.redaction.domain.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
 from services.redaction.domain.terms import Owner
 from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.engine.secret_matching import widen_to_sentence
 from services.redaction.handlers.deciding import table_changes
-from services.redaction.handlers.deciding.case_secrets import open_text
-from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.deciding.changes import Change
-from services.redaction.handlers.deciding.labels import open_labels, with_labels
-from services.redaction.handlers.deciding.term_decisions import find_marks
+from services.redaction.handlers.deciding.table_changes import SENTENCES
 from services.redaction.handlers.deciding.word_list import ListedWord, list_words
-from services.redaction.handlers.reading.name_search import describe_older_files
-from services.redaction.handlers.reading.reviews import name_documents
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.labels import open_labels, with_labels
+from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.rules.case_rules import CaseRules
+from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms, widen_to_quotation
+from services.redaction.handlers.rules.following import find_marks
+from services.redaction.handlers.rules.name_search import describe_older_files
+from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.role_changes import ROLE
 from services.redaction.readers.base import picture_hashes
 from services.redaction.web.desk import Desk
+from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid
 from shared.ports.retry import commit_with_retry
 from shared.ports.vault import Actor
 from shared.web.guard import identity
 
 Json = dict[str, Any]
-SENTENCES = 3
 WORDS_SHOWN = 20
+_UNREAD_SHOWN = 20
 _TRIED = 12  # places, since many are copies of one sentence
-_AROUND = 60  # characters, where there is no sentence
+READERS = {
+    "the reviewer": Audience(AudienceKind.REVIEWER),
+    "partners": Audience(AudienceKind.PARTNER),
+    "the Panel": Audience(AudienceKind.PANEL),
+    "relatives": Audience(AudienceKind.FAMILY, "Any"),
+    "the public": Audience(AudienceKind.PUBLIC),
+}
+"""Each kind of recipient, as a sentence names it."""
 _SECTIONS = list(Section)
 
 
@@ -50,6 +62,7 @@ class Table:
     case: CaseTerms
     rows: Sequence[Row]
     may_be: Mapping[str, Mapping[str, str]]
+    rules: CaseRules | None = None
 
     def find(self, key: str) -> Row | None:
         """The row with this id, if it is still there."""
@@ -80,6 +93,21 @@ class Table:
             "documents": len({self.case.files[item][0].id for item in items}),
             "state": row.state,
             "second_reader": "" if said is None else "agreed" if said.agreed else "disagreed",
+            "unread_sentences": len(self.case.list_unread_sentences(row)),
+            **self._name_readers(row),
+        }
+
+    def _name_readers(self, row: Row) -> Json:
+        """Who reads a row as written although it is taken out, and who a broader form of it."""
+        if self.rules is None:
+            return {}
+        named = {whom: name for name, whom in READERS.items()}
+        if row.key.owner is Owner.ENTRY:
+            named |= {one: one.label for one in map(Audience.parse, self.rules.register.relatives)}
+        found = self.rules.list_readers(row, named)
+        return {
+            key: [named[whom] for whom, its in found.items() if its is how]
+            for key, how in (("read_by", Treatment.KEEP), ("read_broadly_by", Treatment.GENERALISE))
         }
 
 
@@ -87,7 +115,8 @@ def open_table(desk: Desk, case: str) -> Table:
     """The table as it stands. Labels that it hands out are kept, as wherever they are shown."""
     with desk.units() as uow:
         record = uow.get(CaseRegister, case)
-    entries = [one.label for one in desk.open_register(record).entries]
+    rules = open_rules(case, desk.units, desk.vault, desk.open_register(record))
+    entries = [one.label for one in rules.register.entries]
 
     def load() -> CaseTerms:
         loaded = load_terms(case, uow, desk.vault, entries=entries)
@@ -105,7 +134,7 @@ def open_table(desk: Desk, case: str) -> Table:
         )  # fmt: skip
 
     rows = (one for one in loaded.rows if one.category != PICTURE or one.counts.total() > 1)
-    return Table(loaded, sorted(rows, key=rank), may_be)
+    return Table(loaded, sorted(rows, key=rank), may_be, rules)
 
 
 def _is_doubtful(row: Row, may_be: Mapping[str, object]) -> bool:
@@ -115,15 +144,22 @@ def _is_doubtful(row: Row, may_be: Mapping[str, object]) -> bool:
 def open_roles(desk: Desk, case: str, rows: Sequence[Row]) -> dict[str, str]:
     """By id, the role of each of these rows that was given one."""
     sealed = {one.id: one.sealed_role for one in rows if one.sealed_role}
-    opened = desk.vault.open_values(case, table_changes.ROLE, [*sealed.values()]) if sealed else []
+    opened = desk.vault.open_values(case, ROLE, [*sealed.values()]) if sealed else []
     return dict(zip(sealed, map(bytes.decode, opened), strict=True))
 
 
 def show_places(desk: Desk, table: Table, row: Row) -> Json:
     """Three ``sentences`` or ``pictures``, of different forms and files if there are any.
 
-    Each opening of a file is logged.
+    Of a Keep they are those that no agreement covers yet, and ``more_sentences`` follow. Each
+    opening of a file is logged.
     """
+    if unread := dict(islice(table.case.list_unread_sentences(row).items(), _UNREAD_SHOWN)):
+        with desk.units() as uow:
+            names = name_documents(table.case.record.id, uow)
+        quoted = _quote(desk, list(unread.values()), names)
+        said = [one | {"id": key} for key, one in zip(unread, quoted, strict=True)]
+        return {"sentences": said[:SENTENCES], "more_sentences": said[SENTENCES:], "pictures": []}
     in_turn = [one for some in zip_longest(*(t.marks for t in row.terms)) for one in some if one]
     by_file = {one.key.item: one for one in reversed(in_turn[:_TRIED])}
     chosen = list(dict.fromkeys([*reversed(by_file.values()), *in_turn[:_TRIED]]))[:_TRIED]
@@ -149,9 +185,7 @@ def _quote(
     quoted = []
     for item, start, end in places:
         text = read(item)
-        first, last = widen_to_sentence(text, start, end)
-        if first >= start and last <= end:
-            first, last = max(0, start - _AROUND), end + _AROUND
+        first, last = widen_to_quotation(text, start, end)
         quoted.append({
             "document": item.document, "name": names[item.document], "item": item.id,
             "start": start, "end": end, "before": text[first:start], "words": text[start:end],

@@ -30,27 +30,13 @@ from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category, Reason, Replacement
 from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange, PageCopy
-from services.redaction.handlers.approving import (
-    approvals,
-    clearance,
-    relatives,
-    requesters,
-    second_reading,
-    second_views,
-)
-from services.redaction.handlers.approving.authorship import addressee_of, writers_of
+from services.redaction.handlers.approving import approvals, clearance, second_reading, second_views
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
-from services.redaction.handlers.deciding.case_secrets import get_version, refuse_secret_labels
-from services.redaction.handlers.deciding.term_decisions import follow_if_undecided
-from services.redaction.handlers.reading import (
-    carrying_over,
-    name_search,
-    reading_requests,
-    registers,
-)
-from services.redaction.handlers.reading.open_files import OpenFiles
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
+from services.redaction.handlers.documents import relatives, requesters, stored_register
+from services.redaction.handlers.documents.authorship import addressee_of, writers_of
+from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     current_spots,
@@ -58,6 +44,10 @@ from services.redaction.handlers.reading.reviews import (
     open_reading,
     source_context,
 )
+from services.redaction.handlers.reading import carrying_over, reading_requests, registers
+from services.redaction.handlers.reading.open_files import OpenFiles
+from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.rules.reconciling import catch_up
 from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
@@ -224,7 +214,7 @@ class Desk:
         """A case's own register in force; raises Invalid ``case_register-missing``."""
         with self.units() as uow:
             record = uow.get(CaseRegister, case)
-        return record, registers.own_part(record, self._open(record).register)
+        return record, stored_register.own_part(record, self._open(record).register)
 
     def family(self, case: str) -> list[Audience]:
         """The family members whom an edition may be made for: each by register label.
@@ -248,8 +238,10 @@ class Desk:
         """The register with the entries of linked cases; the opening is on the record."""
         return self._open(record).register
 
-    def _open(self, record: CaseRegister) -> registers.CaseSecrets:
-        return registers.open_register(record, self.vault, Actor(identity().actor, "register"))
+    def _open(self, record: CaseRegister) -> stored_register.CaseSecrets:
+        return stored_register.open_register(
+            record, self.vault, Actor(identity().actor, "register")
+        )
 
     def save_register(self, case: str, text: str, base_version: int) -> int:
         """Put a new version in force and return its number."""
@@ -312,13 +304,14 @@ class Desk:
         seen: str | None = None,
         *,
         everywhere: bool = False,
+        ask_first: bool = False,
     ) -> AppliedChange:
         """Decide proposals that were ``seen`` in one state. Raises Invalid ``proposal-missing``."""
         with self.units() as uow:
             proposals.find_named(proposals.open_review(document, uow), chosen, uow)
         marks = dict.fromkeys(chosen, seen)
         return self.apply_change(
-            document, "decide", marks=marks, state=state, everywhere=everywhere
+            document, "decide", marks=marks, state=state, everywhere=everywhere, ask_first=ask_first
         )
 
     def decide(self, document: str, chosen: Sequence[str], state: ProposalState) -> int:
@@ -336,7 +329,7 @@ class Desk:
     def accept_rest(self, document: str) -> int:
         """Accept what is still open in a document, and the other places of those words in it."""
         made = self.apply_change(document, "accept-rest")
-        name_search.spread_names(made.case, self.units, self.vault, document)
+        catch_up(made.case, self.units, self.vault, self.clock.now(), document)
         with self.units() as uow:
             more = uow.count(Proposal, document=document, state=ProposalState.OPEN)
         return made.changed + (self.apply_change(document, "accept-rest").changed if more else 0)
@@ -381,8 +374,7 @@ class Desk:
     def submit(self, document: str) -> None:
         """Hand a decided document on; in a browser, once every page was shown."""
         case = self._review(document).case
-        name_search.spread_names(case, self.units, self.vault, document)
-        follow_if_undecided(case, self.units, self.vault, self.clock, document=document)
+        catch_up(case, self.units, self.vault, self.clock.now(), document)
         words = carrying_over.open_copied_files(document, self.units, self.vault)
         with self._change() as uow:
             approvals.submit(document, person=identity().actor, uow=uow, clock=self.clock)

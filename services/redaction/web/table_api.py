@@ -41,6 +41,7 @@ class _RowChangeSchema(Schema):
     row = fields.String(load_default="")
     version = fields.String(load_default="")
     change = fields.String(load_default="")
+    ask_first = fields.Boolean(load_default=False)
 
 
 class TableChangeSchema(_RowChangeSchema):
@@ -48,6 +49,7 @@ class TableChangeSchema(_RowChangeSchema):
 
     ``keep`` may name ``forms``, and ``split`` must. ``label`` takes a ``label`` and a ``role``,
     ``merge`` the row ``into``. With ``ask_first``, one that would withdraw copies is refused.
+    ``hide`` takes a row out even for those who would read its kind.
     ``take-out-word`` and ``pass-words`` take the ids of ``words`` on the last list, and no row.
     """
 
@@ -57,14 +59,17 @@ class TableChangeSchema(_RowChangeSchema):
     role = fields.String(load_default="", validate=_ROLE)
     into = fields.String(load_default="")
     words = fields.List(fields.String(), load_default=[], validate=validate.Length(max=MOST_WORDS))
-    ask_first = fields.Boolean(load_default=False)
 
 
 class TableConfirmationSchema(_RowChangeSchema):
-    """The same for a second reader. To agree to a Keep takes a ``reason``, as for a risk."""
+    """The same for a second reader. To agree to a Keep takes a ``reason``, as for a risk.
+
+    For relatives it covers the ``sentences`` with these ids; without any, the row's first three.
+    """
 
     op = fields.String(required=True, validate=validate.OneOf(SECOND_READERS))
     reason = fields.String(load_default="")
+    sentences = fields.List(fields.String(), validate=validate.Length(max=MOST_WORDS))
 
 
 class TableChangedSchema(Schema):
@@ -84,6 +89,7 @@ class TableFormSchema(Schema):
 class TableSentenceSchema(Schema):
     """One place of a row, with the words around it."""
 
+    id = fields.String()
     document = fields.String()
     name = fields.String()
     item = fields.String()
@@ -97,7 +103,6 @@ class TableSentenceSchema(Schema):
 class TableWordSchema(TableSentenceSchema):
     """A word that nothing proposed, where it is likeliest a name."""
 
-    id = fields.String()
     places = fields.Integer()
 
 
@@ -149,6 +154,10 @@ class TableRowSchema(Schema):
     documents = fields.Integer()
     state = fields.String()
     second_reader = fields.String()
+    read_by = fields.List(fields.String())
+    read_broadly_by = fields.List(fields.String())
+    unread_sentences = fields.Integer()
+    more_sentences = fields.List(fields.Nested(TableSentenceSchema))
     sentences = fields.List(fields.Nested(TableSentenceSchema))
     pictures = fields.List(fields.Nested(TablePictureSchema))
 

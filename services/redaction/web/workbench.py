@@ -41,20 +41,23 @@ from services.redaction.domain.terms import IN_PLACE, LISTED
 from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
 from services.redaction.engine.kept_values import select_registered
+from services.redaction.handlers.approving import differences
 from services.redaction.handlers.approving.secret_questions import describe_repeats
 from services.redaction.handlers.approving.work_queue import list_case_work
-from services.redaction.handlers.deciding import case_places, changes, differences, faults
-from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.deciding import case_places, changes, faults
 from services.redaction.handlers.deciding.marks import Marks
 from services.redaction.handlers.deciding.page_views import views_of
 from services.redaction.handlers.deciding.proposals import open_review
-from services.redaction.handlers.deciding.reopenings import find_reopening, note_visits
-from services.redaction.handlers.deciding.withholding import passages_of
+from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.reopenings import find_reopening, note_visits
+from services.redaction.handlers.documents.reviews import current_spots, name_documents
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading.copies import CopiedPage, describe_copies
-from services.redaction.handlers.reading.found_names import list_found_by_rules
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
-from services.redaction.handlers.reading.registers import open_register
-from services.redaction.handlers.reading.reviews import current_spots, name_documents
+from services.redaction.handlers.rules.found_names import list_found_by_rules
+from services.redaction.handlers.rules.likenesses import Alike, compare_files
+from services.redaction.web.case_table import READERS
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
@@ -64,7 +67,6 @@ from services.redaction.web.pages.named import (
 )
 from services.redaction.web.pages.queue import next_document
 from services.redaction.web.workbench_schemas import checked_change
-from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.office.text_styles import PLAIN
@@ -82,13 +84,6 @@ _BOX = ("id", "item", "page", "x0", "y0", "x1", "y1")
 _PASSAGE = ("id", "item", "start", "end", "whole", "audiences", "reason", "lost", "implied")
 _STYLE = ("highlight", "italic", "underlined", "struck")
 _BLOCK = ("kind", "level", "start", "end", "cells", "table", "header")
-_READERS = {
-    "the reviewer": Audience(AudienceKind.REVIEWER),
-    "partners": Audience(AudienceKind.PARTNER),
-    "the Panel": Audience(AudienceKind.PANEL),
-    "relatives": Audience(AudienceKind.FAMILY, "Any"),
-    "the public": Audience(AudienceKind.PUBLIC),
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +107,7 @@ class _Rows:
     copies: Mapping[tuple[str, int], CopiedPage]
     reopening: Reopening | None
     stopped: Sequence[Edition]
+    alike: Sequence[Alike]
 
     @classmethod
     def of(cls, document: str, uow: UnitOfWork) -> _Rows:
@@ -134,6 +130,11 @@ class _Rows:
             describe_copies(review, uow),
             find_reopening(review, uow),
             faults.list_stopped(review, uow) if review.state is ReviewState.PROPOSED else (),
+            [
+                one
+                for one in case_places.list_open_likenesses(review.case, uow)
+                if one.item in items
+            ],
         )
 
     @property
@@ -198,7 +199,7 @@ class Workbench:
             ],
             "case_wide": _describe_case_wide(rows.review, in_place),
             "faults": self._describe_faults(rows, files),
-            "doubts": len(case_places.list_doubts(rows.hits, rows.passages)),
+            "doubts": len(case_places.list_doubts(rows.hits, rows.passages)) + len(rows.alike),
             "recipients": self._recipients_of(rows),
             "categories": _choices(KINDS_OF_FINDING),
             "readers": _list_readers(self._register(rows.register)),
@@ -265,9 +266,18 @@ class Workbench:
         with desk.units() as uow:
             rows = _Rows.of(document, uow)
             hits = case_places.find_hits(rows.review.case, uow, secret=tuple(secrets))
+            alike = (
+                case_places.list_open_likenesses(rows.review.case, uow, secrets)
+                if secrets
+                else rows.alike
+            )
         places = {(hit.item, one) for hit in hits for one in hit.places}
         places = places if secrets else case_places.list_doubts(rows.hits, rows.passages)
-        return case_places.show_places(rows.review.case, places, desk.units, desk.vault, actor)
+        case, ports = rows.review.case, (desk.units, desk.vault, actor)
+        shown = case_places.show_places(case, places, *ports)
+        return shown | {
+            "places": shown["places"] + case_places.show_likenesses(case, alike, *ports)
+        }
 
     def list_differences(self, document: str) -> Json:
         """What is hidden in only one of two near copies, in words and with its place here."""
@@ -299,6 +309,8 @@ class Workbench:
             elsewhere = {} if target == document else {"document": target}
             for step in steps:
                 made = while_nothing_stands(partial(changes.apply, target, step, by, desk.units))
+                if step["op"] == "withhold":
+                    compare_files(made.case, desk.units, desk.vault, desk.sandbox)
                 self._add_outcome(made, result)
                 if made.rows:
                     result["undo"].insert(0, {"op": "undo", "change": step["key"], **elsewhere})
@@ -345,10 +357,10 @@ class Workbench:
         result["conflicts"] += made.conflicts
         with self._desk.units() as uow:
             secrets = changes.find_new_secrets(made, uow)
-            if secrets and (said := case_places.describe_reach(made.case, secrets, uow)):
+            if secrets and (
+                said := case_places.describe_reach(made.case, secrets, uow, made.closed or ())
+            ):
                 result["reach"] = {"secrets": secrets, "said": said}
-                hits = case_places.find_hits(made.case, uow, secret=tuple(secrets))
-                result["changed"] += sum(len(one.marks) for one in hits)
 
     def _describe_faults(self, rows: _Rows, files: Mapping[str, OpenFile]) -> list[Json]:
         found = faults.list_named_faults(rows.reopening, files)
@@ -485,7 +497,7 @@ def _list_readers(register: Register) -> list[Json]:
     for category in sorted(READ_BY_SOME | {Category.DATE_OF_BIRTH}):
         span = Span(0, 0, category, "", Reason.QUASI_ID, "", 1.0)
         exact, broad = (
-            [name for name, whom in _READERS.items() if treatment(span, whom, register) is how]
+            [name for name, whom in READERS.items() if treatment(span, whom, register) is how]
             for how in (Treatment.KEEP, Treatment.GENERALISE)
         )
         listed.append({"category": category, "exact": exact, "broad": broad})

@@ -64,7 +64,6 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
         "label": _label(required=True),
         "everywhere": fields.Boolean(),
         "was": fields.String(),
-        "ask_first": fields.Boolean(),
     },
     "describe": {"marks": _many(_id()), "category": _CATEGORY, "label": _label(required=False)},
     "identify": {"marks": _SEEN, "entry": fields.String(required=True)},
@@ -105,7 +104,9 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
     "undo": {"change": _KEY, "document": _id()},
 }
 _CHANGES = {
-    op: Schema.from_dict({"key": _KEY, "op": fields.String(), **arguments})()
+    op: Schema.from_dict(
+        {"key": _KEY, "op": fields.String(), "ask_first": fields.Boolean(), **arguments}
+    )()
     for op, arguments in _ARGUMENTS.items()
 }
 
@@ -133,6 +134,7 @@ class ChangesSchema(Schema):
             metadata={
                 "description": "A random key of 8 to 64 characters, an op and its arguments: "
                 + "; ".join(f"{op} ({', '.join(names)})" for op, names in _ARGUMENTS.items())
+                + ". With ask_first, a change that would withdraw copies is refused and names them."
             }
         ),
         required=True,

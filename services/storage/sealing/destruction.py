@@ -95,9 +95,11 @@ def found_erased(uow: UnitOfWork, log: Log, key_set: str) -> None:
 
 def _tell(uow: UnitOfWork, log: Log, record: CaseKey, actor: str) -> None:
     """Recall every release of a case, and let those who still work on it know that it is gone."""
-    if not is_sources(record.id):
+    body = {"key": record.key_id}
+    if is_sources(record.id):
+        uow.emit("sources.destroyed", case=case_of(record.id), aggregate=record.id, body=body)
+    else:
         recall_all(record.id, CASE_DESTROYED, actor, uow=uow, log=log)
-        body = {"key": record.key_id}
         uow.emit("case.destroyed", case=record.id, aggregate=record.id, body=body)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.handlers.reading import reviews
+from services.redaction.handlers.documents import reviews
 from shared.ports.releases import Released
 from shared.ports.vault import Actor
 from tests.builders.chronologies import REGISTER, as_docx

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.redaction.domain.reading import Reading, Spot, SpotKind
-from services.redaction.handlers.building.edition_plans import wanted_for
-from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.approving.edition_plans import wanted_for
+from services.redaction.handlers.documents.reviews import open_reading
 from shared.domain.audience import Audience
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor

@@ -11,8 +11,8 @@ from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.deciding import checked_pages, secret_files
 from services.redaction.handlers.reading import readings
+from services.redaction.handlers.rules import checked_pages, secret_files
 
 ADDED = {
     CaseRegister: ("relatives", "copies_checked"),

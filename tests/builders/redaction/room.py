@@ -47,8 +47,9 @@ from services.redaction.handlers.approving import (
 from services.redaction.handlers.approving.clearance import Answered, Clearance
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import changes, proposals
-from services.redaction.handlers.deciding.withholding import passages_of
-from services.redaction.handlers.reading import readings, registers, rereading, reviews
+from services.redaction.handlers.documents import reviews
+from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.reading import ended_versions, readings, registers, rereading
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.readers.host.client import Attachment, ReadResult
 from services.redaction.web.desk import Desk
@@ -219,7 +220,7 @@ class Room:
                 readings.on_document_accepted,
                 units=self.units, vault=self.vault, read=self.read, detect=fake_detect,
             ),
-            "document.withdrawn": reviews.on_document_withdrawn,
+            "document.withdrawn": ended_versions.on_document_withdrawn,
             "register.changed": partial(
                 registers.on_register_changed,
                 documents=partial(

@@ -10,7 +10,7 @@ from docx.shared import Cm
 from PIL import Image
 
 from services.redaction.domain.records import EditionState, SpotState
-from services.redaction.handlers.reading import reviews
+from services.redaction.handlers.documents import reviews
 from services.redaction.web.desk import Desk
 from tests.builders.redaction.withholding import FATHER, text_of, words_of
 from tests.builders.redaction.workbench import Bench

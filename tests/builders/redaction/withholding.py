@@ -8,7 +8,7 @@ from openpyxl import Workbook
 from pdfminer.high_level import extract_text
 
 from services.redaction.domain.records import EditionState
-from services.redaction.handlers.reading import reviews
+from services.redaction.handlers.documents import reviews
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor
 from tests.builders.redaction.room import CASE, OFFICER

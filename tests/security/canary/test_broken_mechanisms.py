@@ -7,8 +7,9 @@ import pytest
 from services.commands.backup import command
 from services.intake.people.team import TeamMember
 from services.redaction.engine.secret_matching import SecretMatcher
-from services.redaction.handlers.approving import clearance, text_checker
+from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.approving.secret_questions import FileSecrets
+from services.redaction.handlers.rules.case_rules import CaseRules
 from services.storage.transparency import tiles
 from shared.domain import derived_access
 from tests.security.canary.full_story import FullStory
@@ -49,7 +50,7 @@ def test_typed_text_that_is_not_held_against_the_secrets(site, monkeypatch):
     """A passage pasted into an answer reaches the father from whom it is withheld."""
     canary = play_story(site)
     canary.read_everything(("father-a",))
-    monkeypatch.setattr(text_checker, "open_secret_finder", lambda *_, **__: lambda _text: [])
+    monkeypatch.setattr(CaseRules, "find_marks", lambda *_: [])
     canary.paste_secrets()
     assert not canary.leaks["open"]
     assert ("passage from all outside", "father-a") in canary.leaks["pasted"]

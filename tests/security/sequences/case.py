@@ -7,7 +7,9 @@ from typing import Any
 
 from werkzeug.test import TestResponse
 
+from shared.contracts.marks import Mark
 from shared.domain.ids import new_id
+from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences.exchange import Exchange, Job
 from tests.security.sequences.model import PROFESSIONALS, PUBLIC, RELATIVES, Model
 from tests.security.sequences.papers import CHILD_NAME
@@ -150,6 +152,17 @@ class Case:
             and one["start"] < place["end"]
             and place["start"] < one["end"]
         }
+
+    def check_text(self, text: str, whom: str = "father") -> list[Mark]:
+        """What holds back a manager's answer to somebody."""
+        key = new_id("ans")
+        place = ObjectContext(self.id, key, 1, "answer")
+        self.exchange.vault.seal(key, place, [text.encode()], Actor("intake", "answer-message"))
+        self.announce("answer.written", message=key, object=key, audience=AUDIENCES.get(whom, whom))
+        self.exchange.deliver()
+        answer = self.exchange.said["answer.checked"].body
+        assert answer["message"] == key
+        return list(map(Mark.parse, answer["marks"]))
 
     def list_documents(self, *states: str) -> list[str]:
         """The documents that the queue shows in one of these states."""

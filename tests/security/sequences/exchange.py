@@ -113,17 +113,13 @@ class _RememberingSandbox:
         yield from self._frames[key]
 
 
-def _prove(*arguments: Any) -> Any:
-    _pause()
-    return FakeProof()(*arguments)
-
-
 class Exchange:
     """Both services on SQLite, for any number of cases.
 
     ``jobs`` are the slow events that wait; ``failures`` those that a consumer refused. Events
     of the type ``lost`` are never delivered, which plants a fault. ``proved`` are those that
-    storage has handled of editions.
+    storage has handled of editions, and ``said`` the last of each type. ``sought`` is what the
+    verifier was last asked to look for in a copy.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -140,7 +136,7 @@ class Exchange:
             units=units, vault=self.vault, sandbox=sandbox, clock=self.clock,
             signing_key=Ed25519PrivateKey.generate(), sign_pdf=lambda pdf, _at: pdf,
             web=WebSettings(secret_key=b"k" * 32, mount="", rate_limit=""), verify=fake_verify,
-            prove=_prove, page_dpi=_DPI,
+            prove=self._prove, page_dpi=_DPI,
         )  # fmt: skip
         self._services = {one.name: one for one in (redaction, storage)}
         for one in self._services.values():
@@ -150,7 +146,16 @@ class Exchange:
         self.jobs: list[Job] = []
         self.failures: list[str] = []
         self.proved: list[Event] = []
-        self.lost = ""
+        self.said: dict[str, Event] = {}
+        self.lost = self.sought = ""
+        self.units = units
+
+    def _prove(self, name: str, *arguments: Any) -> Any:
+        _pause()
+        if name.startswith("edition"):
+            secrets = (one.secrets for one in arguments[5:] if one.secrets)
+            self.sought = repr([arguments[1], *((one.words, one.passages) for one in secrets)])
+        return FakeProof()(name, *arguments)
 
     def close(self) -> None:
         """Let go of the databases."""
@@ -182,6 +187,7 @@ class Exchange:
             return [from_bytes(one.payload, lambda *_: True) for one in messages]
 
     def _route(self, event: Event) -> None:
+        self.said[event.type] = event
         for queue in spec(event.type, event.version).queues if event.type != self.lost else ():
             if (event.type, queue) in _SLOW:
                 self.jobs.append(Job(event, lambda queue=queue: self._consume(event, queue)))

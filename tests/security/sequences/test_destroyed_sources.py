@@ -11,7 +11,7 @@ from tests.security.sequences.exchange import Exchange
 
 
 def test_the_table_loses_their_words_and_serves_a_later_paper(tmp_path):
-    """Every decision can be made on the paper, and reaches its copy."""
+    """But for what is hidden in the case. Every decision can be made on the paper."""
     with closing(Exchange(tmp_path)) as exchange:
         case = Case(exchange)
 
@@ -29,7 +29,9 @@ def test_the_table_loses_their_words_and_serves_a_later_paper(tmp_path):
         play("upload A letter red; read A; take-out-row edith; submit A; approve A father; finish")
         assert "Crabtree" in read_table()
         exchange.vault.destroy_sources(case.id, "per-manager", "per-partner")
-        assert [one for one in ("Crabtree", "Pickering", "Tilly") if one in read_table()] == []
+        assert [one for one in ("Crabtree", "Pickering", "Tilly") if one in read_table()] == [
+            "Crabtree"
+        ]
         play(
             "upload paper letter green; read paper; on-page paper edith keep case; "
             "on-page paper edith take-out case; relabel harold; undo officer; keep-row edith; "

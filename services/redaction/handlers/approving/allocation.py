@@ -20,13 +20,13 @@ from services.redaction.handlers.approving.waiting_work import (
     announce_newly_waiting,
     announce_waiting,
 )
-from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_edition
 from services.redaction.handlers.approving.work_queue import (
     STAGE_OF,
     find_assignments,
     list_case_work,
     list_work,
 )
+from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_edition
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Role

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from services.redaction.domain.spans import Detect
-from services.redaction.handlers.approving.text_checker import open_checker
-from services.redaction.handlers.building.editions import Prove
+from services.redaction.handlers.approving.text_checker import Prove, open_checker
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -15,6 +15,7 @@ from services.redaction.domain.decisions import (
     require_other_person,
     require_submittable,
 )
+from services.redaction.domain.passages import LiftedPassage
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -24,32 +25,32 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.domain.residual import RiskKind
 from services.redaction.domain.second_reading import Approval, NamedPlace, Reopening, SendBack, Why
-from services.redaction.handlers.approving.authorship import require_approvable
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
-from services.redaction.handlers.approving.decision_hashes import item_decisions
-from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
+from services.redaction.handlers.approving.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.approving.recipients import note_approved
 from services.redaction.handlers.approving.second_reading import copies_of
 from services.redaction.handlers.approving.waiting_work import announce_sent_back
-from services.redaction.handlers.approving.withdrawals import (
-    announce_approved,
-    announce_submitted,
-    announce_wanted,
-    withdraw_edition,
-)
 from services.redaction.handlers.approving.work_queue import work_on
-from services.redaction.handlers.building.picture_editions import withdraw_for_new_pictures
-from services.redaction.handlers.deciding.checked_pages import keep_relied_on, require_still_checked
-from services.redaction.handlers.deciding.reopenings import note_reopening
-from services.redaction.handlers.reading.found_names import announce_reopened
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.documents.authorship import require_approvable
+from services.redaction.handlers.documents.decision_hashes import item_decisions
+from services.redaction.handlers.documents.reopenings import note_reopening
+from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     current_spots,
     document_authors,
     unreadable,
 )
+from services.redaction.handlers.documents.withdrawals import (
+    announce_approved,
+    announce_submitted,
+    announce_wanted,
+    withdraw_edition,
+)
+from services.redaction.handlers.rules.checked_pages import keep_relied_on, require_still_checked
+from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -81,7 +82,7 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
         review, state=ReviewState.SUBMITTED, submitted_by=person, submitted_at=clock.now()
     )
     uow.save(submitted)
-    withdraw_showing_more(review.case, [document], uow)
+    reconcile_case(review.case, [document], uow, announce=False)
     for approval in uow.find(Approval, id=document, stands=True):
         uow.save(replace(approval, stands=False))
     for asked in uow.find(SendBack, id=document, answered=False):
@@ -116,7 +117,7 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
-    announce_reopened(review, uow)
+    reconcile_case(review.case, [document], uow)
     announce_sent_back(review, uow)
     _tell_stage(review, "sent-back", uow)
 
@@ -208,6 +209,7 @@ def approve(
     require_still_checked(review, uow)
     answers = require_clear(clearance, audiences, uow)
     _remember(review, audiences, uow, clock)
+    _agree_to_lifting(review, clearance, audiences, uow)
     approved: list[Edition] = []
     for item in current_items(review, uow):
         if item.state != "read":
@@ -223,6 +225,22 @@ def approve(
     if (wanted := not copies_of(review, uow).approved) or not made:
         announce_wanted(review, uow, wanted=wanted)
     return made
+
+
+def _agree_to_lifting(
+    review: Review, clearance: Clearance, audiences: Sequence[Audience], uow: UnitOfWork
+) -> None:
+    """End the passages that an officer stopped withholding, and that these copies will show."""
+    shown = {
+        secret
+        for one in clearance.risks
+        if one.risk.kind is RiskKind.SECRET_SHOWN and {*map(str, audiences)} & {*one.audiences}
+        for secret in one.risk.about
+    }
+    for passage in uow.find(LiftedPassage, case=review.case) if shown else ():
+        if (passage.secret or passage.id) in shown:
+            uow.remove(LiftedPassage, passage.id)
+            reconcile_case(review.case, (), uow)
 
 
 def _remember(review: Review, audiences: Sequence[Audience], uow: UnitOfWork, clock: Clock) -> None:

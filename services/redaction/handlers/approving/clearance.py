@@ -44,6 +44,7 @@ from services.redaction.domain.residual import (
     require_answered,
 )
 from services.redaction.domain.spans import Replacement
+from services.redaction.handlers.approving.edition_plans import FilePlans, freeze_plan
 from services.redaction.handlers.approving.file_questions import (
     FileState,
     Keys,
@@ -66,30 +67,27 @@ from services.redaction.handlers.approving.passage_answers import (
     keep_answers,
     name_answer,
 )
-from services.redaction.handlers.approving.requesters import list_requesters
 from services.redaction.handlers.approving.second_views import list_unseen
 from services.redaction.handlers.approving.secret_questions import FileSecrets, load_file_secrets
 from services.redaction.handlers.approving.subject_access import load_requesters_copy
-from services.redaction.handlers.building.edition_plans import FilePlans, freeze_plan
-from services.redaction.handlers.deciding.labels import reserving
-from services.redaction.handlers.deciding.secret_origins import list_secrets
-from services.redaction.handlers.deciding.secret_search import (
-    apply_secrets,
-    list_files_with_reviews,
-)
-from services.redaction.handlers.deciding.term_decisions import list_kept_marks
-from services.redaction.handlers.deciding.withholding import passages_of, withheld_from
-from services.redaction.handlers.reading.by_document import derive_from_documents, find_proposals
-from services.redaction.handlers.reading.found_names import list_late_names
-from services.redaction.handlers.reading.name_search import spread_names
-from services.redaction.handlers.reading.parsed_readings import compute_once
-from services.redaction.handlers.reading.registers import open_register
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.documents.by_document import derive_from_documents, find_proposals
+from services.redaction.handlers.documents.case_files import list_files_with_reviews
+from services.redaction.handlers.documents.labels import reserving
+from services.redaction.handlers.documents.parsed_readings import compute_once
+from services.redaction.handlers.documents.requesters import list_requesters
+from services.redaction.handlers.documents.reviews import (
     current_items,
     document_authors,
     name_documents,
     open_reading,
 )
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
+from services.redaction.handlers.rules.case_rules import list_kept_marks
+from services.redaction.handlers.rules.found_names import list_late_names
+from services.redaction.handlers.rules.reconciling import catch_up
+from services.redaction.handlers.rules.secret_origins import list_withheld
+from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
@@ -214,8 +212,7 @@ def look(
     """The lists for a document and the audiences it may go to; ``with_pages``, its new pages."""
     with units() as uow:
         case = uow.get(Review, document).case
-    apply_secrets(case, units, vault, document, strict=True)
-    spread_names(case, units, vault, document)
+    catch_up(case, units, vault, document=document)
     with units() as uow:
         review = uow.get(Review, document)
         files = _files(review, uow)
@@ -230,7 +227,7 @@ def look(
         items = {one.id: one for one in current_items(review, uow)}
         requesters = frozenset(list_requesters(case, uow))
         late = list_late_names(review, uow, partial(name_documents, case, uow))
-        has_secrets = bool(list_secrets(case, uow))
+        has_secrets = bool(list_withheld(case, uow) or load_word_rules(case, uow, vault).binding)
         agreed, _ = list_kept_marks(review, uow, vault)
         pages = {file.item: list_pages_to_confirm(file.item, uow) for file in mine if audiences}
         confirming = (document,) if any(pages.values()) else ()

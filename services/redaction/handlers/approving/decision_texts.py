@@ -19,10 +19,9 @@ from services.redaction.domain.passed_words import PassedWords
 from services.redaction.domain.records import CaseRegister, CheckedText
 from services.redaction.domain.signed_texts import written
 from services.redaction.domain.spans import Detect
-from services.redaction.handlers.approving.text_checker import open_checker
-from services.redaction.handlers.building.editions import Prove
-from services.redaction.handlers.deciding.case_secrets import get_version
-from services.redaction.handlers.deciding.secret_origins import announce_secrets
+from services.redaction.handlers.approving.text_checker import Prove, open_checker
+from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.rules.secret_origins import announce_secrets
 from shared.contracts.envelope import Event, canonical
 from shared.contracts.marks import MAX_MARKS, Mark
 from shared.domain.audience import Audience

@@ -28,7 +28,7 @@ from services.redaction.engine import pipeline
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.passage_keys import FilePassages
 from services.redaction.engine.reported_speech import Range, reported
-from services.redaction.handlers.reading.found_names import is_readable
+from services.redaction.handlers.rules.found_names import is_readable
 from shared.domain.audience import Audience, AudienceKind
 
 Labels = tuple[tuple[str, str], ...]

@@ -10,7 +10,7 @@ from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, ItemPrint, Proposal, Review
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.reading.by_document import derive_from_documents
+from services.redaction.handlers.documents.by_document import derive_from_documents
 from shared.ports.unit_of_work import UnitOfWork
 
 

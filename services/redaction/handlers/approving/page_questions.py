@@ -16,8 +16,8 @@ from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import Item, RiskAnswer, Spot, SpotState
 from services.redaction.domain.residual import Risk, RiskKind
 from services.redaction.engine import pipeline
-from services.redaction.handlers.building.edition_plans import FilePlans, freeze_plan
-from services.redaction.handlers.reading.parsed_readings import compute_once
+from services.redaction.handlers.approving.edition_plans import FilePlans, freeze_plan
+from services.redaction.handlers.documents.parsed_readings import compute_once
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault

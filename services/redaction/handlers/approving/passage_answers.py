@@ -13,9 +13,9 @@ from dataclasses import replace
 from services.redaction.domain.records import Edition, Review, ReviewState, RiskAnswer
 from services.redaction.domain.residual import Risk, RiskKind
 from services.redaction.domain.second_reading import PassageAnswer
-from services.redaction.handlers.approving.authorship import writers_of
-from services.redaction.handlers.approving.withdrawals import LIVE
-from services.redaction.handlers.reading.reviews import document_authors
+from services.redaction.handlers.documents.authorship import writers_of
+from services.redaction.handlers.documents.reviews import document_authors
+from services.redaction.handlers.documents.withdrawals import LIVE
 from shared.ports.unit_of_work import UnitOfWork
 
 _AT_ONCE = 500

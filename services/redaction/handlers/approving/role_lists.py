@@ -7,24 +7,27 @@ a person who is named in a passage that is withheld from them.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from itertools import chain
 
 from services.redaction.domain import person_labels
 from services.redaction.domain.case_table import Row
-from services.redaction.domain.passages import Passage, concerns
+from services.redaction.domain.passages import LiftedPassage, Passage, concerns
 from services.redaction.domain.records import CaseRegister, Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.register_rows import ROLES
 from services.redaction.domain.role_records import RolesVersion
 from services.redaction.handlers.approving.title_checker import TitleChecker
-from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
-from services.redaction.handlers.deciding.role_changes import (
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.role_changes import (
+    ROLE,
     get_entry_role,
     list_confirmed_rows,
     list_hidden_people,
 )
-from services.redaction.handlers.deciding.table_changes import ROLE
-from services.redaction.handlers.reading.registers import open_register
+from services.redaction.handlers.rules.word_rules import WordRules, load_word_rules
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.label_roles import seal_roles
@@ -56,7 +59,7 @@ def list_roles(case: str, checker: TitleChecker) -> dict[str, dict[str, str]]:
     register = open_register(record, vault, _LISTER).register
     with units() as uow:
         loaded = load_terms(case, uow, vault, entries=[one.label for one in register.entries])
-        named = _find_named_in_passages(loaded, uow)
+        named = _find_named_in_passages(loaded, load_word_rules(case, uow, vault), uow)
     rows = list_confirmed_rows(loaded.rows)
     typed, listed = _open_typed(case, rows, loaded.rows, vault), {}
     for audience in map(Audience, READERS):
@@ -112,13 +115,19 @@ def _open_typed(
     }
 
 
-def _find_named_in_passages(loaded: CaseTerms, uow: UnitOfWork) -> list[tuple[Passage, set[str]]]:
+def _find_named_in_passages(
+    loaded: CaseTerms, rules: WordRules, uow: UnitOfWork
+) -> list[tuple[Passage, set[str]]]:
     """Each withheld passage of the case, with the labels of the rows that have a mark in it."""
-    passages = uow.find(Passage, case=loaded.record.id)
+    passages = [*uow.find(Passage, case=rules.case), *uow.find(LiftedPassage, case=rules.case)]
+    stored = defaultdict(set)  # for marks whose files are gone
+    for one in chain.from_iterable(rules.stored.values()):
+        stored[one.fingerprint].add(one.name_row(rules.labeller)[0])
     marks: dict[str, list[tuple[Proposal, str]]] = {one.document: [] for one in passages}
     for mark in uow.find(Proposal, document=tuple(marks)) if marks else ():
-        if term := loaded.terms.find(mark):
-            marks[mark.document].append((mark, term.row.name))
+        term = loaded.terms.find(mark)
+        labels = {term.row.name} if term else {mark.entry, *stored[mark.fingerprint]}
+        marks[mark.document] += [(mark, label) for label in labels]
     return [
         (one, {label for mark, label in marks[one.document] if _is_within(mark, one)})
         for one in passages

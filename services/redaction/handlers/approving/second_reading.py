@@ -21,12 +21,12 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.second_reading import Approval, Holder, Look
 from services.redaction.handlers.approving.recipients import CaseRecipients
-from services.redaction.handlers.deciding.withholding import passages_of
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     find_typed_titles,
 )
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from shared.domain.audience import AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
@@ -157,6 +157,7 @@ def decisions_of(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
     lines = [f"register||0|0|{review.register_version}"]
     lines += [
         f"words|{one.item}|{one.start}|{one.end}|{one.label}"
+        + ", for everybody" * bool(one.from_all)
         for one in current_proposals(review, uow)
         if one.state is ProposalState.ACCEPTED
     ]

@@ -25,10 +25,10 @@ from services.redaction.domain.records import (
 from services.redaction.domain.second_reading import SecondView
 from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.approving.authorship import writers_of
-from services.redaction.handlers.approving.decision_hashes import is_as_approved
-from services.redaction.handlers.approving.withdrawals import LIVE
-from services.redaction.handlers.reading.reviews import document_authors
+from services.redaction.handlers.documents.authorship import writers_of
+from services.redaction.handlers.documents.decision_hashes import is_as_approved
+from services.redaction.handlers.documents.reviews import document_authors
+from services.redaction.handlers.documents.withdrawals import LIVE
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -50,7 +50,7 @@ class _FileDecisions:
         """Those of one page, sorted."""
         lines = {
             f"words|{one.start}|{one.end}|"
-            f"{one.category},{one.entry},{one.label},{one.detector == BY_HAND}"
+            f"{one.category},{one.entry},{one.label},{one.from_all or one.detector == BY_HAND}"
             for one in self._marks.list_touching(page.start, page.end)
         }
         lines |= {

@@ -3,22 +3,33 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
-from services.redaction.domain.decisions import Covered, accepted_spans
+from services.redaction.domain.decisions import BY_RULES, Covered, accepted_spans
+from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.overlap import resolve
-from services.redaction.domain.passages import TO_THE_END, Passage, concerns, is_everything
+from services.redaction.domain.passages import (
+    TO_THE_END,
+    LiftedPassage,
+    Passage,
+    concerns,
+    is_everything,
+)
 from services.redaction.domain.policy import Treatment, is_own, treatment
 from services.redaction.domain.records import Item, Proposal, ProposalState, RiskAnswer
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind, make_risk
 from services.redaction.domain.secret_records import Match, Secret, SecretHit, SecretKind, Wording
 from services.redaction.domain.spans import Category, Replacement
-from services.redaction.engine.secret_matching import widen_to_sentence
-from services.redaction.handlers.deciding.case_secrets import open_wordings
-from services.redaction.handlers.deciding.secret_origins import list_secrets
-from services.redaction.handlers.reading.reviews import name_documents
+from services.redaction.engine.secret_matching import FoldedText, find_words, widen_to_sentence
+from services.redaction.engine.taken_words import Taken, find_in_text, is_certain
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.rules.case_rules import CaseRules
+from services.redaction.handlers.rules.case_secrets import describe_words
+from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.proof.case_secrets import Secrets
 from shared.domain.audience import Audience, name_audiences
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -30,6 +41,7 @@ _KINDS = {
     Match.MENTION: RiskKind.INFORMANT,
 }
 _WHOLE_FILE = "This file is the same as one that is withheld there, or lies inside the passage"
+_LIFTED = ". An officer wants to end that: approving a copy that shows it ends it in the whole case"
 _LETTER = re.compile(r"[^\W_]")
 _HOUSEHOLD = frozenset({"child", "sibling", "parent"})
 """Named on every page, so all their mentions in a file are one question."""
@@ -47,6 +59,9 @@ class FileSecrets:
     """Each with its wording, and the sentence that says where it comes from."""
     hits: dict[str, SecretHit]
     answered: frozenset[tuple[str, str]]
+    rules: CaseRules | None = None
+    words: Mapping[Taken, Sequence[tuple[int, int]]] = field(default_factory=dict)
+    """The binding words that the file may hold, each with its certain places."""
 
     def list_risks(self, audience: Audience, withheld: Sequence[Replacement]) -> Iterator[Risk]:
         """The questions for one audience, whose copy leaves out the ranges ``withheld``."""
@@ -55,13 +70,40 @@ class FileSecrets:
                 whole = risk.places == ((0, TO_THE_END),)
                 said = f"{source}. {_WHOLE_FILE}" if whole else source
                 yield replace(risk, source=said, about=(secret.id,))
+        for taken in self._select_words(self.words, audience):
+            shown = [one for one in self.words[taken] if self._is_shown(*one, withheld)]
+            if kept := self._find_readable(shown, audience):
+                secret = describe_words(self.item.case, taken)
+                risk = make_risk(self.item.id, RiskKind.SECRET_SHOWN, kept)
+                yield replace(risk, source=describe_source(secret, {}), about=(secret.id,))
+
+    def _select_words(self, every: Iterable[Taken], audience: Audience) -> list[Taken]:
+        return [one for one in every if self.rules and self.rules.is_hidden(one, audience)]
+
+    def _list_sought(self, audience: Audience) -> list[str]:
+        """The verifier cannot tell a name from an everyday word, so it gets no doubts."""
+        within = FoldedText(self.text if self.words else "")
+        dates = Covered((one.start, one.end) for one in self.proposals if one.category in BY_RULES)
+        unclear = {
+            one
+            for one, certain in self.words.items()
+            for start, end in find_words(one.words, within)
+            if not Covered(certain).touches(start, end)
+            if dates.touches(start, end)
+            or (one.is_everyday and self.text[start:end] not in one.written)
+        }
+        return [
+            one.words
+            for one in self._select_words(self.rules.words.binding if self.rules else (), audience)
+            if (not one.is_everyday or one.parts[1:] or one.from_list) and one not in unclear
+        ]
 
     def describe_for_verifier(
         self, audience: Audience, withheld: Sequence[Replacement]
     ) -> Secrets | None:
         """The secrets that this audience's copy must not hold, and what people passed."""
-        theirs = self._select(audience)
-        if not theirs:
+        theirs, words = self._select(audience), self._list_sought(audience)
+        if not theirs and not words:
             return None
         passed = [
             place
@@ -75,7 +117,7 @@ class FileSecrets:
         ]
         texts = {kind: [w.text for one, w, _ in theirs if one.kind is kind] for kind in SecretKind}
         return Secrets(
-            words=texts[SecretKind.WORDS],
+            words=[*words, *texts[SecretKind.WORDS]],
             passages=texts[SecretKind.PASSAGE],
             files=texts[SecretKind.FILE],
             names=sorted({name for _, wording, _ in theirs for name in wording.names}),
@@ -91,10 +133,6 @@ class FileSecrets:
         item = self.item.id
         places = self.hits[secret.id].places if secret.id in self.hits else []
         shown = [one for one in places if self._is_shown(one.start, one.end, withheld)]
-        if secret.kind is SecretKind.WORDS:
-            if kept := self._find_readable([one[:2] for one in shown], audience):
-                yield make_risk(item, RiskKind.SECRET_SHOWN, kept)
-            return
         yield from (make_risk(item, _KINDS[one.match], [one[:2]]) for one in shown)
         copies = [one[:2] for one in places if one.certain and one not in shown]
         if copies and secret.document != self.item.document:
@@ -147,19 +185,28 @@ class FileSecrets:
 def load_file_secrets(
     item: Item, text: str, register: Register, units: UnitOfWorkFactory, vault: Vault
 ) -> FileSecrets:
-    """Open the case's secrets, with what was found, decided and answered in one file."""
+    """Open the case's rules, with what was found, decided and answered in one file."""
+    rules = open_rules(item.case, units, vault, register)
+    if not any((rules.words.binding, rules.passages)):
+        return FileSecrets(item, text, register, (), (), {}, frozenset())
     with units() as uow:
-        secrets = list_secrets(item.case, uow)
-        if not secrets:
-            return FileSecrets(item, text, register, (), (), {}, frozenset())
-        proposals = uow.find(Proposal, item=item.id)
+        proposals, index = find_proposals(item, uow), uow.find(FileFindings, id=item.id)
         hits = {one.secret: one for one in uow.find(SecretHit, item=item.id)}
         answers = uow.find(RiskAnswer, document=item.document, version=item.version)
-        names = name_documents(item.case, uow)
-    wordings = open_wordings(secrets, units, vault)
-    described = [(one, wordings[one.id], describe_source(one, names)) for one in secrets]
+        names = name_documents(item.case, uow) if rules.passages else {}
+        lifted = uow.tally(LiftedPassage, ("id",), case=item.case)
+    described = [
+        (one, wording, describe_source(one, names) + _LIFTED * ((one.origin,) in lifted))
+        for one, wording in rules.passages
+    ]
     answered = frozenset((one.risk, one.audience) for one in answers)
-    return FileSecrets(item, text, register, proposals, described, hits, answered)
+    near = rules.words.taken.select_for(index[0].word_index if index else b"", under_marks=True)
+    words: dict[Taken, list[tuple[int, int]]] = {one: [] for one in near if one.binds_since}
+    dates = Covered((one.start, one.end) for one in proposals if one.category in BY_RULES)
+    for taken, span in find_in_text(text, words):
+        if is_certain(taken, span) and (taken.from_all or not dates.touches(*span[:2])):
+            words[taken].append(span[:2])
+    return FileSecrets(item, text, register, proposals, described, hits, answered, rules, words)
 
 
 def describe_source(secret: Secret, documents: dict[str, str]) -> str:
@@ -175,5 +222,5 @@ def describe_repeats(case: str, passages: Sequence[Passage], uow: UnitOfWork) ->
     if not any(one.repeat for one in passages):
         return {}
     names = name_documents(case, uow)
-    sources = {one.id: describe_source(one, names) for one in list_secrets(case, uow)}
+    sources = {one.id: describe_source(one, names) for one in list_withheld(case, uow)}
     return {one.id: sources.get(one.secret, "") for one in passages if one.repeat}

@@ -10,8 +10,8 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
 from services.redaction.engine.pipeline import Wanted
 from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
-from services.redaction.handlers.approving.decision_hashes import is_for_requester
-from services.redaction.handlers.deciding.labels import open_labels
+from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.handlers.documents.labels import open_labels
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from typing import Protocol
 
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import Register
 from services.redaction.domain.signed_texts import Finding, findings, make_finding, without
 from services.redaction.domain.spans import Detect
-from services.redaction.handlers.building.editions import Prove
-from services.redaction.handlers.deciding.case_secrets import open_secret_finder
-from services.redaction.handlers.reading.registers import linked_part, open_register
+from services.redaction.editions.kept import KeptMention
+from services.redaction.engine import pipeline
+from services.redaction.handlers.documents.stored_register import linked_part, open_register
+from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.proof.report import Report
+from services.redaction.proof.withheld import Withheld
 from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Unavailable
@@ -21,6 +25,26 @@ from shared.ports.vault import Actor, Vault
 Texts = Sequence[tuple[str, str]]
 """Each is the name of a field and its text."""
 _UNPLACED = Mark("text", 0, 0, REGISTERED)
+
+
+class Prove(Protocol):
+    """Examines an edition; ``kept`` are mentions that people decided to leave in it.
+
+    ``witness`` saw the pages of its source. ``withheld`` is given only where something is.
+    """
+
+    def __call__(
+        self,
+        name: str,
+        edition: bytes,
+        register: Register,
+        audience: Audience,
+        kept: Sequence[KeptMention] = (),
+        witness: pipeline.Evidence | None = None,
+        withheld: Withheld | None = None,
+        /,
+    ) -> Report:
+        """What is found in it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,16 +62,14 @@ class TextChecker:
     def find_words(self, texts: Texts) -> list[Finding]:
         """What the audience's copy of a document would lose, and what resembles a secret."""
         found = []
-        find_secrets = open_secret_finder(
-            self.record.id, self.audience, units=self.units, vault=self.vault
-        )
+        rules = open_rules(self.record.id, self.units, self.vault, next(iter(self.registers), None))
         for field, text in texts:
+            detected = [self.detect(text, one) for one in self.registers]
+            hidden = rules.find_marks(field, text, self.audience, detected[0] if detected else ())
+            found += [make_finding(one, text) for one in hidden]
             for index, register in enumerate(self.registers):
-                own = findings(field, text, self.detect(text, register), register, self.audience)
+                own = findings(field, text, detected[index], register, self.audience)
                 found += [one for one in own if not (index and one.mark.passable)]
-            for place in find_secrets(text):
-                category = WITHHELD if place.certain else LIKE_WITHHELD
-                found.append(make_finding(Mark(field, place.start, place.end, category), text))
         return list({one.mark: one for one in found}.values())
 
     def list_marks(
@@ -105,5 +127,5 @@ def open_checker(
     linked = linked_part(known[0], register, audience)
     registers = [register, linked] if linked else [register]
     if audience.kind is AudienceKind.OWN:
-        registers, audience = [], Audience(AudienceKind.PUBLIC)
+        registers = []
     return TextChecker(known[0], registers, audience, units, vault, detect, prove)

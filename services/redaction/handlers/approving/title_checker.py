@@ -7,10 +7,9 @@ from dataclasses import dataclass
 
 from services.redaction.domain.records import Edition, EditionState
 from services.redaction.domain.spans import Detect
-from services.redaction.handlers.approving.text_checker import open_checker
-from services.redaction.handlers.approving.withdrawals import LIVE, withdraw_for_approval
-from services.redaction.handlers.building.editions import Prove
+from services.redaction.handlers.approving.text_checker import Prove, open_checker
 from services.redaction.handlers.deciding.file_titles import PURPOSE
+from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
 from shared.contracts.marks import Mark
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWorkFactory

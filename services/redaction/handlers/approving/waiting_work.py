@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.redaction.domain.records import Review, ReviewState
-from services.redaction.handlers.approving.withdrawals import announce_submitted, announce_wanted
 from services.redaction.handlers.approving.work_queue import (
     STAGE_OF,
     Work,
     list_case_work,
     work_on,
 )
+from services.redaction.handlers.documents.withdrawals import announce_submitted, announce_wanted
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork

@@ -23,7 +23,7 @@ from services.redaction.domain.second_reading import Holder, SendBack
 from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
-from services.redaction.handlers.reading.found_names import find_shared_late_names
+from services.redaction.handlers.rules.found_names import find_shared_late_names
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Self
 
 from services.redaction.domain.records import Item
-from services.redaction.handlers.reading.reviews import reading_context
+from services.redaction.handlers.documents.reviews import reading_context
 from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, Vault

@@ -14,7 +14,7 @@ from services.redaction.domain.records import Edition, Review
 from services.redaction.engine import pipeline
 from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle, choose_title
 from services.redaction.handlers.deciding.own_titles import OwnTitle, find_order, write_own_title
-from services.redaction.handlers.reading.reviews import current_items
+from services.redaction.handlers.documents.reviews import current_items
 from shared.edition_titles import ATTACHED, ContentsEntry
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault

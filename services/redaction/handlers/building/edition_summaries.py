@@ -17,7 +17,7 @@ from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.taken_out import list_taken_out
 from services.redaction.engine.pipeline import Wanted
-from services.redaction.handlers.deciding.withholding import passages_of
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 

@@ -13,7 +13,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Protocol
 
 from services.redaction.domain.chronology_records import ChronologyFile
 from services.redaction.domain.decisions import matches_register
@@ -34,41 +33,45 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.kept import KeptMention
 from services.redaction.engine import pipeline
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.approving.approvals import retire_earlier
-from services.redaction.handlers.approving.decision_hashes import item_decisions
-from services.redaction.handlers.approving.withdrawals import LIVE, announce_end
-from services.redaction.handlers.building.build_caches import SealedBuildCache
-from services.redaction.handlers.building.contents_entries import make_entry
-from services.redaction.handlers.building.edition_plans import wanted_for
-from services.redaction.handlers.building.edition_summaries import summarise_edition
-from services.redaction.handlers.building.papers import add_paper, is_picture_of_paper
-from services.redaction.handlers.building.picture_editions import (
+from services.redaction.handlers.approving.edition_plans import wanted_for
+from services.redaction.handlers.approving.picture_editions import (
     announce_left_pictures,
     find_picture_editions,
     is_left_to_holder,
 )
+from services.redaction.handlers.approving.text_checker import Prove
+from services.redaction.handlers.building.build_caches import SealedBuildCache
+from services.redaction.handlers.building.contents_entries import make_entry
+from services.redaction.handlers.building.edition_summaries import summarise_edition
+from services.redaction.handlers.building.papers import add_paper, is_picture_of_paper
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
-from services.redaction.handlers.deciding.case_secrets import get_version
 from services.redaction.handlers.deciding.file_titles import CheckTitle
-from services.redaction.handlers.deciding.labels import open_labels, reserving
-from services.redaction.handlers.deciding.secret_origins import announce_secrets
-from services.redaction.handlers.reading.registers import linked_part
-from services.redaction.handlers.reading.reviews import current_items, open_reading, source_context
+from services.redaction.handlers.documents.decision_hashes import item_decisions
+from services.redaction.handlers.documents.labels import open_labels, reserving
+from services.redaction.handlers.documents.reviews import (
+    current_items,
+    edition_context,
+    open_reading,
+    source_context,
+)
+from services.redaction.handlers.documents.stored_register import linked_part
+from services.redaction.handlers.documents.withdrawals import LIVE, announce_end
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.reading.verifier_readings import (
     VerifierReadings,
     add_missed,
     list_kept_as_read,
 )
+from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.rules.secret_origins import announce_secrets
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Lines, Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
-from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience
@@ -93,26 +96,6 @@ _FOUND_AS = {
     "picture-not-proved": "a picture that was not proved",
 }
 _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
-
-
-class Prove(Protocol):
-    """Examines an edition; ``kept`` are mentions that people decided to leave in it.
-
-    ``witness`` saw the pages of its source. ``withheld`` is given only where something is.
-    """
-
-    def __call__(
-        self,
-        name: str,
-        edition: bytes,
-        register: Register,
-        audience: Audience,
-        kept: Sequence[KeptMention] = (),
-        witness: pipeline.Evidence | None = None,
-        withheld: Withheld | None = None,
-        /,
-    ) -> Report:
-        """What is found in it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -445,13 +428,6 @@ def _renderer(
         return render_pages(sandbox, source, dpi, tuple(pages) or None)
 
     return render
-
-
-def edition_context(edition: Edition) -> ObjectContext:
-    """What a sealed edition is bound to."""
-    return ObjectContext(
-        edition.case, edition.document, edition.version, "edition", edition.audience
-    )
 
 
 def certificate_context(edition: Edition) -> ObjectContext:

@@ -13,9 +13,10 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import CaseRegister, Item, Review
 from services.redaction.editions.paper_edition import LONGEST_PAPER
 from services.redaction.engine import pipeline
-from services.redaction.handlers.approving.decision_hashes import is_for_requester
-from services.redaction.handlers.building.picture_editions import find_holder
-from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
+from services.redaction.handlers.approving.picture_editions import find_holder
+from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.handlers.rules.reconciling import open_rules
+from shared.contracts.marks import PROFESSIONAL
 from shared.domain.audience import AudienceKind
 from shared.domain.calendar import local_date
 from shared.domain.date_names import MONTHS
@@ -102,5 +103,7 @@ def _is_readable(
     words = f" {normal(name)} "
     if any(f" {normal(reading.text[one.start : one.end])} " in words for one in made):
         return False
-    places = find_in_typed_text(item.case, name, wanted.audience, units=units, vault=vault)
-    return not any(one.certain for one in places)
+    marks = open_rules(item.case, units, vault, wanted.register).find_marks(
+        "", name, wanted.audience
+    )
+    return all(one.passable and one.category != PROFESSIONAL for one in marks)

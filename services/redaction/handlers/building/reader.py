@@ -25,9 +25,13 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.handlers.building.case_reading import allows_names
-from services.redaction.handlers.building.editions import edition_context
 from services.redaction.handlers.deciding.withholding import is_withheld
-from services.redaction.handlers.reading.reviews import current_items, open_reading, source_context
+from services.redaction.handlers.documents.reviews import (
+    current_items,
+    edition_context,
+    open_reading,
+    source_context,
+)
 from services.redaction.readers.host.client import render_pages
 from shared.domain.audience import AudienceKind
 from shared.domain.errors import Invalid

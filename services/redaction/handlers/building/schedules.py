@@ -19,14 +19,14 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
-from services.redaction.handlers.approving.authorship import addressee_of
-from services.redaction.handlers.approving.decision_hashes import is_requesters_copy
 from services.redaction.handlers.approving.recipients import CaseRecipients
-from services.redaction.handlers.approving.requesters import is_requester
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.building.edition_summaries import find_taken_out
-from services.redaction.handlers.deciding.withholding import passages_of
-from services.redaction.handlers.reading.reviews import current_items, current_proposals
+from services.redaction.handlers.documents.authorship import addressee_of
+from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
+from services.redaction.handlers.documents.requesters import is_requester
+from services.redaction.handlers.documents.reviews import current_items, current_proposals
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from shared.domain.audience import Audience
 from shared.domain.document_names import REQUEST_ANSWER
 from shared.domain.taken_out import TakenOut

@@ -16,7 +16,7 @@ from services.redaction.editions.pixels import Region as Box
 from services.redaction.editions.table_edition import as_csv
 from services.redaction.editions.withheld import with_covers
 from services.redaction.engine import pipeline
-from services.redaction.handlers.reading.registers import linked_part
+from services.redaction.handlers.documents.stored_register import linked_part
 from services.redaction.proof.report import Report
 from shared.edition_guesses import NOTES, seal_guesses
 from shared.observe.log import logger

@@ -27,7 +27,7 @@ from services.redaction.handlers.chronology.chronology_files import (
     readable_items,
 )
 from services.redaction.handlers.deciding.withholding import is_withheld
-from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.documents.reviews import open_reading
 from shared.domain.policy import Action, Subject, Target, allows
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor

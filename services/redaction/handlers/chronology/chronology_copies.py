@@ -9,17 +9,17 @@ from services.redaction.domain.chronology_records import ChronologyCopy, Chronol
 from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item
 from services.redaction.editions.table_edition import as_csv
 from services.redaction.engine import pipeline
-from services.redaction.handlers.approving.decision_hashes import is_as_approved
-from services.redaction.handlers.building.edition_plans import wanted_for
-from services.redaction.handlers.building.editions import Workshop, edition_context, reserved_labels
+from services.redaction.handlers.approving.edition_plans import wanted_for
+from services.redaction.handlers.building.editions import Workshop, reserved_labels
 from services.redaction.handlers.chronology.chronology_files import (
     ALL_LINES,
     MERGER,
     import_document,
     is_outdated,
 )
-from services.redaction.handlers.reading.registers import linked_part
-from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.documents.decision_hashes import is_as_approved
+from services.redaction.handlers.documents.reviews import edition_context, open_reading
+from services.redaction.handlers.documents.stored_register import linked_part
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork

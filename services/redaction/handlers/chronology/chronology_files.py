@@ -23,8 +23,8 @@ from services.redaction.domain.chronology_records import (
 from services.redaction.domain.decisions import fingerprint
 from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, Review
 from services.redaction.handlers.building.editions import Workshop
-from services.redaction.handlers.reading.registers import SALT
-from services.redaction.handlers.reading.reviews import current_items, open_reading
+from services.redaction.handlers.documents.reviews import current_items, open_reading
+from services.redaction.handlers.documents.stored_register import SALT
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id

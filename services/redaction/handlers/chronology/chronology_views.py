@@ -19,7 +19,7 @@ from services.redaction.domain.chronology_records import ChronologyCopy, Chronol
 from services.redaction.domain.records import CaseRegister, Edition, EditionState, Item, Review
 from services.redaction.domain.register import Entry, EntryKind
 from services.redaction.handlers.building.case_reading import allows_names
-from services.redaction.handlers.building.editions import Workshop, edition_context
+from services.redaction.handlers.building.editions import Workshop
 from services.redaction.handlers.building.reader import AUDIENCES, View, screen_with
 from services.redaction.handlers.chronology.chronology_files import (
     MERGER,
@@ -29,7 +29,8 @@ from services.redaction.handlers.chronology.chronology_files import (
     open_rows,
 )
 from services.redaction.handlers.deciding.withholding import is_withheld
-from services.redaction.handlers.reading.registers import open_register
+from services.redaction.handlers.documents.reviews import edition_context
+from services.redaction.handlers.documents.stored_register import open_register
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import sender_of
 from shared.domain.errors import Conflict, Invalid, Refused

@@ -1,4 +1,7 @@
-"""Decisions made "everywhere": kept for the case, and applied to the documents that come later."""
+"""Decisions "everywhere" for programs that bring their own transaction. No route calls these.
+
+What they store is taken over by ``rules.older_decisions`` before the case's rules are next used.
+"""
 
 from __future__ import annotations
 
@@ -6,15 +9,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from services.redaction.domain.decisions import by_hand, reaches, whole_words
-from services.redaction.domain.records import Item, Proposal, ProposalState
-from services.redaction.domain.spans import Category
+from services.redaction.domain.decisions import by_hand, whole_words
+from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState
+from services.redaction.domain.term_records import TermDecision
 from services.redaction.domain.workbench_records import CaseDecision
-from services.redaction.handlers.deciding.secret_origins import announce_secrets
+from services.redaction.handlers.rules.older_decisions import WORDS
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.secret_origins import announce_secrets
+from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-
-WORDS = "redaction-selected-words"
 
 
 def remember(
@@ -27,20 +31,17 @@ def remember(
     uow: UnitOfWork,
 ) -> None:
     """Let a decision on these values hold for later documents; OPEN forgets it."""
-    take_out = state is ProposalState.ACCEPTED
-    changed = False
     for value in fingerprints:
         key = f"{case}.{value}"
-        known = uow.find(CaseDecision, id=key)
-        if known and known[0].take_out and take_out:
+        if state is ProposalState.ACCEPTED and uow.count(CaseDecision, id=key, take_out=True):
             continue
-        changed |= take_out or any(one.take_out for one in known)
-        if known:
-            uow.remove(CaseDecision, key)
+        uow.remove(CaseDecision, key)
+        if state is not ProposalState.ACCEPTED:
+            for one in uow.find(TermDecision, case=case, change=key, confirmed=None):
+                uow.remove(TermDecision, one.id)
         if state is not ProposalState.OPEN:
-            uow.add(CaseDecision(key, case, value, take_out, person, at))
-    if changed:
-        announce_secrets(case, uow)
+            uow.add(CaseDecision(key, case, value, state is ProposalState.ACCEPTED, person, at))
+    announce_secrets(case, uow)
 
 
 def remember_words(example: Proposal, words: str, *, uow: UnitOfWork, vault: Vault) -> None:
@@ -68,31 +69,26 @@ def selected_words(
     case: str, texts: Sequence[tuple[Item, str]], salt: bytes, *, uow: UnitOfWork, vault: Vault
 ) -> Iterator[Proposal]:
     """Proposals for the words that people selected everywhere, decided as they decided them."""
-    selected = [one for one in uow.find(CaseDecision, case=case) if one.sealed_words]
-    sealed = [one.sealed_words for one in selected]
-    opened = vault.open_values(case, WORDS, sealed) if sealed else []
-    for one, words in zip(selected, opened, strict=True):
+    reconcile_case(case, (), uow, vault, uow.get(CaseRegister, case).changed_at)
+    for one in (one for one in load_word_rules(case, uow, vault).binding if one.like.entry):
         for item, text in texts:
-            places = whole_words(text, words.decode())
-            for made in by_hand(item, text, places, Category(one.category), one.label, salt):
-                yield _decided(made, one)
+            places = whole_words(text, one.words)
+            for made in by_hand(item, text, places, one.like.category, one.like.label, salt):
+                yield _take_out(made, one.decided_by, one.binds_since)
 
 
 def applied(case: str, fresh: Sequence[Proposal], uow: UnitOfWork) -> list[Proposal]:
-    """New proposals, those that are open decided as their values were for the whole case."""
-    known = {one.fingerprint: one for one in uow.find(CaseDecision, case=case)}
+    """New proposals, those that are open taken out if ``remember`` was told so of their values."""
+    known: dict[str, TermDecision | CaseDecision] = {}
+    known |= {one.change: one for one in uow.find(TermDecision, case=case, take_out=True)}
+    known |= {one.id: one for one in uow.find(CaseDecision, case=case, take_out=True)}
     return [
-        _decided(p, known[p.fingerprint])
-        if p.state is ProposalState.OPEN and p.fingerprint in known
+        _take_out(p, made.decided_by, made.decided_at)
+        if p.state is ProposalState.OPEN and (made := known.get(f"{case}.{p.fingerprint}"))
         else p
         for p in fresh
     ]
 
 
-def _decided(proposal: Proposal, decision: CaseDecision) -> Proposal:
-    state = ProposalState.ACCEPTED if decision.take_out else ProposalState.REJECTED
-    if not reaches(state, proposal):
-        return proposal
-    return replace(
-        proposal, state=state, decided_by=decision.decided_by, decided_at=decision.decided_at
-    )
+def _take_out(proposal: Proposal, by: str, at: datetime | None) -> Proposal:
+    return replace(proposal, state=ProposalState.ACCEPTED, decided_by=by, decided_at=at)

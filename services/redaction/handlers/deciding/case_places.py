@@ -2,20 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import islice
 from typing import Any
 
-from services.redaction.domain.decisions import places_of
-from services.redaction.domain.passages import Passage
+from services.redaction.domain.decisions import Covered, places_of
+from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.records import Item, Proposal, ProposalState, Review, ReviewState
-from services.redaction.domain.secret_records import Match, SecretHit, SecretPlace
+from services.redaction.domain.secret_records import Match, SecretHit, SecretKind, SecretPlace
 from services.redaction.domain.senders_words import blank_notes
-from services.redaction.handlers.deciding.case_secrets import open_noted_text, open_text
-from services.redaction.handlers.deciding.secret_search import OPENED_AT_ONCE, list_files
-from services.redaction.handlers.reading.reviews import name_documents
+from services.redaction.handlers.documents.case_files import (
+    OPENED_AT_ONCE,
+    list_files,
+    open_noted_text,
+    open_text,
+)
+from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.rules.case_secrets import name_words
+from services.redaction.handlers.rules.closing import list_copies, name_copies
+from services.redaction.handlers.rules.likenesses import Alike, list_likenesses
 from shared.domain.audience import name_audiences
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -28,12 +36,30 @@ _DOUBTS = {Match.SIMILAR: "Like a withheld passage", Match.MENTION: "Named with 
 
 def find_hits(case: str, uow: UnitOfWork, **where: Any) -> list[SecretHit]:
     """What was found in the files that are under review now."""
-    hits = uow.find(SecretHit, case=case, **where)
+    hits = [
+        *uow.find(SecretHit, case=case, **where),
+        *_find_words(case, where.get("secret", ()), uow),
+    ]
     files = {one.id for one in list_files(case, uow)} if hits else set()
     return [one for one in hits if one.item in files]
 
 
-def describe_reach(case: str, secrets: Collection[str], uow: UnitOfWork) -> str:
+def _find_words(case: str, secrets: Collection[str], uow: UnitOfWork) -> Iterator[SecretHit]:
+    """The marks on those of the secrets that are words."""
+    if not any(one.startswith(SecretKind.WORDS) for one in secrets):
+        return
+    for (value,) in uow.tally(Proposal, ("fingerprint",), case=case):
+        if (key := name_words(case, value)) in secrets:
+            for one in uow.find(Proposal, case=case, fingerprint=value):
+                how = Match.SAME if one.state is ProposalState.ACCEPTED else Match.SIMILAR
+                yield SecretHit(
+                    "", case, key, one.document, one.item, (f"{one.start}.{one.end}.{how}",), (), ()
+                )
+
+
+def describe_reach(
+    case: str, secrets: Collection[str], uow: UnitOfWork, closed: Sequence[str] = ()
+) -> str:
     """How far these secrets reach, and which copies were withdrawn, in sentences."""
     hits = find_hits(case, uow, secret=tuple(secrets))
     places = {(hit.document, hit.item, one) for hit in hits for one in hit.places}
@@ -41,14 +67,14 @@ def describe_reach(case: str, secrets: Collection[str], uow: UnitOfWork) -> str:
     said = (
         [f"{_count(len(sure), 'place')} in {_count(len(set(sure)), 'document')}."] if sure else []
     )
-    if doubts := len(places) - len(sure):
+    if doubts := len(places) - len(sure) + len(list_open_likenesses(case, uow, secrets)):
         said.append(f"{_count(doubts, 'other place')} may give it away.")
     names = name_documents(case, uow)
     gone = {
         f"{names[one.document]} ({name_audiences(one.withdrawn)})" for one in hits if one.withdrawn
     }
-    if gone:
-        said.append(f"These copies held it and are withdrawn: {'; '.join(sorted(gone))}.")
+    if named := "; ".join(sorted(gone)) or name_copies(list_copies(case, closed, uow)):
+        said.append(f"These copies held it and are withdrawn: {named}.")
     return " ".join(said)
 
 
@@ -80,6 +106,42 @@ def show_places(
         return sorted(one for item, one in places if item == file.id)
 
     return _list_places(case, files, select, units, partial(open_text, vault=vault, actor=actor))
+
+
+def list_open_likenesses(
+    case: str, uow: UnitOfWork, secrets: Collection[str] | None = None
+) -> list[Alike]:
+    """The likenesses of these passages, or of all, that nobody has withheld or is asked about."""
+    if not (found := list_likenesses(case, uow, secrets)):
+        return []
+    items = {one.item for one in found}
+    passages = uow.find(Passage, case=case, item=items)
+    asked: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    for hit in uow.find(SecretHit, item=items):
+        asked[hit.item] += [one[:2] for one in hit.places if not one.certain]
+    return [
+        one
+        for one in found
+        if not _is_withheld(one.item, SecretPlace(one.start, one.end or TO_THE_END), passages)
+        and not Covered(asked[one.item]).touches(one.start, one.end)
+    ]
+
+
+def show_likenesses(
+    case: str, found: Sequence[Alike], units: UnitOfWorkFactory, vault: Vault, actor: Actor
+) -> list[Json]:
+    """As places, in the order given."""
+    places = show_places(
+        case, {(one.item, SecretPlace(*one[1:3])) for one in found}, units, vault, actor
+    )
+    by_place = {(one["item"], one["start"]): one for one in places["places"]}
+    return [
+        by_place[one[:2]]
+        | {"state": "Like a withheld picture" if one.page else "May retell a withheld passage"}
+        | ({"words": f"A picture on page {one.page}", "after": "", "end": 0} if one.page else {})
+        for one in found
+        if one[:2] in by_place
+    ]
 
 
 def search_case(

@@ -2,17 +2,19 @@
 
 A change names the state in which the officer saw each mark. Where somebody else has decided it
 otherwise since, their decision stands and the change reports a conflict. Whatever its operation,
-what it decides then spreads to the rest of the case as ``term_decisions`` says.
+what it decides then spreads as ``term_decisions`` says, and it ends in ``reconcile_case``.
 """
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, cast
 
 from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
+    BY_RULES,
     by_hand,
     is_colleagues,
     is_given,
@@ -36,33 +38,31 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.domain.term_records import FOR_CASE, TermDecision
-from services.redaction.domain.terms import SOUGHT
-from services.redaction.domain.workbench_records import AppliedChange, CaseDecision
-from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
+from services.redaction.domain.terms import IN_PLACE, MarkKey
+from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import (
-    case_decisions,
-    labels,
     page_views,
     proposals,
     renaming,
     withholding,
 )
-from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
-from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
-from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
-from services.redaction.handlers.deciding.secret_search import apply_secrets
-from services.redaction.handlers.deciding.term_decisions import (
-    Deciding,
-    find_deciders,
-    follow_decisions,
-)
+from services.redaction.handlers.deciding.finishing import finish_change
+from services.redaction.handlers.deciding.term_decisions import Deciding, find_deciders
+from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
+from services.redaction.handlers.documents import labels
+from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.spots import check_id
+from services.redaction.handlers.documents.stored_register import SALT
 from services.redaction.handlers.reading import ambiguous_names
-from services.redaction.handlers.reading.found_names import announce_names
-from services.redaction.handlers.reading.name_search import spread_and_follow
 from services.redaction.handlers.reading.open_files import OpenFile
-from services.redaction.handlers.reading.registers import SALT
-from services.redaction.handlers.reading.reviews import current_items
+from services.redaction.handlers.rules.case_secrets import name_words
+from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.closing import Closings
+from services.redaction.handlers.rules.older_decisions import has_older_decisions
+from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
+from services.redaction.handlers.rules.secret_origins import list_withheld
+from services.redaction.handlers.rules.taken_words import add_chosen_words
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -70,8 +70,6 @@ from shared.ports.vault import Vault
 
 Change = Mapping[str, Any]
 """``key``, ``op`` and the arguments of that operation, checked by the caller."""
-_SECRET_ORIGINS = (Passage.__name__, CaseDecision.__name__)
-_MOST_ASKED = 1000  # ids in one query
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,6 +92,8 @@ class _Work:
     uow: UnitOfWork
     conflicts: list[str] = field(default_factory=list)
     renamed: list[Image] = field(default_factory=list)
+    for_case: list[Proposal] = field(default_factory=list)
+    """The marks whose terms are to be decided for the case, each in the state that is wanted."""
 
     def open_register(self) -> Register:
         return self.by.register(self.uow.get(CaseRegister, self.review.case))
@@ -128,7 +128,8 @@ class _Work:
 def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> AppliedChange:
     """Make a change in a transaction of its own; a repeat answers as the first time.
 
-    Raises Invalid or Conflict when it cannot be made; nothing of it stands then.
+    Raises Invalid or Conflict when it cannot be made, and with ``ask_first`` when it would withdraw
+    a copy; nothing of it stands then.
     """
     key, op = f"{document}.{change['key']}", change["op"]
     if change.get("label"):
@@ -137,72 +138,72 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         for known in uow.find(AppliedChange, id=key):
             return known
         review = uow.get(Review, document) if op == "seen" else proposals.open_review(document, uow)
-        log = UndoLog(uow)
+        if op != "seen" and has_older_decisions(review.case, uow):
+            reconcile_case(review.case, (), uow, by.vault, by.clock.now())
+        log, closings = UndoLog(uow), Closings(review.case, uow)
         work = _Work(by, review, cast(UnitOfWork, log))
         changed = _OPERATIONS[op](work, change)
-        spread = _spread(work, change, log, uow)
-        changed += spread if change.get("scope") == "case" else 0
+        _spread(work, change, log, uow)
+        also = None if work.renamed else ()
+        followed = finish_change(review.case, log, by.clock.now(), uow, by.vault, also)
+        if change.get("ask_first"):
+            closings.refuse_any()
         applied = AppliedChange(
-            key, document, review.case, by.person, by.clock.now(), changed,
-            tuple(work.conflicts), (*log.entries(), *work.renamed),
+            key, document, review.case, by.person, by.clock.now(),
+            changed + followed * _is_for_case(change), tuple(work.conflicts),
+            (*log.entries(), *work.renamed), closings.list_ids(),
         )  # fmt: skip
         uow.add(applied)
-        if touched := log.list_documents():
-            withdraw_showing_more(review.case, touched, uow)
-        if _changes_sought_words(applied, uow):
-            announce_names(review.case, document, uow)
-        secrets_changed = any(row["kind"] in _SECRET_ORIGINS for row in applied.rows)
-        if secrets_changed and op == "undo":
-            announce_secrets(review.case, uow)
         uow.commit()
-    if secrets_changed:  # a worker does it too, but the officer waits to see the places
-        apply_secrets(review.case, units, by.vault)
-    if _adds_or_removes_marks(applied):  # the same for the other places in this document
-        spread_and_follow(review.case, by.clock.now(), units, by.vault, document)
+    if log.list_written(Passage):  # a worker does it too, but the officer waits to see the places
+        catch_up_passages(review.case, units, by.vault)
     return applied
 
 
-def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> int:
-    """Let what a change decided hold for the whole case; return how many more marks changed."""
-    by, review, scope = work.by, work.review, change.get("scope")
+def _is_for_case(change: Change) -> bool:
+    """Whether it is the case-wide button, by whichever name a route has for it."""
+    everywhere = change["op"] in {"decide", "select"} and change["everywhere"]
+    return bool(everywhere) or change.get("scope") == "case" or change["op"] == "decide-label"
+
+
+def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> None:
+    """Record what a change decided for the whole case."""
+    by, review = work.by, work.review
 
     def read_text(item: Item) -> str:
         return by.open(item).reading.text
 
     def load(document: str) -> CaseTerms:
-        read = read_text if document else None  # other documents may have been destroyed
-        return load_terms(review.case, uow, by.vault, document=document, read_text=read)
+        read = read_text if document == review.id else None  # others may have been destroyed
+        some = {document, *(one.document for one in work.for_case)} if document else ""
+        return load_terms(review.case, uow, by.vault, document=some, read_text=read)
 
-    marks = {
-        now: was.state
-        for was, now in log.list_changed(Proposal)
-        if now.document == review.id and now.state is not was.state
-    }
-    if change["op"] == "spots":
+    if for_case := _is_for_case(change):
+        marks = {one: one.state for one in work.for_case}
+    elif change["op"] == "spots":
         marks = {make_mark(now): make_mark(was).state for was, now in log.list_changed(Spot)}
-    elif scope == "case":
-        named = uow.find(Proposal, id=tuple(change["marks"].keys() - set(work.conflicts)))
-        marks = {one: one.state for one in named if one.document == review.id}
-    if marks and scope != "here" and change["op"] != "undo":
-        for_case = scope == "case" or (change["op"] == "decide" and change["everywhere"])
-        deciding = Deciding(f"{review.id}.{change['key']}", by.person, by.clock.now(), work.uow)
-        deciding.record_from_page(review, marks, load, for_case=for_case)
-    if all(row["kind"] != TermDecision.__name__ for row in log.entries()):
-        return 0
-    return follow_decisions(review.case, by.clock.now(), uow, by.vault)
+    else:
+        marks = {
+            now: was.state for was, now in log.list_changed(Proposal) if now.state is not was.state
+        }
+    if not marks or change["op"] == "undo" or (change.get("scope") == "here" and not for_case):
+        return
+    deciding = Deciding(f"{review.id}.{change['key']}", by.person, by.clock.now(), work.uow)
+    from_all = for_case and bool(change.get("everywhere"))
+    deciding.record_from_page(review, marks, load, for_case=for_case, from_all=from_all)
+    for mark in filter(_has_no_row, marks if from_all else ()):
+        file = work.file(mark.item)
+        label = mark.label if mark.detector == BY_HAND else labels.REMOVED
+        key = MarkKey(mark.item, mark.fingerprint, Category.OTHER, label, label, BY_HAND, 1.0, -1)
+        words = file.reading.text[mark.start : mark.end]
+        term = add_chosen_words(file.item, key, words, uow, by.vault)
+        deciding.record(load(review.id), [term], take_out=True)
 
 
-def _changes_sought_words(made: AppliedChange, uow: UnitOfWork) -> bool:
-    """Whether a change may have altered which names and words are sought in the case."""
-    ids = tuple(row["id"] for row in made.rows if row["kind"] == Proposal.__name__)
-    if len(ids) > _MOST_ASKED or _adds_or_removes_marks(made):
-        return True
-    return bool(ids and uow.count(Proposal, id=ids, category=SOUGHT))
-
-
-def _adds_or_removes_marks(made: AppliedChange) -> bool:
-    marks = (row for row in made.rows if row["kind"] == Proposal.__name__)
-    return any(row["before"] is None or row["after"] is None for row in marks)
+def _has_no_row(mark: Proposal) -> bool:
+    """Whether it is out, and its words are to be hidden although the table does not list it."""
+    selected_date = mark.category in BY_RULES and mark.detector == BY_HAND
+    return mark.state is ProposalState.ACCEPTED and (selected_date or mark.detector in IN_PLACE)
 
 
 def _check_label(label: str, document: str, by: Officer, units: UnitOfWorkFactory) -> None:
@@ -214,11 +215,16 @@ def _check_label(label: str, document: str, by: Officer, units: UnitOfWorkFactor
 
 
 def find_new_secrets(made: AppliedChange, uow: UnitOfWork) -> list[str]:
-    """The ids of the secrets that a change gave its case."""
-    origins = {row["id"] for row in made.rows if row["kind"] in _SECRET_ORIGINS}
-    return (
-        [one.id for one in list_secrets(made.case, uow) if one.origin in origins] if origins else []
-    )
+    """The ids of the secrets that a change gave its case: passages, and words hidden from all."""
+    ids = defaultdict(list)
+    for row in made.rows:
+        ids[row["kind"]].append(row["id"])
+    if passages := ids[Passage.__name__]:
+        return [one.id for one in list_withheld(made.case, uow) if one.origin in passages]
+    if not uow.find(TermDecision, id=ids[TermDecision.__name__], change=made.id, from_all=True):
+        return []
+    values = uow.tally(Proposal, ("fingerprint",), id=ids[Proposal.__name__])
+    return sorted(name_words(made.case, value) for (value,) in values)
 
 
 def _decide(work: _Work, change: Change) -> int:
@@ -235,13 +241,12 @@ def _decide(work: _Work, change: Change) -> int:
             work.uow.save(replace(mark, decided_by=by.person, decided_at=by.clock.now()))
         else:
             wanted.append(mark)
-    if change["everywhere"]:
-        lost = set(work.conflicts)
-        values = {p.fingerprint for p in wanted} - {p.fingerprint for p in named if p.id in lost}
-        wanted += _elsewhere(work, values, seen, state)
-        case_decisions.remember(
-            work.review.case, values, state, person=by.person, at=by.clock.now(), uow=work.uow
-        )
+    lost = {one.fingerprint for one in named if one.id in work.conflicts}
+    work.for_case = [
+        replace(one, state=state) for one in named if spreads and one.fingerprint not in lost
+    ]
+    if change["everywhere"] and state is not ProposalState.REJECTED:  # a Keep waits to be agreed
+        wanted += _elsewhere(work, {one.fingerprint for one in work.for_case}, seen, state)
     return proposals.set_state(wanted, state, by.person, work.uow, by.clock)
 
 
@@ -309,15 +314,6 @@ def _describe(work: _Work, change: Change) -> int:
     first, record = marks[0], uow.get(CaseRegister, work.review.case)
     kind = replace(first, category=change["category"], entry="")
     label = change["label"] or _new_label(work, kind, work.file(first.item).reading.text, record)
-    same: dict[str, Any] = {
-        "case": record.id,
-        "fingerprint": first.fingerprint,
-        "category": Category.OTHER,
-    }
-    if not work.open_register().entry(label):
-        for decision in uow.find(CaseDecision, take_out=True, **same):
-            uow.save(replace(decision, label=label))
-            marks += uow.find(Proposal, detector=BY_HAND, state=ProposalState.ACCEPTED, **same)
     changed = 0
     for mark in proposals.in_open_reviews({p.id: p for p in marks}.values(), record.id, uow):
         if not is_given(mark.detector, mark.entry) or mark.category != Category.OTHER:
@@ -356,7 +352,6 @@ def _select(work: _Work, change: Change) -> int:
     first = relabelled(first, label, by.person, by.clock.now())
     made = [first]
     if change["everywhere"]:
-        case_decisions.remember_words(first, words, uow=uow, vault=by.vault)
         same = uow.find(Proposal, case=record.id, fingerprint=first.fingerprint)
         for one in proposals.in_open_reviews((p for p in same if p.id != first.id), record.id, uow):
             if work.theirs(one) and one.state is ProposalState.REJECTED:
@@ -365,7 +360,9 @@ def _select(work: _Work, change: Change) -> int:
                 made.append(one)  # a person or place keeps its own label
             else:
                 made.append(relabelled(one, label, by.person, by.clock.now()))
-    return sum(proposals.add_accepted(one, by.person, uow, by.clock) for one in made)
+    changed = sum(proposals.add_accepted(one, by.person, uow, by.clock) for one in made)
+    work.for_case = uow.find(Proposal, id=first.id) if change["everywhere"] else []
+    return changed
 
 
 def _new_label(work: _Work, mark: Proposal, text: str, record: CaseRegister) -> str:
@@ -437,7 +434,7 @@ def _replace_mark(work: _Work, box: Region, key: str) -> Region:
     if work.theirs(mark) and mark.state is ProposalState.REJECTED:
         raise Conflict("box-changed", "A colleague has kept these words. Look at them again.")
     proposals.set_state([mark], ProposalState.ACCEPTED, work.by.person, work.uow, work.by.clock)
-    work.uow.remove(PageCheck, proposals.check_id(box.item, box.page))
+    work.uow.remove(PageCheck, check_id(box.item, box.page))
     return replace(box, mark=mark.id, label="", entry=None)
 
 
@@ -497,11 +494,14 @@ def _spots(work: _Work, change: Change) -> int:
 
 
 def _decide_label(work: _Work, change: Change) -> int:
+    """A Keep holds in this document, and waits for the second reader in the others."""
+    state, seen, by = change["state"], change.get("seen"), work.by
     marks = proposals.find_labelled(work.review.case, change["under"], work.uow)
-    changed, work.conflicts = proposals.decide_marks(
-        marks, change.get("seen"), change["state"], work.by.person, work.uow, work.by.clock
-    )
-    return changed
+    work.conflicts = sorted(one.id for one in marks if is_overtaken(one, seen, state, by.person))
+    lost = {one.fingerprint for one in marks if one.id in work.conflicts}
+    work.for_case = [replace(one, state=state) for one in marks if one.fingerprint not in lost]
+    reached = proposals.select_reached(marks, state, work.review.id)
+    return proposals.decide_marks(reached, seen, state, by.person, work.uow, by.clock)[0]
 
 
 def _accept_rest(work: _Work, _change: Change) -> int:
@@ -558,6 +558,8 @@ def _undo(work: _Work, change: Change) -> int:
     for row in found[0].rows:
         if row["kind"] == Passage.__name__ and row["before"]:  # it withdraws editions, too
             return _withhold(work, {**row["before"], "key": row["id"]})
+        if row["kind"] == Passage.__name__ and work.uow.count(Passage, id=row["id"]):
+            return _unwithhold(work, {"passage": row["id"]})
         if row["kind"] == renaming.UNDO_KIND:
             work.renamed += work.start_renaming().undo(row)
     if all(row["kind"] != PageCheck.__name__ for row in found[0].rows):
@@ -565,7 +567,7 @@ def _undo(work: _Work, change: Change) -> int:
             r["after"] for r in found[0].rows if r["kind"] == Region.__name__ and not r["before"]
         )
         for box in drawn:  # the page was confirmed with it
-            work.uow.remove(PageCheck, proposals.check_id(box["item"], box["page"]))
+            work.uow.remove(PageCheck, check_id(box["item"], box["page"]))
     changed, left = undo((r for r in found[0].rows if r["kind"] != renaming.UNDO_KIND), work.uow)
     work.conflicts += left
     return changed

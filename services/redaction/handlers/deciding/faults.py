@@ -26,7 +26,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import NamedPlace, Reopening, Why
 from services.redaction.engine.kept_values import select_hidden
-from services.redaction.handlers.deciding.reopenings import list_reasons
+from services.redaction.handlers.documents.reopenings import list_reasons
 from services.redaction.handlers.reading.open_files import OpenFile
 from shared.domain.audience import Audience
 from shared.domain.refusals import refusal_message

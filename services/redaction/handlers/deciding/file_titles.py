@@ -11,7 +11,7 @@ from services.redaction.domain.passages import Passage, concerns
 from services.redaction.domain.records import Edition, Item, Review
 from services.redaction.handlers.deciding.own_titles import OwnTitle
 from services.redaction.handlers.deciding.proposals import open_review
-from services.redaction.handlers.reading.reviews import current_items, find_typed_titles
+from services.redaction.handlers.documents.reviews import current_items, find_typed_titles
 from shared.domain.audience import Audience
 from shared.domain.document_names import SELF_TITLED, add_reference
 from shared.domain.errors import Conflict

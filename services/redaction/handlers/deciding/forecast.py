@@ -19,15 +19,17 @@ from services.redaction.domain.records import CaseRegister, Edition, EditionStat
 from services.redaction.domain.register import Entry, Register
 from services.redaction.domain.spans import Span
 from services.redaction.engine.verifier_matches import with_disputed
-from services.redaction.handlers.approving.outdated import (
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.outdated import (
     SharedFile,
     labelled_otherwise,
     shared_files,
 )
-from services.redaction.handlers.approving.withdrawals import showing_more
-from services.redaction.handlers.deciding.labels import open_labels
-from services.redaction.handlers.reading.registers import checked_register, open_register
-from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.withdrawals import LIVE, showing_more
+from services.redaction.handlers.reading.registers import checked_register
+from services.redaction.handlers.reading.relatives_labels import list_labels_passed_on
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
@@ -51,6 +53,8 @@ def would_withdraw(
     with units() as uow:
         files = shared_files(uow, case=case)
         found = showing_more(case, before, after, uow)
+        passed_on = list_labels_passed_on(case, before, after, uow)
+        found += uow.find(Edition, case=case, audience=passed_on, state=LIVE)
     found += [one for file in files for one in file.editions if one.state is EditionState.APPROVED]
     labels = open_labels(record, vault)
     moved = Labeller(labels.assigned)
@@ -58,9 +62,9 @@ def would_withdraw(
     found += labelled_otherwise(files, after, labels, moved, vault, actor)
     if _sought(before) != _sought(after):
         for file in files:
-            text = open_reading(file.item, vault, actor).text
-            spans = _spans_after(file, text, before, after)
-            found += file.written_otherwise(text, after, moved, spans=spans)
+            if text := open_text(file.item, vault, actor):
+                spans = _spans_after(file, text, before, after)
+                found += file.written_otherwise(text, after, moved, spans=spans)
     return list({one.id: one for one in found}.values())
 
 

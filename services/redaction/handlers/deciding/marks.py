@@ -22,16 +22,16 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.kept_values import select_registered
-from services.redaction.handlers.deciding.labels import (
+from services.redaction.handlers.documents.labels import (
     has_case_label,
     open_labels,
     proposal_labels,
     reserving,
 )
-from services.redaction.handlers.deciding.term_decisions import list_kept_marks
-from services.redaction.handlers.reading.found_names import describe_origins
+from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile
-from services.redaction.handlers.reading.reviews import name_documents
+from services.redaction.handlers.rules.case_rules import list_kept_marks
+from services.redaction.handlers.rules.found_names import describe_origins
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault

@@ -9,8 +9,8 @@ from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.workbench_records import PageViews
-from services.redaction.handlers.deciding.checked_pages import list_checked
-from services.redaction.handlers.reading.reviews import current_items
+from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.rules.checked_pages import list_checked
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from datetime import datetime
 
 from services.redaction.domain.decisions import is_overtaken, places_of, proposed, reaches
 from services.redaction.domain.reading import Reading, SpotKind
@@ -23,14 +22,15 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.domain.regions import cover_id, cover_of
+from services.redaction.domain.regions import cover_id
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason, Span
 from services.redaction.handlers.deciding import case_decisions
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     current_spots,
 )
+from services.redaction.handlers.documents.spots import check_id, set_spot
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
@@ -63,6 +63,13 @@ def find_labelled(case: str, label: str, uow: UnitOfWork) -> list[Proposal]:
     """
     found = in_open_reviews(uow.find(Proposal, case=case, label=label), case, uow)
     return [p for p in found if p.detector != BY_SENDER or p.state is not ProposalState.ACCEPTED]
+
+
+def select_reached(
+    marks: Iterable[Proposal], state: ProposalState, document: str
+) -> list[Proposal]:
+    """Those that one person's decision in a document reaches: a Keep stays in that document."""
+    return [one for one in marks if state is not ProposalState.REJECTED or one.document == document]
 
 
 def decide_marks(
@@ -108,7 +115,9 @@ def decide_value(
     case, values = review.case, (example.fingerprint,)
     same = in_open_reviews(uow.find(Proposal, case=case, fingerprint=values), case, uow)
     marks = [one for one in same if one.id == proposal or reaches(state, one)]
-    changed, lost = decide_marks(marks, None, state, person, uow, clock)
+    changed, lost = decide_marks(
+        select_reached(marks, state, document), None, state, person, uow, clock
+    )
     if proposal not in lost:
         case_decisions.remember(case, values, state, person=person, at=clock.now(), uow=uow)
     return changed
@@ -125,7 +134,7 @@ def decide_label(
 ) -> int:
     """Decide everything that carries a label ("Child A") in all open documents of the case."""
     marks = find_labelled(open_review(document, uow).case, label, uow)
-    return decide_marks(marks, None, state, person, uow, clock)[0]
+    return decide_marks(select_reached(marks, state, document), None, state, person, uow, clock)[0]
 
 
 def accept_rest(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> int:
@@ -232,19 +241,6 @@ def decide_spots(
     return len(wanted)
 
 
-def set_spot(
-    spot: Spot, state: SpotState, person: str, at: datetime | None, uow: UnitOfWork
-) -> None:
-    """Decide a spot, with its box. A page that was confirmed with the box must be again."""
-    by, when = ("", None) if state is SpotState.OPEN else (person, at)
-    uow.save(decided := replace(spot, state=state, decided_by=by, decided_at=when))
-    uow.remove(Region, cover_id(spot.id))
-    if state is SpotState.COVERED:
-        uow.add(cover_of(decided))
-    elif spot.state is SpotState.COVERED:
-        uow.remove(PageCheck, check_id(spot.item, spot.page))
-
-
 def check_page(
     document: str, item: str, page: int, *, person: str, uow: UnitOfWork, clock: Clock
 ) -> None:
@@ -272,11 +268,6 @@ def withhold_page(region: Region, *, uow: UnitOfWork, clock: Clock) -> None:
     whole = replace(region, id=f"withheld.{region.item}.p{region.page}")
     if not uow.find(Region, id=whole.id):
         draw_region(whole, uow=uow)
-
-
-def check_id(item: str, page: int) -> str:
-    """The id of a person's look at a page."""
-    return f"{item}.p{page}"
 
 
 def new_region_id() -> str:

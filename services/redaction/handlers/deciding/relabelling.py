@@ -21,15 +21,17 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.strangers import Stranger
-from services.redaction.handlers.approving.outdated import labelled_otherwise, shared_files
-from services.redaction.handlers.approving.withdrawals import withdraw_for_approval
-from services.redaction.handlers.deciding.labels import open_labels, with_labels
-from services.redaction.handlers.deciding.proposals import in_open_reviews, set_state
-from services.redaction.handlers.deciding.role_changes import announce_roles
+from services.redaction.handlers.deciding.proposals import in_open_reviews
 from services.redaction.handlers.deciding.strangers import stranger_of
-from services.redaction.handlers.reading.found_names import announce_names
-from services.redaction.handlers.reading.registers import open_register
+from services.redaction.handlers.deciding.term_decisions import Deciding
+from services.redaction.handlers.documents.labels import open_labels, with_labels
+from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.withdrawals import withdraw_for_approval
+from services.redaction.handlers.rules.case_terms import load_terms
+from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import Conflict, Invalid
+from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, Vault
@@ -100,7 +102,7 @@ def relabel(
 ) -> list[Edition]:
     """Make the change and answer the editions that it withdrew.
 
-    Of what is not a person, the mentions that nobody has decided are left in their documents.
+    Of what is not a person, the mentions that nobody has decided are kept once that is agreed.
     """
     record = uow.get(CaseRegister, case)
     labels, outdated = _outcome(record, change, person, uow, vault)
@@ -109,8 +111,10 @@ def relabel(
         mentions = set(change.of.proposals)
         waiting = uow.find(Proposal, document=change.of.documents, state=ProposalState.OPEN)
         undecided = in_open_reviews((one for one in waiting if one.id in mentions), case, uow)
-        if set_state(undecided, ProposalState.REJECTED, person, uow, clock):
-            announce_names(case, undecided[0].document, uow)
+        loaded = load_terms(case, uow, vault, document=change.of.documents)
+        terms = {term for one in undecided if (term := loaded.terms.find(one))}
+        Deciding(new_id("change"), person, clock.now(), uow).record(loaded, terms, take_out=False)
+    reconcile_case(case, None, uow, vault, clock.now())
     facts: dict[str, str | int] = {"by": person, "person": change.of.id, "withdrawn": len(outdated)}
     log_relabelling(record, change.kind, facts, vault)
     return outdated
@@ -126,7 +130,6 @@ def save_labels(
 ) -> None:
     """Put changed labels in force for these documents, and withdraw the outdated editions."""
     uow.save(with_labels(record, labels, vault))
-    announce_roles(record.id, uow)
     for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
         uow.save(review)  # an approval that is under way was given for the old labels
     withdraw_for_approval(outdated, uow)

@@ -22,12 +22,12 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
-from services.redaction.handlers.approving.outdated import labelled_otherwise, shared_files
-from services.redaction.handlers.deciding.labels import open_labels, proposal_labels
 from services.redaction.handlers.deciding.relabelling import log_relabelling, save_labels
 from services.redaction.handlers.deciding.undo_log import Image
+from services.redaction.handlers.documents.labels import open_labels, proposal_labels
+from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.reading.open_files import OpenFile
-from services.redaction.handlers.reading.reviews import current_items
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault

@@ -23,13 +23,13 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import EntryKind, Register, dump_register
 from services.redaction.domain.strangers import Named, Stranger, is_stranger, strangers
-from services.redaction.handlers.deciding.labels import check_label, proposal_labels, reserving
-from services.redaction.handlers.reading.registers import open_register
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.labels import check_label, proposal_labels, reserving
+from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
-    open_reading,
 )
+from services.redaction.handlers.documents.stored_register import open_register
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -43,7 +43,7 @@ def case_strangers(
         record = uow.get(CaseRegister, case)
         found = _unregistered(case, uow)
     secrets = open_register(record, vault, actor)
-    texts = [(open_reading(item, vault, actor).text, proposals) for item, proposals in found]
+    texts = [(text, marks) for item, marks in found if (text := open_text(item, vault, actor))]
 
     def gather(labeller: Labeller) -> list[Stranger]:
         named: list[Named] = []

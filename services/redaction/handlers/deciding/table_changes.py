@@ -6,7 +6,7 @@ their decision stands and the change is refused with ``row-changed``.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from typing import cast
 
@@ -17,27 +17,38 @@ from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register import Register
-from services.redaction.domain.term_records import TermConfirmation, WordDecision
+from services.redaction.domain.term_records import TermConfirmation
 from services.redaction.domain.terms import Owner, derive_id
 from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.handlers.deciding import labels, renaming, word_list
-from services.redaction.handlers.deciding.case_secrets import refuse_secret_labels
-from services.redaction.handlers.deciding.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.deciding import renaming, word_list
 from services.redaction.handlers.deciding.changes import Change, Officer
-from services.redaction.handlers.deciding.role_changes import get_entry_role
-from services.redaction.handlers.deciding.term_decisions import (
-    Deciding,
-    follow_decisions,
-    withdraw_unasked,
-)
+from services.redaction.handlers.deciding.finishing import finish_change
+from services.redaction.handlers.deciding.term_decisions import Deciding, is_news, withdraw_unasked
+from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
-from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.documents import labels
+from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.closing import Closings
+from services.redaction.handlers.rules.confirmations import confirm_row
+from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry
 
-ROLE = "redaction-role"
-OFFICERS = ("take-out", "keep", "label", "merge", "split", "take-out-word", "pass-words", "undo")
+SENTENCES = 3
+"""How many of a row's sentences are shown with it."""
+OFFICERS = (
+    "take-out",
+    "hide",
+    "keep",
+    "label",
+    "merge",
+    "split",
+    "take-out-word",
+    "pass-words",
+    "undo",
+)
 SECOND_READERS = ("agree", "disagree", "undo")
 """The operations of each. Nobody can undo another's change."""
 _CHANGED = "A colleague has just decided this otherwise. Their decision stands. Look at it again."
@@ -66,12 +77,10 @@ class _Work:
             raise Conflict("row-changed", _CHANGED)
         return row
 
-    def take_out(self, row: Row, role: bytes | None = None) -> None:
+    def take_out(self, row: Row, role: bytes | None = None, *, from_all: bool = False) -> None:
         if row.state is RowState.KEPT or any(not one.take_out for one in row.made):
             self.deciding.reverse(self.case, row.terms, take_out=True)
-        elif kept := self.deciding.list_kept_everywhere(self.case, row.terms):
-            self.deciding.reverse(self.case, kept, take_out=True)
-        self.deciding.record(self.case, row.own_terms, take_out=True, role=role)
+        self.deciding.record(self.case, row.own_terms, take_out=True, role=role, from_all=from_all)
 
     def start_renaming(self) -> renaming.Renaming:
         by = self.by
@@ -91,6 +100,7 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
     when it cannot be made; nothing of it stands then.
     """
     key, op = f"{case}.{change['key']}", change["op"]
+    open_rules(case, units, by.vault)
     with units() as uow:
         register = by.register(uow.get(CaseRegister, case))
     if typed := [one for one in (change.get("label"), change.get("role")) if one]:
@@ -100,27 +110,25 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         for known in uow.find(AppliedChange, id=key):
             return known
         loaded = load_terms(case, uow, by.vault, entries=[one.label for one in register.entries])
-        log, now = UndoLog(uow), by.clock.now()
+        log, now, closings = UndoLog(uow), by.clock.now(), Closings(case, uow)
         work = _Work(by, register, loaded, Deciding(key, by.person, now, cast(UnitOfWork, log)))
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
-        stale = work.renamed or log.list_documents()
-        changed = follow_decisions(case, now, uow, by.vault, None if stale else loaded)
-        rows = (*log.entries(), *work.renamed)
-        if loaded.files and any(map(_changes_taken_word, rows)):
-            announce_names(case, min(review.id for review, _ in loaded.files.values()), uow)
-        uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows))
+        marks = (
+            m for r in loaded.rows if r.id == change.get("row") for t in r.terms for m in t.marks
+        )
+        documents = None if work.renamed else {loaded.files[m.key.item][0].id for m in marks}
+        changed = finish_change(case, log, now, uow, by.vault, documents)
+        if change.get("ask_first"):
+            closings.refuse_any()
+        rows, closed = (*log.entries(), *work.renamed), closings.list_ids()
+        uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows, closed))
         row = change["row"] if op != "undo" else ""
         facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row}
         kind = "row-decided" if op in OFFICERS else "row-confirmed"
         by.vault.log(LogEntry(f"row.{derive_id(key, facts)}", kind, case, facts))
         uow.commit()
     return applied
-
-
-def _changes_taken_word(row: Image) -> bool:
-    sides = (row["before"], row["after"]) if row["kind"] == WordDecision.__name__ else ()
-    return any(one and one.get("take_out") for one in sides)
 
 
 def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> None:
@@ -133,9 +141,18 @@ def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> Non
 
 def _take_out(work: _Work, change: Change) -> None:
     row = work.open_row(change, RowState.TAKEN_OUT)
-    kept = work.deciding.list_kept_everywhere(work.case, row.terms)
-    if row.waits_for_officer or kept or not row.takes_new:
+    made = (work.case.decisions.made.get(one.id) for one in row.own_terms)
+    is_new = any(is_news(one, take_out=True) for one in made if one or row.key.owner is Owner.KIND)
+    if row.waits_for_officer or is_new or not row.takes_new:
         work.take_out(row)
+
+
+def _hide(work: _Work, change: Change) -> None:
+    """Take a row out also for those whom the policy lets read its kind."""
+    row = work.open_row(change, RowState.TAKEN_OUT)
+    if row.registered:
+        raise Invalid("row-registered", "The register says who reads this. Change it there.")
+    work.take_out(row, from_all=True)
 
 
 def _keep(work: _Work, change: Change) -> None:
@@ -146,7 +163,7 @@ def _keep(work: _Work, change: Change) -> None:
             "This matches the register, so it cannot be kept in the whole case. "
             "Keep single places on their pages, or change the register.",
         )
-    terms = [one for one in row.terms if one.id in change["forms"] and one.marks]
+    terms = [one for one in row.terms if one.id in change["forms"] and one.written]
     if not terms and (change["forms"] or row.key.owner is Owner.KIND):
         raise Invalid("row-forms", "Choose which of them to keep")
     if terms or row.waits_for_officer or row.state is not RowState.KEPT or not row.made:
@@ -254,17 +271,29 @@ def _confirm(work: _Work, change: Change) -> None:
     reason = change["reason"] if agreed and row.state is RowState.KEPT else ""
     if agreed and row.state is RowState.KEPT and reason not in KEEP_REASONS:
         raise Invalid("risk-answer", "Choose why these words may be kept")
-    uow, case = work.deciding.uow, work.case
-    ended = [one for one in row.terms if not agreed and case.decisions.is_agreed_keep(one)]
-    if ended:  # no second reader was asked about the places that were kept meanwhile
-        work.deciding.reverse(case, ended, take_out=True)
-    for term in row.own_terms:
-        (uow.save if term.id in case.decisions.said else uow.add)(
-            TermConfirmation(
-                term.id, case.record.id, row.describe(term), agreed, reason, work.by.person,
-                work.deciding.at, get_entry_role(row, work.register),
-            )
-        )  # fmt: skip
+    case, deciding = work.case, work.deciding
+    if not agreed and row.state is RowState.KEPT:
+        deciding.reverse(case, row.terms, take_out=True)
+    said = TermConfirmation(
+        "", case.record.id, "", agreed, reason, work.by.person, deciding.at,
+        get_entry_role(row, work.register), _select_read(row, case, change.get("sentences")),
+    )  # fmt: skip
+    confirm_row(row, said, deciding.uow)
+
+
+def _select_read(row: Row, case: CaseTerms, shown: Collection[str] | None) -> tuple[str, ...]:
+    """The keys of the sentences that an agreement covers: those that were ``shown``.
+
+    A program that names none is taken to have read the first, where they are older than the Keep.
+    """
+    unread = case.list_unread_sentences(row)
+    if shown is not None:
+        return tuple(unread.keys() & shown)
+    return tuple(
+        key
+        for key, (item, *_) in list(unread.items())[:SENTENCES]
+        if row.made and case.files[item.id][0].received_at <= row.made[0].decided_at
+    )
 
 
 def _undo(work: _Work, change: Change) -> None:
@@ -281,6 +310,7 @@ def _undo(work: _Work, change: Change) -> None:
 
 _OPERATIONS: Mapping[str, Callable[[_Work, Change], None]] = {
     "take-out": _take_out,
+    "hide": _hide,
     "keep": _keep,
     "label": _label,
     "merge": _merge,

@@ -76,12 +76,17 @@ class UndoLog:
         return tuple(made)
 
     def list_documents(self) -> set[str]:
-        """The documents in which a decision was added or changed."""
-        return {getattr(after, "document", "") for _, after in self._written.values()} - {""}
+        """The documents in which a decision was added, changed or removed."""
+        rows = self._written.values()
+        return {getattr(after or before, "document", "") for before, after in rows} - {""}
+
+    def list_written(self, kind: type) -> list[tuple[Any, Any]]:
+        """The rows of a kind, each as it was and as it is; None where there was or is none."""
+        return [rows for (its, _), rows in self._written.items() if its is kind]
 
     def list_changed(self, kind: type) -> list[tuple[Any, Any]]:
         """The rows of a kind that were there and were saved, each as it was and as it is."""
-        return [rows for (its, _), rows in self._written.items() if its is kind and all(rows)]
+        return list(filter(all, self.list_written(kind)))
 
     def _stored(self, kind: type, key: str) -> Any:
         return self._read.get((kind, key)) or next(iter(self._uow.find(kind, id=key)), None)
@@ -104,6 +109,12 @@ def undo(entries: Iterable[Image], uow: UnitOfWork) -> tuple[int, list[str]]:
         row: Any = next(iter(uow.find(kind, id=entry["id"])), None)
         if _is(row, before):
             continue
+        if kind is TermDecision and _is_confirmed(row, entry):
+            raise Conflict(
+                "row-confirmed",
+                "The second reader has confirmed this, so it takes both of you to lift it. "
+                "Choose Keep in the table of the case.",
+            )
         back = None if before is None else _restored(kind, row, before)
         document = getattr(row or back, "document", "")
         if _is(row, entry["after"]) and (not document or is_open(document)):
@@ -114,6 +125,14 @@ def undo(entries: Iterable[Image], uow: UnitOfWork) -> tuple[int, list[str]]:
         else:
             raise Conflict("changed-since", "This cannot be undone, because it was changed since.")
     return changed, left
+
+
+def _is_confirmed(row: TermDecision | None, entry: Image) -> bool:
+    """Whether an entry is of the very change that somebody else has confirmed since."""
+    after = entry["after"] or {}
+    return bool(
+        row and row.confirmed and after.get("change") == row.confirmed != after.get("confirmed")
+    )
 
 
 def _restored(kind: type, row: Any, before: Image) -> Any:

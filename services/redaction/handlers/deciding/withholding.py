@@ -1,4 +1,4 @@
-"""Withholding a passage from chosen recipients, giving it back, and keeping it in a new version.
+"""Withholding a passage from chosen recipients, and giving it back.
 
 The officer withholds while a document is open. The second reader may withhold more while it waits
 for them, and take back only that: so nobody alone shows a recipient what another person withheld.
@@ -6,44 +6,44 @@ for them, and take back only that: so nobody alone shows a recipient what anothe
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, replace
 
 from services.redaction.domain.passages import (
     EVERY_RELATIVE,
     REASONS,
     TO_THE_END,
+    LiftedPassage,
     Passage,
     concerns,
     list_unnamed,
-    repeats,
-    withheld_in,
 )
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,
-    Item,
     Review,
     ReviewState,
 )
-from services.redaction.domain.register import Register
-from services.redaction.domain.secret_records import SecretKind, SecretSearch
-from services.redaction.domain.spans import Replacement
-from services.redaction.handlers.approving.relatives import list_relatives
-from services.redaction.handlers.approving.withdrawals import (
+from services.redaction.domain.second_reading import Approval
+from services.redaction.domain.secret_records import SecretSearch
+from services.redaction.handlers.documents.relatives import list_relatives
+from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.withdrawals import (
     LIVE,
     announce_wanted,
     withdraw_edition,
     withdraw_for_approval,
 )
-from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
-from services.redaction.handlers.reading.reviews import current_items
-from shared.contracts.envelope import canonical
+from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.secret_origins import (
+    find_origins,
+    list_withheld,
+)
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 
 MOST_AUDIENCES = 50
 
@@ -97,13 +97,14 @@ def withhold(
         shown_to=None if relatives is None else list_unnamed(named, relatives),
     )  # fmt: skip
     uow.add(passage)
-    announce_secrets(review.case, uow)
+    uow.remove(LiftedPassage, passage_id)
     live = uow.find(Edition, document=document, state=LIVE)
     outdated = [one for one in live if _names(passage, one.audience)]
     for edition in outdated:
         withdraw_edition(replace(edition, withdrawn_for=passage_id), "replaced", uow)
     if outdated and review.state is ReviewState.SUBMITTED:
         announce_wanted(review, uow, wanted=True)
+    reconcile_case(review.case, (), uow)
     return 1
 
 
@@ -112,6 +113,7 @@ def unwithhold(
 ) -> Passage:
     """Stop withholding a passage and return it. Editions show it once they are approved again.
 
+    One that was approved stays withheld in the rest of the case until a second reader agrees.
     Raises Conflict ``review-not-open``; Invalid ``passage-missing``.
     """
     review = _changeable(document, uow, at_approval=at_approval)
@@ -128,8 +130,23 @@ def unwithhold(
             "review-not-open", "Somebody else withheld this. Send the document back to change it."
         )
     uow.remove(Passage, passage_id)
-    announce_secrets(review.case, uow)
+    if not (found[0].repeat or found[0].lost) and _is_confirmed(found[0], person, uow):
+        uow.add(LiftedPassage(**asdict(found[0])))
+        for one in uow.find(
+            Passage, document=document, secret=found[0].secret or passage_id, repeat=True
+        ):
+            uow.remove(Passage, one.id)
+    reconcile_case(review.case, (), uow)
     return found[0]
+
+
+def _is_confirmed(passage: Passage, person: str, uow: UnitOfWork) -> bool:
+    """Whether another second reader withheld it, or it was approved in any version since."""
+    same = find_origins([passage.secret], uow)
+    documents = [one.document for one in (passage, *same)]
+    return (passage.at_approval and passage.withheld_by != person) or any(
+        one.approved_at > passage.withheld_at for one in uow.find(Approval, id=documents)
+    )
 
 
 def list_added_later(passage: Passage, relatives: Iterable[str]) -> list[str]:
@@ -176,12 +193,6 @@ def _names(passage: Passage, audience: str) -> bool:
     return concerns(passage, Audience.parse(audience))
 
 
-def passages_of(review: Review, uow: UnitOfWork) -> list[Passage]:
-    """What is withheld in the version under review, in the order of the text."""
-    found = uow.find(Passage, document=review.id, version=review.version)
-    return sorted(found, key=lambda one: (not one.whole, one.item, one.start, one.id))
-
-
 def is_withheld(review: Review, audience: str, uow: UnitOfWork) -> bool:
     """Whether anything in the version under review is withheld from an audience, or may be.
 
@@ -190,9 +201,7 @@ def is_withheld(review: Review, audience: str, uow: UnitOfWork) -> bool:
     if any(_names(one, audience) for one in passages_of(review, uow)):
         return True
     theirs = [
-        one
-        for one in list_secrets(review.case, uow)
-        if one.kind is not SecretKind.WORDS and concerns(one, Audience.parse(audience))
+        one for one in list_withheld(review.case, uow) if concerns(one, Audience.parse(audience))
     ]
     files = (
         tuple(one.id for one in current_items(review, uow) if one.state == "read") if theirs else ()
@@ -200,66 +209,3 @@ def is_withheld(review: Review, audience: str, uow: UnitOfWork) -> bool:
     return bool(files) and len(files) > sum(
         not any(map(one.lacks, theirs)) for one in uow.find(SecretSearch, id=files)
     )
-
-
-def withheld_hash(review: Review, audience: str, uow: UnitOfWork) -> tuple[str, ...]:
-    """What to add to the hash of decisions for one audience: nothing if nothing is withheld."""
-    body = sorted(
-        [one.item, one.start, one.end, one.whole, one.reason]
-        for one in passages_of(review, uow)
-        if _names(one, audience) and not one.implied
-    )
-    return (
-        (f"withheld-{hashlib.sha256(canonical({'passages': body})).hexdigest()}",) if body else ()
-    )
-
-
-def withheld_from(
-    audience: Audience,
-    item: str,
-    passages: Sequence[Passage],
-    register: Register,
-    text_of: Callable[[str], str],
-) -> list[Replacement]:
-    """What an audience does not get of one file; ``text_of`` opens a file's text by its id."""
-    theirs = [one for one in passages if concerns(one, audience, register)]
-    if not theirs:
-        return []
-    files = {item, *(one.item for one in theirs if not one.whole)}
-    return withheld_in(item, theirs, audience, {one: text_of(one) for one in files})
-
-
-def carried_passages(
-    earlier: Sequence[Item],
-    now: Sequence[tuple[Item, str]],
-    *,
-    units: UnitOfWorkFactory,
-    text_of: Callable[[Item], str],
-) -> list[Passage]:
-    """The passages of the ``earlier`` files, placed in those of a new version, given with texts.
-
-    Where the words cannot be found again, the whole document is withheld from the same recipients.
-    """
-    with units() as uow:
-        known = [(item, uow.find(Passage, item=item.id, repeat=False)) for item in earlier]
-    made: dict[str, Passage] = {}
-    for item, passages in known:
-        text = text_of(item) if any(not one.whole for one in passages) else ""
-        for passage in passages:
-            made |= {one.id: one for one in _placed(passage, text, now)}
-    return list(made.values())
-
-
-def _placed(passage: Passage, before: str, now: Sequence[tuple[Item, str]]) -> Iterator[Passage]:
-    words = before[passage.start : passage.end]
-    places = [(item, *place) for item, text in now for place in repeats(words, text)]
-    if passage.end == TO_THE_END:
-        places = [(item, 0, TO_THE_END) for item, _, _ in places]
-    lost = passage.lost or not (places or passage.whole)
-    for item, start, end in places or [(now[0][0], 0, 0)]:
-        named = f"{item.id}|{start}|{end}|{passage.audiences}|{passage.reason}"
-        yield replace(
-            passage, id=f"passage-{hashlib.sha256(named.encode()).hexdigest()[:32]}", item=item.id,
-            document=item.document, version=item.version, start=start, end=end, whole=not places,
-            lost=lost, secret="" if passage.whole and not lost else passage.secret or passage.id,
-        )  # fmt: skip

@@ -14,14 +14,15 @@ from services.redaction.domain.found_names import BY_CASE, FileFindings, split_l
 from services.redaction.domain.name_forms import name_form
 from services.redaction.domain.person_labels import Mention, label_people
 from services.redaction.domain.records import Item, Proposal
-from services.redaction.domain.spans import BY_HAND, SPREAD
-from services.redaction.domain.term_records import WORD_PURPOSE, WordDecision
-from services.redaction.domain.terms import IN_PLACE, make_named_term
-from services.redaction.handlers.deciding.case_terms import CaseTerms
-from services.redaction.handlers.deciding.labels import with_labels
-from services.redaction.handlers.deciding.secret_search import list_files_with_reviews
+from services.redaction.domain.spans import BY_HAND, SPREAD, Category
+from services.redaction.domain.term_records import WordDecision
+from services.redaction.domain.terms import IN_PLACE, MarkKey
 from services.redaction.handlers.deciding.term_decisions import Deciding
-from services.redaction.handlers.reading.registers import SALT
+from services.redaction.handlers.documents.case_files import list_files_with_reviews
+from services.redaction.handlers.documents.labels import with_labels
+from services.redaction.handlers.documents.stored_register import SALT
+from services.redaction.handlers.rules.case_terms import CaseTerms
+from services.redaction.handlers.rules.taken_words import add_chosen_words
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
@@ -81,11 +82,9 @@ def take_out_word(
     [label] = label_people([Mention(name_form(written), "Person")], labeller)
     uow.save(with_labels(record, labeller, vault))
     value = fingerprint(vault.open_value(record.id, SALT, record.sealed_salt), written)
-    sealed = vault.seal_value(record.id, WORD_PURPOSE, written.encode())
-    (uow.save if word.passed else uow.add)(
-        WordDecision(
-            f"{record.id}.{word.id}", record.id, deciding.person, deciding.at, take_out=True,
-            fingerprint=value, label=label, sealed_word=sealed,
-        )
-    )  # fmt: skip
-    deciding.record(case, [make_named_term(value, label)], take_out=True)
+    key = MarkKey(word.item.id, value, Category.PERSON, label, label, BY_HAND, 1.0, -1)
+    deciding.record(case, [add_chosen_words(word.item, key, written, uow, vault)], take_out=True)
+    listed = WordDecision(
+        f"{record.id}.{word.id}", record.id, deciding.person, deciding.at, take_out=True
+    )
+    (uow.save if word.passed else uow.add)(listed)

@@ -23,12 +23,10 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.regions import carried_regions
-from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.domain.workbench_records import PageCopy, PageViews
-from services.redaction.handlers.approving.outdated_copies import withdraw_showing_more
-from services.redaction.handlers.deciding.secret_origins import announce_secrets
 from services.redaction.handlers.reading.copies import OpenWords
+from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
@@ -76,7 +74,7 @@ def carry_over(copies: Sequence[PageCopy], words: OpenWords, uow: UnitOfWork) ->
                 uow.save(replace(one, checked_by=by))
         changed[own.case].add(own.id)
     for case, documents in changed.items():
-        withdraw_showing_more(case, documents, uow)
+        reconcile_case(case, documents, uow)
 
 
 def _load_decided(item: Item, words: OpenWords, uow: UnitOfWork) -> DecidedFile | None:
@@ -95,8 +93,6 @@ def _carry_marks(
             uow.save(mark)
         elif not uow.count(Proposal, id=mark.id):
             uow.add(mark)
-    if any(mark.detector == BY_HAND for mark, _ in changes):
-        announce_secrets(file.item.case, uow)
 
 
 def _carry_boxes(item: Item, source: Item, uow: UnitOfWork) -> None:

@@ -23,10 +23,10 @@ from services.redaction.domain.likeness import NEAR, PageSamples, Sample
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.records import UNDER_REVIEW, Item, ItemPrint, Review
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.deciding.checked_pages import list_checked, list_hidden_there
-from services.redaction.handlers.deciding.secret_search import list_files
-from services.redaction.handlers.reading.by_document import derive_from_documents
-from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.documents.by_document import derive_from_documents
+from services.redaction.handlers.documents.case_files import list_files
+from services.redaction.handlers.documents.reviews import open_reading
+from services.redaction.handlers.rules.checked_pages import list_checked, list_hidden_there
 from shared.domain.errors import Corrupt, Invalid, Refused
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from functools import cache
 
 from services.redaction.domain.records import Item
-from services.redaction.handlers.reading.reviews import reading_context
+from services.redaction.handlers.documents.reviews import reading_context
 from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from services.redaction.ner.recall import Answer, Answers, recall_answers
 from shared.domain.errors import Invalid, Refused

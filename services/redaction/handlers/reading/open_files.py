@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item
-from services.redaction.handlers.reading.caches import MINUTE, Cache, T
-from services.redaction.handlers.reading.reviews import open_reading, reading_context
+from services.redaction.handlers.documents.caches import MINUTE, Cache, T
+from services.redaction.handlers.documents.reviews import open_reading, reading_context
 from shared.ports.clock import Clock
 from shared.ports.vault import Actor, Vault
 

@@ -49,16 +49,12 @@ from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import BY_HAND, Category, Detect, Findings, Reason, Span
 from services.redaction.domain.workbench_records import PageViews
 from services.redaction.engine.past_notes import detect_past_notes
-from services.redaction.handlers.approving.withdrawals import withdraw_editions
-from services.redaction.handlers.deciding import case_decisions
-from services.redaction.handlers.deciding.case_secrets import get_version
-from services.redaction.handlers.deciding.case_terms import store_words
-from services.redaction.handlers.deciding.checked_pages import reopen_twins
-from services.redaction.handlers.deciding.secret_origins import announce_secrets, list_secrets
-from services.redaction.handlers.deciding.secret_search import search_files
-from services.redaction.handlers.deciding.term_decisions import end_outdated_keeps, follow_decisions
-from services.redaction.handlers.deciding.withholding import carried_passages
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.reviews import open_reading, reading_context, unreadable
+from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
+from services.redaction.handlers.documents.withdrawals import withdraw_editions
 from services.redaction.handlers.reading.ambiguous_names import add_candidates
+from services.redaction.handlers.reading.carried_passages import carried_passages
 from services.redaction.handlers.reading.carrying_over import carry_over
 from services.redaction.handlers.reading.copies import (
     Comparison,
@@ -67,18 +63,17 @@ from services.redaction.handlers.reading.copies import (
     list_likest_files,
     list_printed_files,
 )
-from services.redaction.handlers.reading.found_names import announce_names
+from services.redaction.handlers.reading.ended_versions import supersede
 from services.redaction.handlers.reading.model_answers import keep_answers
-from services.redaction.handlers.reading.name_search import search_new_files
-from services.redaction.handlers.reading.registers import CaseSecrets, new_register, open_register
-from services.redaction.handlers.reading.reviews import (
-    open_reading,
-    reading_context,
-    supersede,
-    unreadable,
-)
+from services.redaction.handlers.reading.registers import new_register
 from services.redaction.handlers.reading.unlocked_copies import adopt_unlocked_copy
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings, propose_missed
+from services.redaction.handlers.rules.case_terms import store_words
+from services.redaction.handlers.rules.following import end_outdated_keeps
+from services.redaction.handlers.rules.name_search import search_new_files
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.secret_origins import list_withheld
+from services.redaction.handlers.rules.secret_search import search_files
 from services.redaction.metrics import measured
 from services.redaction.readers.base.assemble import MAX_BLOCKS, MAX_TEXT
 from services.redaction.readers.base.completeness import warnings_of
@@ -203,7 +198,7 @@ def on_document_accepted(
     withheld = _withheld_before(review, found, units, vault)
     found = _compare_with_last_reading(review, found, units, vault)
     with units() as early:
-        known, version = list_secrets(event.case, early), get_version(event.case, early)
+        known = list_withheld(event.case, early)
         others = list_printed_files(event.case, early)
     readable = [
         ((one.item, prints[one.item.id]), one.reading)
@@ -218,16 +213,8 @@ def on_document_accepted(
     )
 
     def start(decided: Sequence[Proposal]) -> list[Proposal]:
-        chosen = case_decisions.selected_words(
-            event.case, texts, secrets.salt, uow=uow, vault=vault
-        )
-        every = {p.id: p for p in fresh}
-        every |= {p.id: p for p in chosen if p.id not in every or not every[p.id].entry}
-        carried = carry_forward(list(every.values()), decided)
-        return [
-            taken_out_if_certain(p, certain, event.occurred_at)
-            for p in case_decisions.applied(event.case, carried, uow)
-        ]
+        carried = carry_forward(list({p.id: p for p in fresh}.values()), decided)
+        return [taken_out_if_certain(p, certain, event.occurred_at) for p in carried]
 
     has_rows = review.agency != PARTNERSHIP and any(
         row_blocks(one.reading) for one in found if one.reading
@@ -238,16 +225,13 @@ def on_document_accepted(
         store_secrets(uow)
         if settled:
             uow.add_all(findings)
-            announce_names(event.case, review.id, uow)
             comparison.add_files(list_printed_files(event.case, uow))  # those read meanwhile
             uow.add_all(comparison.copies)
             carry_over(comparison.copies, comparison.words, uow)
             for (item, _), reading in readable:
                 store_words(item, reading.text, uow, vault)
             end_outdated_keeps(review, event.occurred_at, uow, vault)
-            follow_decisions(event.case, event.occurred_at, uow, vault)
-        if withheld or get_version(event.case, uow) != version:
-            announce_secrets(event.case, uow)
+        reconcile_case(event.case, [review.id], uow, vault, event.occurred_at)
         if has_rows:
             body = {"document": review.id, "request": event.body.get("request", "")}
             rows = f"{review.id}.rows"
@@ -571,7 +555,7 @@ def _added_by_hand(review: Review, units: UnitOfWorkFactory, vault: Vault) -> li
     found: dict[ByHand, None] = {}
     for item in items:
         if kept[item.id]:
-            text = open_reading(item, vault, READER).text
+            text = open_text(item, vault, READER)
             for one in kept[item.id]:
                 found[_by_hand(one, text)] = None
     return list(found)
@@ -788,4 +772,4 @@ def _replace_earlier(review: Review, uow: UnitOfWork) -> None:
     for old in uow.find(Review, id=review.replaces) if review.replaces else ():
         supersede(old, uow)
     withdraw_editions(review.id, "replaced", uow)
-    reopen_twins(review.case, uow, [review.id])
+    reconcile_case(review.case, [review.id], uow, announce=False)

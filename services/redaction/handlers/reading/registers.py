@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import secrets
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 
 from services.redaction.domain.decisions import fingerprint
@@ -22,37 +22,34 @@ from services.redaction.domain.register import (
     load_register,
 )
 from services.redaction.domain.register_merge import merge_registers
-from services.redaction.handlers.approving.outdated import labelled_otherwise, shared_files
-from services.redaction.handlers.approving.withdrawals import (
+from services.redaction.handlers.documents import labels
+from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
+from services.redaction.handlers.documents.stored_register import (
+    SALT,
+    CaseSecrets,
+    context,
+    open_register,
+    open_stored,
+    own_part,
+)
+from services.redaction.handlers.documents.withdrawals import (
     withdraw_for_approval,
     withdraw_outdated,
 )
-from services.redaction.handlers.deciding import labels
-from services.redaction.handlers.deciding.role_changes import announce_roles
+from services.redaction.handlers.reading.relatives_labels import end_labels, list_labels_passed_on
+from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.envelope import Event
-from shared.domain.audience import Audience, AudienceKind
-from shared.domain.errors import Conflict, Invalid, Unavailable
-from shared.domain.ids import NATIONAL
+from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 from shared.sealed_text import ignore_destroyed_key
 
-SALT = "redaction-salt"
 LABELS = labels.LABELS
 MOST_LISTED = 300
 """As many labels as fit into an event."""
 _LINKER = Actor("redaction", "link-registers")
 _LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
-
-
-@dataclass(frozen=True, slots=True)
-class CaseSecrets:
-    """A case's register in force, with the key of its fingerprints."""
-
-    register: Register
-    version: int
-    salt: bytes
 
 
 def register_object(case: str, version: int, salt: bytes, text: str) -> str:
@@ -62,11 +59,6 @@ def register_object(case: str, version: int, salt: bytes, text: str) -> str:
     an object that no other content will be mistaken for.
     """
     return f"register.{case}.v{version}.{fingerprint(salt, text)[:16]}"
-
-
-def context(case: str, version: int) -> ObjectContext:
-    """What a sealed register is bound to."""
-    return ObjectContext(case=case, document="register", version=version, kind="register")
 
 
 def on_case_opened(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
@@ -90,7 +82,9 @@ def on_case_linked(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
         uow.add(LinkedRegister(f"{event.case}.{number}", event.case, case, number))
         registers[case] = open_register(record, vault, _LINKER).register
     review = _started(event.case, event.occurred_at, uow, vault)
-    _copy_into(review, _stored(review, vault, _LINKER), registers, event.occurred_at, uow, vault)
+    _copy_into(
+        review, open_stored(review, vault, _LINKER), registers, event.occurred_at, uow, vault
+    )
 
 
 def on_details_entered(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
@@ -144,23 +138,6 @@ def _copy_into(
         _put_in_force(replace(record, changed_at=at), before, register, _LINKER, uow, vault)
 
 
-def own_part(record: CaseRegister, register: Register) -> Register:
-    """What people may see and edit: the register without the copies from linked cases."""
-    return replace(register, entries=register.entries[: record.entries])
-
-
-def linked_part(record: CaseRegister, register: Register, audience: Audience) -> Register | None:
-    """The copies from linked cases, where they need a proof of their own.
-
-    The verifier lets by what any entry keeps for the audience. Only for a relative, who reads
-    their own name, may a national review keep what a linked case hides.
-    """
-    theirs = register.entries[record.entries :]
-    keeps = any(audience in entry.keep_for for entry in register.entries)
-    needed = theirs and keeps and audience.kind is not AudienceKind.FAMILY
-    return replace(register, entries=theirs) if needed else None
-
-
 def on_register_changed(
     event: Event,
     _uow: UnitOfWork,
@@ -193,27 +170,8 @@ def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
         listed=True,
         relatives=(),
         copies_checked=True,
+        rules_checked=True,
     )
-
-
-def open_register(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets:
-    """The register in force; empty before its first version. The opening is logged.
-
-    Raises Unavailable ``links-missing`` for a national review whose cases are not heard of yet.
-    """
-    if not record.version and record.reference.startswith(f"{NATIONAL}-"):
-        raise Unavailable(
-            "links-missing", "The registers of the linked cases are on their way. Try again soon."
-        )
-    return _stored(record, vault, actor)
-
-
-def _stored(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets:
-    salt = vault.open_value(record.id, SALT, record.sealed_salt)
-    if not record.version:
-        return CaseSecrets(Register(case=record.id), 0, salt)
-    register = vault.read(record.object, context(record.id, record.version), actor)
-    return CaseSecrets(load_register(register), record.version, salt)
 
 
 def save_register(
@@ -237,6 +195,7 @@ def save_register(
     actor = Actor(person, "register-change")
     before = open_register(record, vault, actor)
     register = checked_register(untrusted_text, record, before.register, base_version)
+    end_labels(case, list_labels_passed_on(case, before.register, register, uow), uow)
     own = len(register.entries) - len(before.register.entries[record.entries :])
     changed = replace(record, entries=own, changed_by=person, changed_at=clock.now())
     _put_in_force(changed, before, register, actor, uow, vault)
@@ -268,8 +227,8 @@ def _put_in_force(
     uow.save(_making_way(saved, register, actor, uow, vault))
     _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
-    announce_roles(case, uow)
     withdraw_outdated(case, before.register, register, uow)
+    reconcile_case(case, (), uow, vault, record.changed_at)
     vault.log(
         LogEntry(
             f"{sealed.object}.changed.{hashlib.sha256(person.encode()).hexdigest()[:8]}",

@@ -32,32 +32,34 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Why
 from services.redaction.domain.spans import BY_HAND, SPREAD, Detect, Span
-from services.redaction.handlers.approving.decision_hashes import (
+from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.documents.case_files import is_source
+from services.redaction.handlers.documents.decision_hashes import (
     hash_decisions,
     is_as_approved,
     is_requesters_copy,
     mark_for_requester,
 )
-from services.redaction.handlers.approving.kept_values import shows_unexplained_value
-from services.redaction.handlers.approving.outdated import SharedFile, shared_files
-from services.redaction.handlers.approving.withdrawals import SHOWS_LESS, withdraw_for_approval
-from services.redaction.handlers.deciding.labels import open_labels
-from services.redaction.handlers.deciding.reopenings import note_reopening
-from services.redaction.handlers.reading.found_names import announce_names
-from services.redaction.handlers.reading.model_answers import keep_answers
-from services.redaction.handlers.reading.name_search import describe_findings, renew_findings
-from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
-from services.redaction.handlers.reading.registers import CaseSecrets, open_register
-from services.redaction.handlers.reading.reviews import (
+from services.redaction.handlers.documents.kept_values import shows_unexplained_value
+from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.outdated import SharedFile, shared_files
+from services.redaction.handlers.documents.reopenings import note_reopening
+from services.redaction.handlers.documents.reviews import (
     current_proposals,
     open_reading,
 )
-from services.redaction.handlers.reading.taken_words import open_index_key
+from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
+from services.redaction.handlers.documents.withdrawals import SHOWS_LESS, withdraw_for_approval
+from services.redaction.handlers.reading.model_answers import keep_answers
+from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.reading.verifier_readings import (
     VerifierReadings,
     add_new_spots,
     propose_missed,
 )
+from services.redaction.handlers.rules.name_search import describe_findings, renew_findings
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.taken_words import open_index_key
 from services.redaction.ner.processes import FAILED as MODEL_FAILED
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt, Invalid, Unavailable
@@ -106,6 +108,7 @@ def read_again(
     secrets = open_register(record, vault, READER)
     index_key = open_index_key(event.case, units, vault) if stale else b""
     failed = False
+    stale = [one for one in stale if index_key or not any(map(is_source, items[one.id]))]
     for review in stale:
         found = _search_again(items[review.id], secrets, vault, detect, verifier, index_key)
         changed = [item for item in found.items if item not in items[review.id]]
@@ -114,8 +117,9 @@ def read_again(
         with units() as uow:
             _propose_again(review, changed, found, version, uow, vault)
             renew_findings(found.findings, uow)
-            if review is stale[-1]:
-                announce_names(event.case, review.id, uow)
+            twins = uow.tally(PageCopy, ("source_document",), document=review.id)
+            documents, is_last = {review.id}.union(*twins), review is stale[-1]
+            reconcile_case(event.case, documents, uow, vault, event.occurred_at, announce=is_last)
             uow.commit()
         failed = failed or left
     if failed:
@@ -277,6 +281,9 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
     One that another file gave away stays as it is, unless it is proposed anew or registered.
     """
     merged = {p.id: p for p in carry_forward(fresh, known)}
+    merged |= {
+        p.id: replace(merged[p.id], from_all=True) for p in known if p.from_all and p.id in merged
+    }
     for item in {one.item for one in known}:
         matches = sorted(
             (p for p in merged.values() if p.item == item and p.entry and p.category in PEOPLE),

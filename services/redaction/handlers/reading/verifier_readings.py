@@ -32,9 +32,9 @@ from services.redaction.engine.shown_pages import (
     show_page,
 )
 from services.redaction.engine.verifier_finds import find_missed
+from services.redaction.handlers.documents.reviews import reading_context, source_context
+from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.reading.copies import list_printed_files
-from services.redaction.handlers.reading.registers import CaseSecrets, open_register
-from services.redaction.handlers.reading.reviews import reading_context, source_context
 from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from services.redaction.readers.host.client import render_pages
 from shared.domain.errors import Invalid

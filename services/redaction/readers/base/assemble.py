@@ -90,6 +90,7 @@ class Assembly:
         self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
         self.page_breaks: list[int] = []  # the same, also where some pages are not known
         self.pictures: dict[bytes, dict[object, str]] = {}  # notes, by digest and by what shows
+        self.comment_anchors: list[list[int]] = []  # as in a reading
         self.picture_sizes: dict[str, tuple[int, int, int]] = {}  # as in a reading, by note
         self.holds_words: Callable[[bytes], bool] = lambda _: False  # asked of small pictures
         self._opening = ""  # of the text
@@ -320,6 +321,7 @@ class Assembly:
                     "bold": self._bold,
                     "page_starts": self.page_starts,
                     "page_breaks": self.page_breaks,
+                    "comment_anchors": self.comment_anchors,
                     "picture_sizes": list(map(list, self.picture_sizes.values())),
                     "blacked_out": [at for one in merge_ranges(self._blacked_out) for at in one],
                     **({"notes": list(chain(*self.notes))} if self.knows_notes else {}),

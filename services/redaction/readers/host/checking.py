@@ -129,6 +129,7 @@ class ReadingCheck:
             doubtful=_ranges(untrusted_end.get("doubtful", []), len(text)),
             recognised=_ranges(untrusted_end.get("recognised", []), len(text)),
             notes=_ranges(untrusted_end["notes"], len(text)) if "notes" in untrusted_end else None,
+            comment_anchors=_check_anchors(untrusted_end.get("comment_anchors", []), len(text)),
             picture_sizes=_check_sizes(untrusted_end.get("picture_sizes", []), attachments),
             engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
@@ -277,6 +278,13 @@ def _warnings(untrusted_value: Any) -> tuple[str, ...]:
         if not isinstance(untrusted_code, str) or untrusted_code not in WARNINGS:
             raise crash("warnings")
     return tuple(untrusted_codes)
+
+
+def _check_anchors(untrusted_value: Any, length: int) -> tuple[tuple[int, int, int], ...]:
+    return tuple(
+        (checked_int(at, 0, length), checked_int(start, 0, length), checked_int(end, 0, length))
+        for at, start, end in (_checked_list(one, 3) for one in _checked_list(untrusted_value))
+    )
 
 
 def _check_sizes(untrusted_value: Any, parts: int) -> tuple[tuple[int, int, int], ...]:

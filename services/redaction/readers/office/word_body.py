@@ -69,6 +69,10 @@ _FULL_PAGE = 3_000  # characters that surely fit on a page
 _PARAGRAPH = 70  # what the end of a paragraph takes of them
 
 _ADDED = frozenset(f"{WORD}{name}" for name in ("ins", "moveTo"))
+_COMMENT_MARKS = frozenset(
+    f"{WORD}comment{name}" for name in ("RangeStart", "RangeEnd", "Reference")
+)
+_MOST_ANCHORS = 2000  # further comments have no known place
 _NOTE_MARKS = frozenset(f"{WORD}{name}" for name in ("footnoteReference", "endnoteReference"))
 
 
@@ -99,6 +103,7 @@ class BodyReader(TextReader):
         self._marks: list[str] = []  # of floating drawings, for the end of their paragraph
         self._in_margin = self._in_box = False
         self.diagrams: Diagrams | None = None  # while the main text of a paper is read
+        self._commented: dict[str, tuple[int, int]] = {}  # by a comment's id, what it is on
         self._descriptions: dict[str, str] = {}  # alt text by figure; empty once it is written
         self._page_ends: set[Element] = set()
         self._paragraphs: list[int] = []  # where each begins
@@ -138,7 +143,13 @@ class BodyReader(TextReader):
             self._assembly.part(part)
         number = self._notes.get((f"{note.tag}Reference", note.get(f"{WORD}id", "")))
         mark = write_note(f"[{number}]") + " " if number else ""
-        self._assembly.add(BlockKind.NOTE, mark + text_of(lines_of(self._cell(note))))
+        place = self._assembly.add(BlockKind.NOTE, mark + text_of(lines_of(self._cell(note))))
+        if (
+            place
+            and part == "Comment"
+            and (on := self._commented.pop(note.get(f"{WORD}id", ""), None))
+        ):
+            self._assembly.comment_anchors.append([place[0], *on])
 
     def end_pages(self, count: int) -> None:
         """After the main text: keep where pages began if the document has so many."""
@@ -168,6 +179,7 @@ class BodyReader(TextReader):
 
     def _walk(self, element: Element) -> None:
         for child in list_children(element):
+            begins = self._assembly.length
             if child.tag == f"{WORD}p":
                 self._paragraph(child)
                 self._write_descriptions()
@@ -183,6 +195,15 @@ class BodyReader(TextReader):
                 self._drop_deleted(child)
             elif child.tag not in SILENT:
                 self._walk(child)
+                if len(child):
+                    continue
+            self._note_comments(child, begins)
+
+    def _note_comments(self, element: Element, begins: int) -> None:
+        for mark in (one for tag in _COMMENT_MARKS for one in element.iter(tag)):
+            key = mark.get(f"{WORD}id", "")
+            if key in self._commented or len(self._commented) < _MOST_ANCHORS:
+                self._commented[key] = self._commented.get(key, (begins,))[0], self._assembly.length
 
     def _write_descriptions(self) -> None:
         """Alt text follows the block of its figure, so that it is decided on beside it."""

@@ -11,9 +11,9 @@ from werkzeug.wrappers import Response
 from services.redaction.domain.file_titles import normalise_title
 from services.redaction.domain.records import Item, Review, ReviewState
 from services.redaction.domain.spans import Category
+from services.redaction.handlers.approving.edition_plans import wanted_for
 from services.redaction.handlers.approving.title_checker import TitleChecker
 from services.redaction.handlers.building.contents_entries import write_edition_title
-from services.redaction.handlers.building.edition_plans import wanted_for
 from services.redaction.handlers.building.editions import reserved_labels
 from services.redaction.handlers.deciding.file_titles import (
     TitledFile,
@@ -22,10 +22,10 @@ from services.redaction.handlers.deciding.file_titles import (
     save_titles,
 )
 from services.redaction.handlers.deciding.own_titles import OwnTitle, find_opening, quote_opening
-from services.redaction.handlers.reading.reviews import current_items
+from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import audience_named, documents_named, recipients_of
-from shared.contracts.marks import LIKE_WITHHELD, REGISTERED, WITHHELD, Mark
+from shared.contracts.marks import LIKE_WITHHELD, PROFESSIONAL, REGISTERED, WITHHELD, Mark
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import SELF_TITLED
 from shared.domain.errors import Conflict, Invalid
@@ -40,6 +40,7 @@ _QUOTED_PAGES = 200  # a longer file would keep the workbench waiting
 _REASONS = {
     REGISTERED: "it is on the register. You can use a label, such as Child A",
     WITHHELD: "it is taken out or withheld in this case",
+    PROFESSIONAL: "it is taken out in this case",
     LIKE_WITHHELD: "it is like a withheld passage",
     Category.DATE: "the date is too exact for one of the recipients ({})",
 }

@@ -25,7 +25,7 @@ _REGISTERED = "entry:"
 _DONE = {
     "join": "They have one label now.",
     "part": "They have a label each now.",
-    "dismiss": "Marked as not a person. Mentions that nobody had decided stay in the documents.",
+    "dismiss": "Marked as not a person. Undecided mentions stay once the second reader agrees.",
     "restore": "Listed as a person again.",
 }
 _FIELD = {"join": "into", "part": "parted"}

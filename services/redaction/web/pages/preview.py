@@ -12,8 +12,8 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Region, Review
 from services.redaction.editions.paper_edition import list_left_out
 from services.redaction.engine import pipeline
+from services.redaction.handlers.approving.edition_plans import wanted_for
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.building.edition_plans import wanted_for
 from services.redaction.handlers.building.papers import add_paper
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import (

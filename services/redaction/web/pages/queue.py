@@ -11,7 +11,6 @@ from functools import partial
 from flask import Blueprint, render_template
 
 from services.redaction.domain.records import CaseRegister, Review, ReviewState
-from services.redaction.handlers.approving.authorship import writers_of
 from services.redaction.handlers.approving.deadlines import (
     FOI,
     SUBJECT_ACCESS,
@@ -26,7 +25,8 @@ from services.redaction.handlers.approving.work_queue import (
     list_work,
     work_on,
 )
-from services.redaction.handlers.reading.reviews import document_authors
+from services.redaction.handlers.documents.authorship import writers_of
+from services.redaction.handlers.documents.reviews import document_authors
 from services.redaction.web.desk import Desk
 from shared.domain.calendar import local_date
 from shared.domain.policy import Action, Role, Target

@@ -5,7 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
-from services.redaction.handlers.approving.withdrawals import LIVE
+from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading.reading_requests import can_read_again
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import audience_named, documents_named

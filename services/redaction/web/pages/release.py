@@ -57,6 +57,7 @@ RISKS = {
     RiskKind.QUOTE: "The press or a public post is mentioned, and can be searched for",
     RiskKind.NAME_KEPT: "A name was kept",
     RiskKind.PLACE_KEPT: "A place was kept",
+    RiskKind.TRAIT_KEPT: "Something that sets a person apart was kept",
     RiskKind.NUMBER_KEPT: "Numbers or contacts were kept",
     RiskKind.REPORTED: "What a child, a neighbour or another relative said",
     RiskKind.WITHHELD_ELSEWHERE: "A withheld passage is repeated",
@@ -79,6 +80,10 @@ _GROUPS = {
     RiskKind.PROFESSIONAL: "Professionals who are named",
 }
 """A requester's questions that can be answered together, with their heading."""
+_BY_SENTENCE = frozenset(
+    {RiskKind.NAME_KEPT, RiskKind.PLACE_KEPT, RiskKind.TRAIT_KEPT, RiskKind.SECRET_SHOWN}
+)
+"""An answer covers only sentences that were shown, so these show them all."""
 _WITHHOLD = "withhold"
 DISCLOSURES = (
     (str(Answer.REASONABLE), "It is reasonable to disclose it"),
@@ -391,7 +396,7 @@ def _shown_risk(
     desk: Desk, one: AskedRisk, reading: Reading, write: Callable[[str, str], Sequence[Replacement]]
 ) -> ShownRisk:
     every, asked_for = one.new_places or one.risk.places, one.open_for or one.audiences
-    places = every[:PLACES_SHOWN]
+    places = every if one.open_for and one.risk.kind in _BY_SENTENCE else every[:PLACES_SHOWN]
     note = next((desk.note(answer) for answer in one.answers.values() if answer.sealed_note), "")
     named = tuple(audience_named(text) for text in asked_for)
     if one.risk.page:

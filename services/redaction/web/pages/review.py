@@ -45,17 +45,17 @@ from services.redaction.handlers.deciding.proposals import (
     new_region_id,
     open_review,
 )
-from services.redaction.handlers.deciding.reopenings import find_reopening, list_reasons
+from services.redaction.handlers.documents.reopenings import find_reopening, list_reasons
+from services.redaction.handlers.documents.reviews import current_items, name_documents
+from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.reading.copies import describe_copies
-from services.redaction.handlers.reading.found_names import (
+from services.redaction.handlers.reading.open_files import OpenFiles
+from services.redaction.handlers.reading.reading_requests import can_read_again
+from services.redaction.handlers.rules.found_names import (
     describe_origins,
     list_found_by_rules,
     list_shared_late_names,
 )
-from services.redaction.handlers.reading.open_files import OpenFiles
-from services.redaction.handlers.reading.reading_requests import can_read_again
-from services.redaction.handlers.reading.registers import open_register
-from services.redaction.handlers.reading.reviews import current_items, name_documents
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight
@@ -69,6 +69,7 @@ from services.redaction.web.pages.named import (
     list_people,
 )
 from services.redaction.web.pages.queue import state_of
+from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -205,15 +206,25 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
         unconfirmed = state is ProposalState.REJECTED and "confirmed" not in request.form
         if unconfirmed and (words := _list_registered_words(desk, document, how)):
             return _ask_before_keeping(document, words)
-        if how == "label":
-            asked = {"under": request.form["label"], "state": state, "seen": seen}
-            made = desk.apply_change(document, "decide-label", **asked)
-        else:
-            made = desk.decide_marks(document, chosen, state, seen, everywhere=how == "value")
+        ask = "ask_first" in request.form and how != "one"
+        try:
+            if how == "label":
+                asked = {"under": request.form["label"], "state": state, "seen": seen}
+                made = desk.apply_change(document, "decide-label", **asked, ask_first=ask)
+            else:
+                made = desk.decide_marks(
+                    document, chosen, state, seen, everywhere=how == "value", ask_first=ask
+                )
+        except Conflict as error:
+            ask_if_withdrawing(error, _back(document).location)
+            raise
         _report(made, "decision", "saved")
         with desk.units() as uow:
             if secrets := find_new_secrets(made, uow):
-                flash(f"Taken out: {describe_reach(made.case, secrets, uow)}", "success")
+                flash(
+                    f"Taken out: {describe_reach(made.case, secrets, uow, made.closed or ())}",
+                    "success",
+                )
         return _back(document, request.form.get("proposal"))
 
     @pages.post("/documents/<document>/accept-rest")

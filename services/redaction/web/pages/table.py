@@ -17,7 +17,7 @@ from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.register_rows import ROLES
 from services.redaction.domain.terms import Owner
-from services.redaction.handlers.deciding.role_changes import get_entry_role
+from services.redaction.handlers.rules.role_changes import get_entry_role
 from services.redaction.web.case_table import (
     Table,
     change_table,
@@ -29,6 +29,7 @@ from services.redaction.web.case_table import (
 )
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import KINDS_OF_FINDING
+from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema, TableConfirmationSchema
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
@@ -47,12 +48,13 @@ SECTIONS = {
 }
 _DONE = {
     "take-out": "The last row is taken out in the whole case.",
+    "hide": "The last row is hidden from everybody.",
     "keep": "The last row will be kept once the second reader agrees.",
     "label": "The last row is taken out in the whole case, with its label and role.",
     "merge": "The two rows are one now.",
     "split": "They have a row each now.",
     "agree": "The last row is confirmed.",
-    "disagree": "The last row goes back to the officer.",
+    "disagree": "The last row is out, and goes back to the officer.",
     "undo": "Undone.",
 }
 _STAYS = frozenset({"split", "undo"})
@@ -90,6 +92,9 @@ def _change(desk: Desk, case: str, schema: Schema) -> Answer:
         try:
             change_table(desk, case, form.values)
         except (Conflict, Invalid, Refused) as error:
+            ask_if_withdrawing(
+                error, url_for("redaction.people_page", case=case, row=form.values["row"])
+            )
             code = error.code
             form = Form({}, form.typed, {_FIELDS.get(code, ""): error.message})
     if not form.ok:

@@ -1,7 +1,7 @@
-"""Before a change to the register or to a label is saved: what it will withdraw, and from whom.
+"""Before a change is saved: what it will withdraw, and from whom.
 
-A form that sends ``ask`` gets this page instead when there is something to say. The page sends the
-same form again without it.
+A form that sends ``ask`` or ``ask_first`` gets this page instead when there is something to say.
+The page sends the same form again without it.
 """
 
 from __future__ import annotations
@@ -12,12 +12,14 @@ from flask import abort, make_response, render_template, request, url_for
 
 from services.redaction.domain.records import Edition
 from services.redaction.handlers.deciding.forecast import would_withdraw
+from services.redaction.handlers.rules.closing import WouldWithdraw, list_copies
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages.named import audience_named, documents_named
+from services.redaction.web.pages.named import audience_named
+from shared.domain.errors import LockgateError
 from shared.ports.vault import Actor
 from shared.web.guard import identity
 
-_NOT_AGAIN = ("ask", "csrf_token")
+_NOT_AGAIN = ("ask", "ask_first", "csrf_token")
 
 
 def asking() -> bool:
@@ -39,6 +41,12 @@ def save_register(
     desk.save_register(case, text, version)
 
 
+def ask_if_withdrawing(error: LockgateError, cancel: str) -> None:
+    """End the request with the page that asks, if a change was refused only to ask first."""
+    if isinstance(error, WouldWithdraw):
+        _ask(error.copies, cancel)
+
+
 def say_first(
     desk: Desk,
     case: str,
@@ -48,25 +56,35 @@ def say_first(
     estimate: bool = False,
 ) -> None:
     """End the request with the page that asks, if there are any editions."""
-    if not editions:
-        return
-    called = documents_named(desk, case)
-    readers: dict[str, set[str]] = {}
-    for edition in editions:
-        readers.setdefault(edition.document, set()).add(audience_named(edition.audience))
+    if editions:
+        people = request.path.rstrip("/").rpartition("/")[2] in {"people", "labels"}
+        cancel = url_for(
+            "redaction.people_page" if people else "redaction.register_page", case=case
+        )
+        with desk.units() as uow:
+            copies = list_copies(case, [one.id for one in editions], uow)
+        _ask(copies, cancel, sent, estimate=estimate)
+
+
+def _ask(
+    copies: Mapping[str, Sequence[str]],
+    cancel: str,
+    sent: Mapping[str, str] | None = None,
+    *,
+    estimate: bool = False,
+) -> None:
     fields = [
         (name, value)
         for name, value in request.form.items(multi=True)
         if name not in (*_NOT_AGAIN, *(sent or ()))
     ]
-    people = request.path.rstrip("/").rpartition("/")[2] in {"people", "labels"}
     page = render_template(
         "redaction/withdrawing.html",
-        rows=sorted((called[document], sorted(names)) for document, names in readers.items()),
-        copies=sum(map(len, readers.values())),
+        rows=[(name, sorted(map(audience_named, its))) for name, its in sorted(copies.items())],
+        copies=sum(map(len, copies.values())),
         sent=[*fields, *(sent or {}).items()],
         estimate=estimate,
         as_file=bool(sent),  # a file's text would grow past the limit when URL-encoded
-        cancel=url_for("redaction.people_page" if people else "redaction.register_page", case=case),
+        cancel=cancel,
     )
     abort(make_response(page))

@@ -8,25 +8,35 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
+from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, TO_THE_END, Passage, repeats
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
-from services.redaction.handlers.approving.relatives import list_relatives
 from services.redaction.handlers.approving.secret_questions import describe_repeats
 from services.redaction.handlers.deciding import withholding
-from services.redaction.handlers.deciding.case_places import describe_reach
-from services.redaction.handlers.deciding.secret_search import apply_secrets
-from services.redaction.handlers.reading.reviews import current_items
+from services.redaction.handlers.deciding.case_places import (
+    describe_reach,
+    list_open_likenesses,
+    show_likenesses,
+)
+from services.redaction.handlers.documents.relatives import list_relatives
+from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.rules.closing import Closings
+from services.redaction.handlers.rules.likenesses import compare_files
+from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of
+from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from shared.domain.audience import Audience, explain_shared_copies, name_audiences
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action, Target
+from shared.ports.vault import Actor
 from shared.web.forms import Form
 from shared.web.guard import guarded, identity, may
 
@@ -98,7 +108,14 @@ def add(pages: Blueprint, desk: Desk) -> None:
         return redirect(url_for("redaction.withhold_page", document=document), 303)
 
 
-def withhold_all(desk: Desk, document: str, chosen: Sequence[Chosen], *, at_approval: bool) -> str:
+def withhold_all(
+    desk: Desk,
+    document: str,
+    chosen: Sequence[Chosen],
+    *,
+    at_approval: bool,
+    ask_first: bool = False,
+) -> str:
     """Withhold all of them or none, and say how far that reaches in the case.
 
     What is withheld in just this way already is left alone, unless it only repeats a passage of
@@ -107,9 +124,10 @@ def withhold_all(desk: Desk, document: str, chosen: Sequence[Chosen], *, at_appr
     keys = []
     with desk.units() as uow:
         case = uow.get(Review, document).case
+        closings = Closings(case, uow)
         known = {
             (one.audiences, one.reason, *_place(one))
-            for one in withholding.passages_of(uow.get(Review, document), uow)
+            for one in passages_of(uow.get(Review, document), uow)
             if one.implied or not one.repeat
         }
         for one in chosen:
@@ -121,8 +139,12 @@ def withhold_all(desk: Desk, document: str, chosen: Sequence[Chosen], *, at_appr
                 whole=not one.item, audiences=one.audiences, reason=one.reason,
                 person=identity().actor, uow=uow, clock=desk.clock, at_approval=at_approval,
             )  # fmt: skip
+        reconcile_case(case, [document], uow, desk.vault, desk.clock.now())
+        if ask_first:
+            closings.refuse_any()
         uow.commit()
-    apply_secrets(case, desk.units, desk.vault)
+    catch_up_passages(case, desk.units, desk.vault)
+    compare_files(case, desk.units, desk.vault, desk.sandbox)
     with desk.units() as uow:
         return f"It is withheld. {describe_reach(case, keys, uow)}".strip()
 
@@ -135,7 +157,7 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
     """What is withheld in a document, for whoever may see its source."""
     with desk.units() as uow:
         review = uow.get(Review, document)
-        passages = withholding.passages_of(review, uow)
+        passages = passages_of(review, uow)
         items = {one.id: one for one in current_items(review, uow)}
         sources = describe_repeats(review.case, passages, uow)
         relatives = (list_relatives(review.case, uow) if passages else None) or ()
@@ -199,6 +221,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         review=review,
         called=documents_named(desk, review.case)[document],
         withheld=shown_passages(desk, document),
+        alike=_show_likenesses(desk, review),
         files={one.id: name_file(one) for one in files} if len(files) > 1 else {},
         recipients=_recipients(desk, review),
         reasons=REASONS,
@@ -210,6 +233,17 @@ def _page(desk: Desk, document: str, form: Form) -> str:
     )
 
 
+def _show_likenesses(desk: Desk, review: Review) -> list[dict[str, Any]]:
+    """What resembles this document's passages anywhere, and any passage in this document."""
+    with desk.units() as uow:
+        secrets = [one.secret or one.id for one in passages_of(review, uow)]
+        items = {one.id for one in current_items(review, uow)}
+        found = list_open_likenesses(review.case, uow, secrets)
+        found += [one for one in list_open_likenesses(review.case, uow) if one.item in items]
+    actor = Actor(identity().actor, "review")
+    return show_likenesses(review.case, list(dict.fromkeys(found)), desk.units, desk.vault, actor)
+
+
 def _posted(desk: Desk, document: str, *, at_approval: bool) -> Redirect | tuple[str, int]:
     form = Form()
     try:
@@ -219,14 +253,19 @@ def _posted(desk: Desk, document: str, *, at_approval: bool) -> Redirect | tuple
                     document, passage, person=identity().actor, uow=uow, at_approval=at_approval
                 )
                 uow.commit()
-            apply_secrets(desk.document_target(document).case, desk.units, desk.vault)
+            catch_up_passages(desk.document_target(document).case, desk.units, desk.vault)
             flash("It is no longer withheld.", "success")
         else:
             form, chosen = _asked(desk, document)
             if not form.ok:
                 return _page(desk, document, form), 422
-            flash(withhold_all(desk, document, chosen, at_approval=at_approval), "success")
+            ask = "ask_first" in request.form
+            flash(
+                withhold_all(desk, document, chosen, at_approval=at_approval, ask_first=ask),
+                "success",
+            )
     except (Conflict, Invalid) as error:
+        ask_if_withdrawing(error, url_for("redaction.withhold_page", document=document))
         return _page(desk, document, Form(typed=form.typed, errors={"": error.message})), 409
     return redirect(url_for("redaction.withhold_page", document=document), 303)
 

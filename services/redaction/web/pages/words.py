@@ -10,6 +10,7 @@ from services.redaction.domain.records import CaseRegister
 from services.redaction.web.case_table import WORDS_SHOWN, change_table, open_word_list, quote_words
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.table import SECTIONS, Answer
+from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -41,6 +42,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             try:
                 change_table(desk, case, form.values)
             except (Conflict, Invalid) as error:
+                ask_if_withdrawing(error, url_for("redaction.words_page", case=case))
                 form = Form({}, form.typed, {"": error.message})
         if not form.ok:
             return _show(desk, case, form.errors), 422

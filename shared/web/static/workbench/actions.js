@@ -24,7 +24,7 @@ export async function withhold(bench, range) {
   if (!answer) return;
   const what = range ? { item: range.item, start: range.start, end: range.end } : { item: bench.view.items[0].id, whole: true };
   bench.choose(null);
-  bench.perform("Withheld.", { op: "withhold", ...what, ...answer });
+  bench.perform("Withheld.", { op: "withhold", ...what, ...answer, ask_first: true });
 }
 
 // The answers for a name that fits several registered people: for this place, or for all with the same words.
@@ -55,7 +55,7 @@ function describeReaders(view, { category, added_by }) {
 const isHiddenBySender = (view, { item, start, end }) =>
   view.ordered.some((one) => one.added_by === "sender" && one.state === "accepted" && one.item === item && one.start <= start && end <= one.end);
 
-const FOR_CASE = { scope: "case" };
+const FOR_CASE = { scope: "case", ask_first: true };
 
 // Whether a decision about a mark can hold for the case. That a registered name is somebody else, or is to be kept, is said of one sentence.
 function spreads({ case_wide: { categories, in_place, keeps } }, { id, category, added_by, registered, doubt }, state) {
@@ -65,8 +65,7 @@ function spreads({ case_wide: { categories, in_place, keeps } }, { id, category,
 
 function describeDecision(marks, state, { scope, everywhere }) {
   const places = `${STATES[state]}: ${counted(marks.length, "place")}.`;
-  if (everywhere) return "Taken out everywhere.";
-  if (scope !== "case") return places;
+  if (scope !== "case" && !everywhere) return places;
   return state === "accepted" ? "Taken out in the whole case." : `${places} The rest of the case follows once the second reader agrees.`;
 }
 
@@ -147,27 +146,27 @@ function mark(bench, thing) {
       outForCase && ["T", "Take out here only", takeOut[2]],
       keptForCase && ["K", "Keep here only", keep[2]],
       more && ["a", `Take out all ${all.length}`, decide(all, "accepted", outForCase ? FOR_CASE : undefined)],
-      thing.added_by && ["e", "Take out everywhere", decide(same, "accepted", { everywhere: true })],
+      !outForCase && (thing.added_by || (!thing.registered && spreads(view, thing, "accepted"))) && ["e", "Take out in the whole case", decide(same, "accepted", { ...FOR_CASE, everywhere: Boolean(thing.added_by) })],
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
       readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
       move,
       ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Taken out as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
     ],
     // With nothing else of its kind left, the key for all does what the usual one does.
-    also: { T: "t", K: "k", ...(all.length && { a: "t" }) },
+    also: { T: "t", K: "k", ...(outForCase && { e: "t" }), ...(all.length && { a: "t" }) },
   };
 }
 
 function words(bench, thing) {
   const { item, start, end } = thing;
-  const take = (everywhere) => () => bench.create(everywhere ? "Taken out everywhere." : "Taken out.", { op: "select", item, start, end, everywhere });
+  const take = (everywhere) => () => bench.create(everywhere ? "Taken out in the whole case." : "Taken out.", { op: "select", item, start, end, everywhere, ask_first: everywhere });
   return {
     title: bench.textOf(thing),
     state: "Selected",
     facts: [bench.view.pages[thing.sheet].handwritten && "Words read from handwriting are a machine’s guess.", "To select more, hold Shift and click or use the arrow keys."],
     actions: [
       ["t", "Take out", take(false)],
-      ["e", "Take out everywhere", take(true)],
+      ["e", "Take out in the whole case", take(true)],
       ["w", "Withhold from…", () => withhold(bench, thing)],
       ...offerPeople(bench, thing, (label) => bench.create(`Taken out as ${label}.`, { op: "select", item, start, end, label, category: "person" })),
     ],

@@ -49,7 +49,7 @@ export class Bench {
     changes.addEventListener("change", () => this.#update());
     changes.addEventListener("conflict", ({ detail }) => this.#conflict(detail));
     changes.addEventListener("refused", ({ detail }) => this.warn(`${counted(detail.length, "change was", "changes were")} not saved. ${detail[0]}`));
-    changes.addEventListener("withdraws", ({ detail }) => this.#confirmLabel(detail));
+    changes.addEventListener("withdraws", ({ detail }) => this.#confirmWithdrawal(detail));
     changes.addEventListener("reach", ({ detail }) => this.places.tellReach(detail));
     changes.addEventListener("decided", () => this.differences.refresh());
   }
@@ -232,14 +232,17 @@ export class Bench {
     return message;
   }
 
-  #confirmLabel({ change, message }) {
+  #confirmWithdrawal({ change, message }) {
+    const isLabel = change.op === "label";
     const onclick = ({ target }) => {
       target.parentElement.remove();
       part("pages").focus();
-      this.perform(`The label is now ${change.label}.`, { ...change, ask_first: false });
+      this.perform(isLabel ? `The label is now ${change.label}.` : "Saved. The copies are withdrawn.", { ...change, ask_first: false });
     };
-    this.say("The label is not changed yet.");
-    this.warn(message, el("button", { type: "button", onclick }, "Withdraw and change the label"));
+    this.say(isLabel ? "The label is not changed yet." : "This is not hidden yet.");
+    const button = el("button", { type: "button", onclick }, isLabel ? "Withdraw and change the label" : "Withdraw them and hide it");
+    this.warn(isLabel ? message : `Not hidden yet. ${message}`, button);
+    if (!isLabel) button.focus(); // whoever goes on by keys must not miss it
   }
 
   #conflict(ids) {

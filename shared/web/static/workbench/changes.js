@@ -139,7 +139,7 @@ export class Changes extends EventTarget {
     }
     batch.forEach((entry, at) => this.#settle(entry, results[at]));
     const conflicts = results.flatMap((result) => result.conflicts);
-    const asks = ({ error }) => error?.code === "label-withdraws";
+    const asks = ({ error }) => error?.code?.endsWith("-withdraws");
     results.forEach((result, at) => asks(result) && this.#tell("withdraws", { change: batch[at].change, message: result.error.message }));
     const refusals = results.filter((result, at) => result.error && !asks(result) && !LOOKS.includes(batch[at].change.op));
     if (batch.some((entry) => !LOOKS.includes(entry.change.op))) this.#tell("decided");

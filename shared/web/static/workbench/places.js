@@ -7,6 +7,7 @@ import { counted, el, part, write } from "./dom.js";
 export class Places {
   #places = [];
   #notice = null;
+  #warned = false; // of the copies that taking out in the whole case withdraws
 
   constructor(bench) {
     this.bench = bench;
@@ -50,6 +51,7 @@ export class Places {
   }
 
   async #open(heading, path, body) {
+    this.#warned = false;
     write(part("places-heading"), heading);
     write(part("places-status"), "Searching…");
     part("places-list").replaceChildren();
@@ -63,7 +65,7 @@ export class Places {
     write(part("places-status"), places.length ? `${found.more ? "The first " : ""}${counted(places.length, "place")} in ${documents}.` : "Nothing was found.");
     part("places-list").replaceChildren(
       ...places.flatMap((place, at) => {
-        const name = place.item !== places[at - 1]?.item && el("h3", { class: "govuk-heading-s" }, place.name, ticks && !place.open && " (sent on: only “everywhere” reaches it)");
+        const name = place.item !== places[at - 1]?.item && el("h3", { class: "govuk-heading-s" }, place.name, ticks && !place.open && " (sent on: only a decision for the whole case reaches it)");
         return [name, this.#row(place, at, ticks)].filter(Boolean);
       }),
     );
@@ -75,13 +77,13 @@ export class Places {
     const box = ticks && place.open && !place.taken_out && el("input", { type: "checkbox", id, value: at });
     const words = el(box ? "label" : "span", { for: box && id, id: `${id}-words` }, "…" + place.before, el("mark", {}, place.words), place.after + "…");
     const onclick = (event) => {
-      if (place.document !== this.bench.root.dataset.document) return;
+      if (place.document !== this.bench.root.dataset.document || !place.end) return;
       event.preventDefault();
       part("places").close();
       part("pages").focus({ preventScroll: true });
       this.choose(place);
     };
-    const href = `${place.document}?item=${place.item}#at-${place.start}-${place.end}`;
+    const href = `${place.document}?item=${place.item}${place.end ? `#at-${place.start}-${place.end}` : ""}`;
     const link = el("a", { class: "govuk-link", href, onclick, "aria-describedby": words.id }, "Show");
     return el("div", { class: "workbench-place" }, box, words, place.state && el("span", { class: "workbench-state" }, place.state), link);
   }
@@ -92,18 +94,19 @@ export class Places {
     const open = this.#places.filter((one) => one.open);
     const chosen = everywhere ? [open.find((one) => one.document === here) ?? open[0]] : ticked;
     if (!chosen.length) return write(part("places-status"), "Tick the places to take out.");
-    const changesIn = (id) => chosen.filter((one) => one.document === id).map(({ item, start, end }) => ({ op: "select", item, start, end, everywhere }));
+    const changesIn = (id) => chosen.filter((one) => one.document === id).map(({ item, start, end }) => ({ op: "select", item, start, end, everywhere, ask_first: everywhere && !this.#warned }));
     for (const id of new Set(chosen.map((one) => one.document).filter((one) => one !== here))) {
       const changes = changesIn(id).map((change) => ({ ...change, key: newKey() }));
       const done = await this.#ask(`/../${id}/changes`, { changes, workbench: false });
       const refused = done?.results.find((result) => result.error);
-      if (refused) write(part("places-status"), `Not all were taken out. ${refused.error.message}`);
+      this.#warned = refused?.error.code === "change-withdraws";
+      if (refused) write(part("places-status"), this.#warned ? `${refused.error.message} Press the button again to go on.` : `Not all were taken out. ${refused.error.message}`);
       if (!done || refused) return;
       if (done.results[0].reach) this.tellReach(done.results[0].reach);
     }
     part("places").close();
     if (changesIn(here).length) this.bench.changes.perform(...changesIn(here));
-    this.bench.say(everywhere ? "Taken out everywhere." : `Taken out: ${counted(chosen.length, "place")}.`);
+    this.bench.say(everywhere ? "Taken out in the whole case." : `Taken out: ${counted(chosen.length, "place")}.`);
   }
 
   async #ask(path, body) {

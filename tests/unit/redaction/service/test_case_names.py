@@ -10,7 +10,8 @@ from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.reading import name_search, reviews
+from services.redaction.handlers.documents import reviews
+from services.redaction.handlers.rules import name_search, reconciling
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.detectors.written_model import FOUND, LISTED, MISSED, make_detect
@@ -78,7 +79,7 @@ def test_a_name_is_not_stored_and_stays_in_its_case(site):
     event = site.accepted("unused", b"")
     body = {**event.body, "document": "a", "object": sealed.object}
     site.again(replace(event, case="case-2", body=body))
-    name_search.spread_names("case-2", site.units, site.vault)
+    reconciling.catch_up("case-2", site.units, site.vault)
     assert list_spread(site, "a") == {}
     with site.units() as uow:
         rows = uow.find(FileFindings)
@@ -191,23 +192,25 @@ def test_a_search_that_dies_or_is_overtaken_ends_the_same(site, monkeypatch):
     """The first attempt dies after one file; in the second another worker hears of a withdrawal."""
     upload(site, a=MISSED, c=f"so {MISSED}")
     site.accept("b", FOUND.encode())
-    real = name_search.open_reading
+    real = reconciling._reconcile_document
 
     def die():
         raise Unavailable("vault-away", "Away.")
 
     def overtake():
         site.withdraw("b")
-        name_search.spread_names(CASE, site.units, site.vault)
+        reconciling.catch_up(CASE, site.units, site.vault)
 
     steps = [lambda: None, die, overtake]
     monkeypatch.setattr(
-        name_search, "open_reading", lambda *given: (steps and steps.pop(0)()) or real(*given)
+        reconciling,
+        "_reconcile_document",
+        lambda *given: (steps and steps.pop(0)()) or real(*given),
     )
     with pytest.raises(Unavailable):
-        name_search.spread_names(CASE, site.units, site.vault)
+        reconciling.catch_up(CASE, site.units, site.vault)
     assert [list_spread(site, key) for key in "ac"] == [{NAME: "open"}, {}]
-    name_search.spread_names(CASE, site.units, site.vault)
+    reconciling.catch_up(CASE, site.units, site.vault)
     assert [list_spread(site, key) for key in "ac"] == [{}, {}]
 
 

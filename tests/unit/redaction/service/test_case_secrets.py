@@ -8,12 +8,15 @@ from unittest.mock import patch
 import pytest
 from docx import Document
 
+from services.intake.review.handlers.family import passages_of
 from services.redaction.domain.records import EditionState, SpotState
+from services.redaction.engine import taken_words
 from services.redaction.engine.secret_matching import SecretMatcher
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import changes, secret_search, withholding
-from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
-from services.redaction.handlers.reading import reviews
+from services.redaction.handlers.deciding import changes, withholding
+from services.redaction.handlers.documents import reviews
+from services.redaction.handlers.released import find_in_typed_text
+from services.redaction.handlers.rules import secret_search
 from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Unavailable
@@ -148,34 +151,32 @@ def test_everywhere_reaches_words_that_no_detector_proposed(make_database, clock
     assert ["bottle" in one for one in copies] == [False, False, True]
 
 
-def test_everywhere_outlasts_a_race_with_the_worker(site, monkeypatch):
+def test_withholding_outlasts_a_race_with_the_worker(site, monkeypatch):
     """Apart, both search at once, and PostgreSQL undoes one after the decision is committed."""
-    site.accept("doc-2", b"The family has a lodger called Biscuit.")
-    site.accept("doc-3", b"There was biscuit barking all night.")
+    site.accept("doc-2", ELSEWHERE)
     store, races = secret_search._store, [Unavailable("database-busy", "The database is busy.")]
 
-    def store_and_lose(*given):
-        store(*given)
-        if races:
+    def store_and_lose(case, found, uow):
+        store(case, found, uow)
+        if races and "doc-2.v1.0" in found:
             raise races.pop()
 
     monkeypatch.setattr(secret_search, "_store", store_and_lose)
-    bench = Bench(site, "doc-2")
-    done = bench.decide(bench.marks("Biscuit"), "accepted", everywhere=True)
+    withhold(site, FATHER)
     assert not races
-    assert done["reach"]["said"] == "2 places in 2 documents."
+    assert site.do(passages_of, site.review("doc-2"))
 
 
 def test_everywhere_on_a_mark_searches_the_text(site):
-    """The new mark has the first one's label, and goes with an undo."""
+    """An everyday word is asked about where it may be one. Its mark goes with an undo."""
     site.accept("doc-2", b"The family has a lodger called Biscuit.")
     site.accept("doc-3", b"There was biscuit barking all night.")
     first, other = Bench(site, "doc-2"), Bench(site, "doc-3")
     assert other.marks("biscuit") == []
     done = first.decide(first.marks("Biscuit"), "accepted", everywhere=True)
-    assert done["reach"]["said"] == "2 places in 2 documents."
+    assert done["reach"]["said"] == "1 place in 1 document. 1 other place may give it away."
     (mark,) = other.marks("biscuit")
-    assert (mark["state"], mark["label"]) == ("accepted", first.marks("Biscuit")[0]["label"])
+    assert (mark["state"], mark["doubt"]) == ("open", True)
     (named,) = other.send({"op": "label", "marks": [mark["id"]], "label": "Old Biscuit"})
     assert named["error"]["code"] == "label-identifies"
     entry = {"label": "Biscuit owner", "kind": "person", "names": ["Ada Vane"]}
@@ -198,6 +199,7 @@ def test_the_verifier_stops_what_a_blind_search_missed(make_database, clock, mon
     site.accept("doc-2", b"Thanks for the visit. " * 30 + ELSEWHERE)
     site.decide_all("doc-2")
     monkeypatch.setattr(SecretMatcher, "find_places", lambda *_: [])
+    monkeypatch.setattr(taken_words, "_list_matches", lambda *_: [])
     if secret == "passage":
         withhold(site, FATHER)
     else:
@@ -223,7 +225,7 @@ def test_partners_read_no_document_with_names_until_it_was_searched(site):
     """Then only the one that holds the passage stays closed."""
     site.accept("doc-2", ELSEWHERE)
     site.accept("doc-3", b"Nothing happened.")
-    with patch.object(changes, "apply_secrets"):  # as if the request died before its own search
+    with patch.object(changes, "catch_up_passages"):  # as if the request died before its own search
         withhold(site, "PARTNER")
 
     def closed():

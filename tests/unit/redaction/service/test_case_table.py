@@ -94,12 +94,12 @@ def test_a_keep_spreads_only_once_both_readers_have_agreed(table):
     table.second.do("disagree", "Dewsbury")
     assert table.row("Dewsbury")["second_reader"] == "disagreed"
     table.second.do("agree", "Dewsbury", 422, reason="known-to-recipient")
-    assert table.states("two", "Dewsbury") == ["open"]
+    assert table.states("two", "Dewsbury") == ["accepted"]
     agreed = table.second.do("agree", "Dewsbury", reason="already-public")
     table.upload(three=THIRD)
     assert table.states("two", "Dewsbury") + table.states("three", "Dewsbury") == ["rejected"] * 2
     table.second.undo(agreed)
-    assert table.states("three", "Dewsbury") == ["open"]
+    assert table.states("three", "Dewsbury") == ["accepted"]  # the disagreement holds again
 
 
 def test_nobody_agrees_with_their_own_keep(table):

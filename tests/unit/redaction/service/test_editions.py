@@ -421,12 +421,14 @@ def test_the_released_handlers_still_decide_marks(room: Room):
     with room.units() as uow:
         by = {"state": ProposalState.REJECTED, "person": OFFICER, "uow": uow, "clock": room.clock}
         assert proposals.decide("doc-1", [first.id], **by) == 1
+        assert proposals.decide_value("doc-1", last.id, **by) == 1  # a Keep stays in its document
+        by["state"] = ProposalState.ACCEPTED
         assert proposals.decide_value("doc-1", last.id, **by) == 2
         assert proposals.decide_label("doc-1", "Mother", **by) == 2
 
 
 def test_decisions_reach_only_what_is_open_and_present(room: Room):
-    """Other documents' proposals are refused; "everywhere" means every open document."""
+    """Other documents' proposals are refused; a Keep "everywhere" waits to be agreed."""
     room.accept("doc-1", TEXT)
     room.accept("doc-2", TEXT)
     room.accept("doc-3", TEXT)
@@ -442,7 +444,7 @@ def test_decisions_reach_only_what_is_open_and_present(room: Room):
     assert changed == 1  # a match of the register is kept only where it was seen
     assert (
         room.act(Desk.decide_value, "doc-1", room.proposals("doc-1")[-1].id, ProposalState.REJECTED)
-        == 2
+        == 1
     )
     assert set(room.states("doc-3")) == {ProposalState.ACCEPTED}
     assert room.act(Desk.decide_label, "doc-1", "Mother", ProposalState.ACCEPTED) == 2

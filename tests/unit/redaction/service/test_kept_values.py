@@ -10,7 +10,7 @@ import pytest
 
 from services.redaction.domain.records import Edition, EditionState, ProposalState, RiskAnswer
 from services.redaction.domain.residual import RiskKind, make_risk
-from services.redaction.handlers.approving.kept_values import shows_unexplained_value
+from services.redaction.handlers.documents.kept_values import shows_unexplained_value
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.builders.redaction.older_cases import upgrade_after

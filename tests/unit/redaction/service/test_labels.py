@@ -20,6 +20,7 @@ from services.redaction.handlers.reading import readings
 from services.redaction.proof.register import read_values
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
+from tests.builders.redaction.case_table import CaseTable
 from tests.builders.redaction.copies import LABELS, PEOPLE, people, read
 from tests.builders.redaction.room import CASE, REGISTER, paragraphs
 from tests.builders.redaction.site import MANAGER, OFFICER, Browser, Site, ask, make_site
@@ -189,7 +190,7 @@ def test_a_stranger_may_be_somebody_on_the_register(shared: Site):
 
 
 def test_what_is_not_a_person_is_dismissed(site: Site):
-    """What nobody decided stays in the document; what somebody took out stays out."""
+    """What nobody decided stays once that is agreed; what somebody took out stays out."""
     text = b"Her mother sent the Vorquell to the village."
     site.accept("doc-1", text)
     site.decide_here("doc-1")
@@ -198,6 +199,8 @@ def test_what_is_not_a_person_is_dismissed(site: Site):
     form = {"stranger": thing["id"], "version": 1, "ask": "yes"}
     assert "Marked as not a person" in officer.post(ENTRY, LABELS, change="dismiss", **form)
     assert people(site)["Vorquell"]["dismissed"]
+    assert ProposalState.REJECTED not in site.states("doc-2")
+    CaseTable(site).second.do("agree", "Vorquell", reason="identifies-nobody")
     states = [[p.state for p in site.proposals(d) if p.label == "Name"] for d in ("doc-1", "doc-2")]
     assert states == [[ProposalState.ACCEPTED], [ProposalState.REJECTED]]
     officer.post(ENTRY, LABELS, change="restore", **form)

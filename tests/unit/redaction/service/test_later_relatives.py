@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.redaction.handlers.deciding.case_secrets import find_in_typed_text
+from services.redaction.handlers.released import find_in_typed_text
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER

@@ -16,7 +16,7 @@ from services.cli import cli
 from services.commands.demo.cast import REGISTER
 from services.redaction.domain.reading import EditionKind
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.reading.reviews import open_reading
+from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.host.client import read_document
 from shared.domain.audience import Audience

@@ -52,7 +52,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     site.accept("doc-1", hospital_letter())
     officer, path = site.browser(OFFICER), "/documents/doc-1"
     page = officer.get(path)
-    assert "Take out everywhere" in page
+    assert "Take out in the whole case" in page
     first = site.proposals("doc-1")[0]
     officer.post(path, f"{path}/decide", decision="accepted:one", proposal=first.id)
     officer.post(path, f"{path}/decide", decision="accepted:value", proposal=first.id)

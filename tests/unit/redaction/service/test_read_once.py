@@ -10,8 +10,8 @@ import pytest
 from services.redaction.domain.reading import PageSource
 from services.redaction.domain.records import Proposal
 from services.redaction.engine.detection import detection
-from services.redaction.handlers.deciding import case_terms, term_decisions
 from services.redaction.handlers.reading import rereading
+from services.redaction.handlers.rules import case_terms, following
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 from shared.adapters.uow_sql import SqlUnitOfWork
@@ -142,15 +142,15 @@ def test_a_number_that_was_decided_is_not_gathered_again_and_is_still_followed(s
     assert site.states("second") == ["accepted", "open"]
 
 
-def test_a_search_for_names_gathers_the_terms_once(site, monkeypatch):
+def test_a_search_for_names_gathers_only_the_terms_of_what_it_changes(site, monkeypatch):
     """It adds a mark to one document while another has open ones."""
     upload(site, first="Mrs Imelda Crabtree rang.", second=MISSED)
     decide(site, "first", "accepted")
     site.accept("third", FOUND.encode())
-    calls, load = [], term_decisions.load_terms
+    calls, load = set(), following.load_terms
     monkeypatch.setattr(
-        term_decisions, "load_terms", lambda *a, **k: calls.append(a) or load(*a, **k)
+        following, "load_terms", lambda *a, **k: calls.update(k["document"]) or load(*a, **k)
     )
     site.work()
     assert site.proposals("second")
-    assert len(calls) == 1
+    assert calls == {"second"}

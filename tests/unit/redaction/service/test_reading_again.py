@@ -8,8 +8,8 @@ import pytest
 
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import EditionState, Item, Proposal, Region, ReviewState
+from services.redaction.handlers.documents.reviews import open_reading, source_context
 from services.redaction.handlers.reading import readings
-from services.redaction.handlers.reading.reviews import open_reading, source_context
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
 from tests.builders.redaction.handwritten import (
@@ -63,7 +63,7 @@ def test_decisions_carry_over_and_what_cannot_is_said(site):
     [item] = site.items("doc-1")
     text = open_reading(item, site.vault, ANYBODY).text
     assert [(text[p.start : p.end], p.state) for p in site.proposals("doc-1")] == [
-        ("Amelia", "accepted"), ("Zoe", "accepted"), ("Oakhurst", "accepted"),
+        ("Amelia", "accepted"), ("Zoe", "accepted"), ("Larkfield", "open"), ("Oakhurst", "accepted"),
     ]  # fmt: skip
     assert item.handwritten_pages == (1,)
     assert item.warnings[-2:] == (
@@ -144,4 +144,9 @@ def test_a_failed_reading_can_be_asked_for_again(site):
     site.read.readings[b"scan"] = NEW
     read_again(site)
     site.work()
-    assert [one.state for one in site.proposals("doc-1")] == ["accepted"] * 3
+    assert [one.state for one in site.proposals("doc-1")] == [
+        "accepted",
+        "accepted",
+        "open",
+        "accepted",
+    ]

@@ -10,7 +10,7 @@ from services.redaction.domain.passages import Passage
 from services.redaction.domain.policy import POLICY_VERSION
 from services.redaction.domain.records import EditionState
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.approving.decision_hashes import is_as_approved
+from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site, submitted

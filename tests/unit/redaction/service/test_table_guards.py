@@ -10,10 +10,10 @@ from contextlib import suppress
 import pytest
 from lxml import html
 
-from services.redaction.domain.records import EditionState
-from services.redaction.domain.term_records import TermDecision
+from services.redaction.domain.records import EditionState, ProposalState
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import term_decisions
+from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.rules import reconciling
 from shared.adapters.db import open_engine
 from shared.adapters.uow_sql import sql_unit_of_work
 from tests.builders.redaction.case_table import COLLEAGUE, SECOND, THIRD
@@ -54,10 +54,9 @@ def test_an_agreement_that_is_undone_has_a_relatives_copy_asked_about(table):
 def test_taking_out_ends_a_keep_everywhere_of_an_earlier_release(table, way):
     """In the documents that it reached, and in later ones."""
     bench = Bench(table.site, "one")
-    bench.decide(bench.marks("Edith Crabtree"), "rejected", everywhere=True)
+    kept = bench.marks("Edith Crabtree")[0]["id"], ProposalState.REJECTED
     with table.site.units() as uow:
-        for one in uow.find(TermDecision):
-            uow.remove(TermDecision, one.id)
+        proposals.decide_value("one", *kept, person=OFFICER, uow=uow, clock=table.site.clock)
         uow.commit()
     if way == "table":
         table.do("take-out", "Edith Crabtree")
@@ -75,7 +74,7 @@ def test_a_keep_also_ends_for_a_form_that_stands_in_no_document_just_then(table,
     table.site.withdraw("two")
     (table.second if op == "disagree" else table).do(op, "Edith Crabtree")
     table.upload(three=SECOND)
-    assert table.states("three", "Mrs Crabtree") == ["open" if op == "disagree" else "accepted"]
+    assert table.states("three", "Mrs Crabtree") == ["accepted"]
 
 
 @pytest.mark.parametrize("words", ["Edith Crabtree", "Dewsbury"])
@@ -169,13 +168,13 @@ class TestAtOnce:
 
     def test_two_who_decide_one_row_at_once_lose_nothing(self, table, monkeypatch):
         """Whoever is not refused has their way, and a document that is stored meanwhile follows."""
-        site, has_decisions = table.site, term_decisions.has_decisions
+        site, follow_rules = table.site, reconciling.follow_rules
 
         def run_together(*works):
             meeting, met = threading.Barrier(2), set()
 
             def meet(*arguments):
-                found = has_decisions(*arguments)
+                found = follow_rules(*arguments)
                 if threading.get_ident() not in met:
                     met.add(threading.get_ident())
                     with suppress(threading.BrokenBarrierError):
@@ -183,7 +182,7 @@ class TestAtOnce:
                 return found
 
             with monkeypatch.context() as patch, ThreadPoolExecutor(2) as pool:
-                patch.setattr(term_decisions, "has_decisions", meet)
+                patch.setattr(reconciling, "follow_rules", meet)
                 return list(pool.map(lambda work: work(), works))
 
         def prepare(person, op, words):

@@ -11,8 +11,9 @@ from services.redaction.domain.found_names import FileFindings, IndexKey
 from services.redaction.domain.records import CaseRegister, EditionState
 from services.redaction.engine.taken_words import Taken, TakenWords
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.reading import name_search, reviews
-from services.redaction.handlers.reading.registers import SALT
+from services.redaction.handlers.documents import reviews
+from services.redaction.handlers.documents.stored_register import SALT
+from services.redaction.handlers.rules import name_search
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.builders.redaction.case_names import MISSED
@@ -75,7 +76,7 @@ def test_one_decision_takes_them_out_under_one_label_but_no_everyday_words(table
     site = table.site
     table.upload(source=SOURCE, other=f"{OTHER} She wore a golden anchor.")
     made = _select(table, "source", SOURCE, PUB, **how)
-    table.do("take-out", PUB)
+    for_case = table.do("take-out", PUB)
     table.upload(late=f"Again: {OTHER}")
     site.add_name("Father", "Derek")
     site.work()
@@ -87,6 +88,9 @@ def test_one_decision_takes_them_out_under_one_label_but_no_everyday_words(table
         site, site.editions("late", EditionState.PROVED)[0]
     )
     Bench(site, "source").undo(made)
+    site.work()
+    assert _list_spread(table, "source") == [(PUB, "accepted")]  # the row's decision stands
+    table.undo(for_case)
     site.work()
     assert _list_spread(table, "other") == []
 

@@ -25,7 +25,8 @@ from services.redaction.domain.records import EditionState, ProposalState, Revie
 from services.redaction.domain.register import load_register
 from services.redaction.engine import shown_pages
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.reading import readings, reviews, verifier_readings
+from services.redaction.handlers.documents import reviews
+from services.redaction.handlers.reading import readings, verifier_readings
 from services.redaction.readers.host.client import ReadResult
 from shared.domain.audience import Audience
 from shared.ports.vault import Actor

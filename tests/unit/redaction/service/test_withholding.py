@@ -10,7 +10,7 @@ from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.domain.residual import RiskKind
 from services.redaction.engine import pipeline
 from services.redaction.handlers.deciding import withholding
-from services.redaction.handlers.reading import reviews
+from services.redaction.handlers.documents import reviews
 from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict, Invalid, Refused
 from tests.builders import files

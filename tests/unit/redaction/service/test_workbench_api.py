@@ -12,6 +12,7 @@ from services.redaction.domain.records import EditionState
 from services.redaction.domain.register import load_register
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.deciding import page_views
+from tests.builders.redaction.case_table import CaseTable
 from tests.builders.redaction.room import paragraphs, worded_pages
 from tests.builders.redaction.site import APPROVER, OFFICER
 from tests.builders.redaction.workbench import COLLEAGUE, TEXT, bench
@@ -71,12 +72,15 @@ def test_two_people_deciding_at_once_lose_nothing_and_are_told(bench):
 
 @pytest.mark.parametrize("state", ["accepted", "rejected"])
 def test_everywhere_holds_for_open_and_later_documents_until_it_is_undone(bench, state):
-    """Whoever made it is an author of the later document too."""
+    """A Keep holds once the second reader has agreed."""
     second = bench.another("doc-2", "Aunt Carol rang.")
     made = bench.decide(bench.marks("Carol")[:1], state, everywhere=True)
+    if state == "rejected":
+        assert bench.states("Carol") + second.states("Carol") == [state, "open", "open"]
+        CaseTable(bench.site).second.do("agree", "Carol", reason="already-public")
     assert bench.states("Carol") + second.states("Carol") == [state] * 3
     [later] = bench.another("doc-3", "Then Aunt Carol wrote.").marks("Carol")
-    assert (later["state"], later["mine"]) == (state, True)
+    assert (later["state"], later["by_case"]) == (state, True)
     bench.undo(made)
     assert second.states("Carol") == ["open"]
     assert bench.another("doc-4", "And Aunt Carol left.").states("Carol") == ["open"]
@@ -97,13 +101,11 @@ def test_selected_words_are_sought_as_whole_words_in_the_whole_case_and_kept_sea
     found = [mark for one in (bench, second, third) for mark in one.marks("Larch Grove")]
     assert [(mark["label"], mark["state"]) for mark in found] == [("Place 1", "accepted")] * 3
     with bench.site.units.engine.connect() as connection:
-        for name in ("case_decision", "applied_change"):
+        for name in ("term_decision", "sealed_words", "applied_change"):
             table = bench.site.units.tables.metadata.tables[name]
             assert "Larch" not in repr(connection.execute(table.select()).all())
     bench.undo(made)
-    assert not second.marks("Larch Grove")
-    # The document that came since still has them out, so they are asked about.
-    assert bench.states("Larch Grove") + third.states("Larch Grove") == ["open", "accepted"]
+    assert not any(one.marks("Larch Grove") for one in (bench, second, third))
 
 
 def test_a_new_label_says_whose_it_is_and_outlasts_a_change_of_the_register(bench):

@@ -1,0 +1,171 @@
+"""What one audience's edition of a file is to hide, by today's decisions."""
+
+from __future__ import annotations
+
+from dataclasses import fields, replace
+from functools import partial
+from operator import attrgetter
+from typing import Any
+
+from services.redaction.domain.anchored import list_anchored
+from services.redaction.domain.boxes import place_boxes
+from services.redaction.domain.decisions import accepted_spans, span_of
+from services.redaction.domain.passages import concerns
+from services.redaction.domain.reader_notes import list_pictures
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    PageCheck,
+    ProposalState,
+    Region,
+    Review,
+    Spot,
+    SpotState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason, Span
+from services.redaction.editions.page_edition import Region as Box
+from services.redaction.engine import pipeline
+from services.redaction.handlers.approving.action_dates import drop_action_dates
+from services.redaction.handlers.approving.secret_questions import load_file_secrets
+from services.redaction.handlers.approving.subject_access import open_to_requester
+from services.redaction.handlers.documents.authorship import addressee_of
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.labels import REMOVED, reserving
+from services.redaction.handlers.documents.reviews import current_items, open_reading
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Actor, Vault
+from shared.web.titles import titles_of
+
+_TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
+
+
+class FilePlans:
+    """Today's decisions about one file, loaded once for the editions of any number of audiences.
+
+    The case's register is opened, and that is logged, unless the caller has just opened it.
+    """
+
+    def __init__(
+        self,
+        item: Item,
+        reading: Reading,
+        units: UnitOfWorkFactory,
+        vault: Vault,
+        actor: Actor,
+        register: Register | None = None,
+    ) -> None:
+        self._item, self._reading = item, reading
+        self._units, self._vault, self._actor = units, vault, actor
+        with units() as uow:
+            self._review = review = uow.get(Review, item.document)
+            record = uow.get(CaseRegister, item.case)
+            self._passages = passages_of(review, uow)
+            self._files = {one.id: one for one in current_items(review, uow)}
+            self._proposals = sorted(find_proposals(item, uow), key=attrgetter("id"))
+            self._regions = uow.find(Region, item=item.id)
+            self._pictures = {f"{item.id}.{part}": note for part, note in list_pictures(reading)}
+            self._covers = uow.find(Region, item=tuple(self._pictures))
+            self._decided = uow.find(Spot, item=item.id, state=(SpotState.COVERED, SpotState.LEFT))
+            self._checks = uow.find(PageCheck, item=item.id)
+            self._title = LETTER_TITLE if addressee_of(review.id, uow) else "Redacted document"
+            named = titles_of([review.id], uow)[review.id]
+        self._purpose = named.purpose
+        if named.purpose in _TITLED:
+            self._title = named.title
+        self._register = register or open_register(record, vault, actor).register
+        self._accepted = accepted_spans(self._proposals)
+        self._texts = {item.id: reading.text}
+
+    def plan(
+        self, audience: Audience, *, open_too: bool = False, as_relative: bool = False
+    ) -> pipeline.Wanted:
+        """All that decides one audience's edition; see ``wanted_for``."""
+        item, reading, register = self._item, self._reading, self._register
+        units, vault, proposals = self._units, self._vault, self._proposals
+        undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
+        withheld = withheld_from(audience, item.id, self._passages, register, self._open_text)
+        secrets = (
+            None if open_too else load_file_secrets(item, reading.text, register, units, vault)
+        )
+        spans = sorted([*self._accepted, *undecided, *self._list_notes_on_hidden(audience)])
+        if (self._purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
+            spans = drop_action_dates(spans, reading, self._review, register, units, vault)
+        wanted = pipeline.Wanted(
+            audience=audience,
+            register=register,
+            spans=spans,
+            # Its recipients know it by its number in their own bundle; ours would mislead them.
+            title=self._title if item.path == "0" else "Redacted attachment",
+            reviewed=[check.page for check in self._checks],
+            kept=[
+                (p.start, p.end)
+                for p in proposals
+                if p.state is ProposalState.REJECTED and p.detector != BY_SENDER
+            ],
+            withheld=withheld,
+            held_back=[one.path[2:] for one in self._files.values() if one.state == "quarantined"],
+            secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
+            passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in self._decided],
+        )
+        wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
+        if not self._regions:
+            return wanted
+        place = partial(
+            place_boxes, self._regions, proposals, reading, wanted.spans, audience, wanted.register
+        )
+        boxes, spans = reserving(item.case, place, units=units, vault=vault)
+        drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]
+        return replace(wanted, regions=drawn, spans=spans)
+
+    def _list_notes_on_hidden(self, audience: Audience) -> list[Span]:
+        """What hangs on removed words, or on a picture that is withheld or has a cover.
+
+        No check can tell whether a caption or a description tells what the cover hides.
+        """
+        gone = {one.item for one in self._covers}
+        gone |= {
+            p.item for p in self._passages if p.takes_file and concerns(p, audience, self._register)
+        }
+        hidden = [note for item, note in self._pictures.items() if item in gone]
+        hidden += [one[:2] for one in self._accepted if one.detector in {BY_HAND, BY_SENDER}]
+        return [
+            Span(*place, Category.OTHER, REMOVED, Reason.DIRECT_ID, BY_HAND, 1.0, REMOVED)
+            for place in list_anchored(self._reading, hidden, wholly=True)
+        ]
+
+    def _open_text(self, file: str) -> str:
+        if file not in self._texts:
+            self._texts[file] = open_reading(self._files[file], self._vault, self._actor).text
+        return self._texts[file]
+
+
+def wanted_for(
+    item: Item,
+    reading: Reading,
+    audience: Audience,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    actor: Actor,
+    *,
+    open_too: bool = False,
+    as_relative: bool = False,
+) -> pipeline.Wanted:
+    """All that decides one edition; with ``open_too``, what is undecided counts as taken out.
+
+    With ``as_relative``, a subject access requester reads no more than any relative.
+    """
+    plans = FilePlans(item, reading, units, vault, actor)
+    return plans.plan(audience, open_too=open_too, as_relative=as_relative)
+
+
+def freeze_plan(wanted: pipeline.Wanted) -> pipeline.Wanted:
+    """The same with tuples for lists: hashable, if it has no secrets and is no paper."""
+    values = ((one.name, getattr(wanted, one.name)) for one in fields(wanted))
+    lists: dict[str, Any] = {name: tuple(its) for name, its in values if isinstance(its, list)}
+    return replace(wanted, **lists)

@@ -1,0 +1,18 @@
+"""Refuses a label or a role that holds what the case hides."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.redaction.handlers.rules.reconciling import open_rules
+from shared.domain.errors import Invalid
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+
+def refuse_secret_labels(
+    case: str, labels: Sequence[str], code: str, units: UnitOfWorkFactory, vault: Vault
+) -> None:
+    """Raise Invalid ``code`` if one does: anybody may come to read a label."""
+    if any(map(open_rules(case, units, vault).is_telling, labels)):
+        raise Invalid(code, "A label holds words that are taken out or withheld. Choose others.")

@@ -1,0 +1,1 @@
+"""What is stored of a case's documents and their copies, for every step above to use."""

@@ -1,0 +1,75 @@
+"""Facts about a whole case, of which only the documents that have changed are loaded again.
+
+The unit of work gives a document a new random ``ChangeToken`` whenever it writes the document's
+review, files, prints, findings or proposals. No handler does, so none can forget to. Tokens are
+read in the caller's transaction, so a result is never older than what that transaction sees.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, TypeVar, cast
+
+from services.redaction.domain.records import Item, Proposal, Review
+from services.redaction.handlers.documents.caches import MINUTE, Cache
+from shared.ports.records import ChangeToken
+from shared.ports.unit_of_work import UnitOfWork
+
+P = TypeVar("P")
+W = TypeVar("W")
+_LIFETIME = 2 * MINUTE
+_MOST_FACTS = 64  # of all cases together; a case at work has about eight
+_MOST_PROPOSALS = 30_000
+
+
+@dataclass(frozen=True, slots=True)
+class _Derived:
+    """One fact as of these ``tokens``, with the part of it that each document gave."""
+
+    tokens: Mapping[str, str] | None = None
+    parts: Mapping[str, Any] = field(default_factory=dict)
+    whole: Any = None
+
+
+_DERIVED: Cache[list[_Derived]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=True)
+_PROPOSALS: Cache[tuple[Proposal, ...]] = Cache(
+    None, _LIFETIME, _MOST_PROPOSALS, lambda found: 10 + len(found)
+)
+
+
+def derive_from_documents(
+    case: str,
+    uow: UnitOfWork,
+    key: Hashable,
+    load: Callable[[tuple[str, ...]], Mapping[str, P]],
+    join: Callable[[Mapping[str, P]], W],
+) -> W:
+    """``join(load(documents))`` for all documents of a case, given to ``join`` in order of id.
+
+    ``load`` answers by document, and may leave any out. It must read only records that renew a
+    token. ``key`` names the fact, and holds all else that ``load`` and ``join`` depend on. Their
+    results are shared and must not be changed.
+    """
+    tokens = {document: "" for (document,) in uow.tally(Review, ("id",), case=case)}
+    tokens.update(uow.tally(ChangeToken, ("id", "token"), case=case).keys())
+    tokens.pop(case, None)  # that of its decisions
+    latest = _DERIVED.get((case, key), lambda: [_Derived()])
+    known = latest[0]
+    if known.tokens != tokens:
+        same = {document for document, _ in tokens.items() & (known.tokens or {}).items()}
+        parts = {document: part for document, part in known.parts.items() if document in same}
+        parts |= load(tuple(sorted(tokens.keys() - same)))
+        unchanged = known.tokens is not None and parts == known.parts
+        whole = known.whole if unchanged else join(dict(sorted(parts.items())))
+        known = latest[0] = _Derived(tokens, parts, whole)
+    return cast(W, known.whole)
+
+
+def find_proposals(item: Item, uow: UnitOfWork) -> tuple[Proposal, ...]:
+    """The proposals of a file in order of their start, loaded once for each state of it."""
+    token = tuple(uow.tally(ChangeToken, ("token",), id=item.document))
+    return _PROPOSALS.get(
+        (item.case, item.id, token),
+        lambda: tuple(uow.find(Proposal, item=item.id, order_by="start")),
+    )

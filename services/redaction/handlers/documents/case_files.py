@@ -1,0 +1,87 @@
+"""The files of a case that are under review, and their bare text."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from services.redaction.domain.reader_notes import Range
+from services.redaction.domain.reading_json import extract_notes, extract_text
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+    Spot,
+    SpotState,
+)
+from services.redaction.handlers.documents.by_document import derive_from_documents
+from services.redaction.handlers.documents.reviews import reading_context
+from shared.domain.document_names import name_key_set
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, Vault
+from shared.sealed_text import ignore_destroyed_key
+
+SEARCHER = Actor("redaction", "find-secrets")
+
+OPENED_AT_ONCE = 8
+"""Each opening waits for the log's disk, and those that wait together share one write."""
+
+
+def list_files(case: str, uow: UnitOfWork) -> list[Item]:
+    """The readable files of the documents under review, in the order of the documents."""
+    return [item for _, item in list_files_with_reviews(case, uow)]
+
+
+def list_files_with_reviews(case: str, uow: UnitOfWork) -> list[tuple[Review, Item]]:
+    """Each document under review with each of its readable files, in the documents' order."""
+
+    def join(by_document: Mapping[str, list[tuple[Review, Item]]]) -> list[tuple[Review, Item]]:
+        files = (file for its in by_document.values() for file in its)
+        return sorted(files, key=lambda file: (file[0].number, file[1].path, file[1].id))
+
+    return list(derive_from_documents(case, uow, "files", partial(find_files, uow=uow), join))
+
+
+def find_files(documents: Sequence[str], uow: UnitOfWork) -> dict[str, list[tuple[Review, Item]]]:
+    """For each of these documents that is under review, its readable files in order."""
+    reviews = {one.id: one for one in uow.find(Review, id=documents, state=UNDER_REVIEW)}
+    files: dict[str, list[tuple[Review, Item]]] = {key: [] for key in reviews}
+    for item in uow.find(Item, document=tuple(reviews), state="read", order_by="path"):
+        if item.version == reviews[item.document].version:
+            files[item.document].append((reviews[item.document], item))
+    return files
+
+
+def open_text(item: Item, vault: Vault, actor: Actor = SEARCHER) -> str:
+    """A file's text without its layout, or nothing if it was destroyed. The opening is logged."""
+    with ignore_destroyed_key():
+        return extract_text(vault.read(item.reading, reading_context(item), actor))
+    return ""
+
+
+def open_noted_text(item: Item, vault: Vault, actor: Actor) -> tuple[str, Sequence[Range]]:
+    """The same with the ranges of its reader's notes, where they are recorded."""
+    with ignore_destroyed_key():
+        data = vault.read(item.reading, reading_context(item), actor)
+        return extract_text(data), extract_notes(data)
+    return "", ()
+
+
+def list_documents(case: str, uow: UnitOfWork) -> list[str]:
+    """The ids of all documents that a case ever had."""
+    return sorted(key for (key,) in uow.tally(Review, ("id",), case=case))
+
+
+def list_undecided(case: str, uow: UnitOfWork) -> set[str]:
+    """The ids of the documents with a mark or a picture that nobody has decided."""
+    marks = uow.tally(Proposal, ("document",), case=case, state=ProposalState.OPEN)
+    return {
+        key for (key,) in marks | uow.tally(Spot, ("document",), case=case, state=SpotState.OPEN)
+    }
+
+
+def is_source(item: Item) -> bool:
+    """Whether a file is destroyed with the case's source documents; a review's paper is not."""
+    return name_key_set(item.case, item.document) != item.case

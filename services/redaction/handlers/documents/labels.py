@@ -1,0 +1,124 @@
+"""The case's labels for what nobody registered: kept sealed, and the same wherever they are shown.
+
+A label is kept when it is first shown to anybody, so the workbench, a preview and every edition
+agree, and two that are made side by side never give one label to two people.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import TypeVar
+
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.registered.matcher import REGISTERED
+from services.redaction.domain.decisions import span_of
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.policy import labelled
+from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
+from services.redaction.domain.register import Register
+from services.redaction.engine.verifier_matches import with_disputed
+from shared.domain.errors import Invalid
+from shared.ports.retry import COMMIT_RACES, is_write_conflict, retry_transaction
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+LABELS = "redaction-labels"
+REMOVED = "Removed"
+"""The neutral label. It stands for no one person or place, so it is never renamed in the case."""
+T = TypeVar("T")
+_FIND_REGISTERED = with_disputed(partial(detect, detectors=(REGISTERED,)))
+
+
+def check_label(label: str, register: Register) -> None:
+    """Raise Invalid ``label-identifies`` if a typed label holds a value of the register."""
+    found = () if register.entry(label) else _FIND_REGISTERED(label, register)
+    if any(span.detector == REGISTERED.name for span in found):
+        raise Invalid(
+            "label-identifies",
+            "This label holds a name or detail from the register, and recipients would read it. "
+            "Use a role, for example Neighbour 1.",
+        )
+
+
+def has_case_label(mark: Proposal, register: Register) -> bool:
+    """Whether a mark names a person or place whose label the case keeps, not the register."""
+    return (
+        mark.category in NAMED
+        and mark.label != REMOVED
+        and mark.detector != REGISTERED.name
+        and not register.entry(mark.entry)
+    )
+
+
+def open_labels(record: CaseRegister, vault: Vault) -> Labeller:
+    """The labels that the case has handed out."""
+    return Labeller(open_assigned(record, vault))
+
+
+def open_assigned(record: CaseRegister, vault: Vault) -> dict[str, str]:
+    """Their ``Labeller.assigned``."""
+    sealed = record.sealed_labels
+    return dict(json.loads(vault.open_value(record.id, LABELS, sealed))) if sealed else {}
+
+
+def open_successors(record: CaseRegister, vault: Vault) -> Labeller:
+    """Only which labels gave way to which, for ``in_use``. That seldom changes."""
+    return Labeller(
+        {key: one for key, one in open_assigned(record, vault).items() if key[:2] == ">|"}
+    )
+
+
+def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
+    """The record with these labels, to be saved."""
+    text = json.dumps(labeller.assigned, sort_keys=True, ensure_ascii=False)
+    return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))
+
+
+def reserving(
+    case: str, use: Callable[[Labeller], T], *, units: UnitOfWorkFactory, vault: Vault
+) -> T:
+    """What ``use`` makes with the case's labels; those that it needed anew are kept first.
+
+    Raises Conflict when others kept changing them meanwhile.
+    """
+
+    def attempt() -> T:
+        with units() as uow:
+            record = uow.get(CaseRegister, case)
+        labeller = open_labels(record, vault)
+        before = dict(labeller.assigned)
+        made = use(labeller)
+        if labeller.assigned != before:
+            changed = with_labels(record, labeller, vault)
+            with units() as uow:
+                uow.save(changed)
+                uow.commit()
+        return made
+
+    return retry_transaction(attempt, races=COMMIT_RACES, is_race=is_write_conflict)
+
+
+def proposal_labels(
+    text: str, proposals: Sequence[Proposal], register: Register, labeller: Labeller
+) -> dict[str, str]:
+    """By id, the label that editions write for each proposal of one file, once it is taken out."""
+    ordered = sorted(proposals, key=lambda one: (one.start, one.end))
+    out = [one for one in ordered if one.state is not ProposalState.REJECTED]
+    labels = _labels(text, out, register, labeller)
+    if len(out) == len(ordered):
+        return labels
+    # What is kept uses up no number.
+    known = set(labeller.assigned.values())
+    would = _labels(text, ordered, register, Labeller(labeller.assigned))
+    return {p.id: would[p.id] if would[p.id] in known else p.label for p in ordered} | labels
+
+
+def _labels(
+    text: str, proposals: Sequence[Proposal], register: Register, labeller: Labeller
+) -> dict[str, str]:
+    spans = labelled(text, [span_of(one) for one in proposals], register, labeller)
+    return {one.id: span.label for one, span in zip(proposals, spans, strict=True)}

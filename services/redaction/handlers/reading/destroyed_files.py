@@ -1,0 +1,213 @@
+"""Forgets the hashes of destroyed files, and holds their surviving copies to the rules."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.registered.matcher import REGISTERED
+from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
+from services.redaction.domain.file_titles import FileTitle
+from services.redaction.domain.found_names import FileFindings
+from services.redaction.domain.records import (
+    CaseRegister,
+    Edition,
+    EditionState,
+    Item,
+    ItemPrint,
+    Proposal,
+    ProposalState,
+    RiskAnswer,
+)
+from services.redaction.domain.second_reading import PassageAnswer, SendBack
+from services.redaction.domain.secret_records import Likeness
+from services.redaction.domain.spans import Category
+from services.redaction.domain.term_records import FileTerms
+from services.redaction.domain.terms import derive_id
+from services.redaction.domain.workbench_records import AppliedChange, PageCopy
+from services.redaction.engine.kept_values import select_hidden
+from services.redaction.handlers.documents.caches import MINUTE, Cache
+from services.redaction.handlers.documents.case_files import is_source
+from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
+from services.redaction.handlers.documents.labels import open_labels, with_labels
+from services.redaction.handlers.documents.reviews import edition_context
+from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.reading.readings import ReadFile
+from services.redaction.handlers.rules.case_rules import CaseRules
+from services.redaction.handlers.rules.case_terms import load_terms
+from services.redaction.handlers.rules.closing import announce_closed
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.taken_words import open_index_key, store_hidden_words
+from services.redaction.handlers.rules.word_rules import load_word_rules
+from shared.contracts.envelope import Event
+from shared.domain.audience import Audience
+from shared.domain.errors import Corrupt, Invalid
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Actor, Vault
+from shared.sealed_text import ignore_destroyed_key
+
+_CHECKER = Actor("redaction", "check-copies")
+_TEXTS: Cache[str] = Cache(None, 15 * MINUTE, 16 << 20, len)
+
+
+def list_destroyed(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:
+    """The agencies' files, if the case's source documents were destroyed."""
+    if open_index_key(case, units, vault):
+        return []
+    with units() as uow:
+        return list(filter(is_source, uow.find(Item, case=case)))
+
+
+def forget_hashes(item: Item, uow: UnitOfWork, vault: Vault) -> None:
+    """Remove what would let a guess at a file's words be tested; a second call does nothing.
+
+    Marks keep the hash of words that the case still hides, or that its copies show.
+    """
+    blank = FileFindings(
+        item.id,
+        item.case,
+        item.document,
+        item.version,
+        by_model=False,
+        listed=b"",
+        names=b"",
+        words=b"",
+    )
+    if uow.find(FileFindings, id=item.id) == [blank]:
+        return
+    uow.remove(FileFindings, item.id)
+    uow.add(blank)
+    uow.remove(ItemPrint, item.id)
+    rows: list[FileTerms | PageCopy | Likeness] = [
+        *uow.find(FileTerms, item=item.id),
+        *uow.find(PageCopy, document=item.document, item=item.id),
+        *uow.find(PageCopy, source_document=item.document, source_item=item.id),
+        *uow.find(Likeness, case=item.case),
+    ]
+    for row in rows:
+        uow.remove(type(row), row.id)
+    stored = load_word_rules(item.case, uow, vault).stored
+    known = {one.fingerprint for its in stored.values() for one in its}
+    is_shared = uow.count(Edition, item=item.id, state=LIVE)
+    for mark in uow.find(Proposal, item=item.id):
+        stays = mark.fingerprint in known or (is_shared and mark.state is ProposalState.REJECTED)
+        none = derive_id(mark.id)
+        uow.save(replace(mark, fingerprint=mark.fingerprint if stays else none, anchor=none))
+    for answer in uow.find(RiskAnswer, document=item.document, version=item.version):
+        uow.save(replace(answer, passages=None))
+        for key in answer.passages or ():
+            uow.remove(PassageAnswer, f"{key}.{answer.id}")
+
+
+def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
+    """``document.deleted``: of a wrong child's file, keep only what was hidden for the case."""
+    document = event.body["document"]
+    with ignore_destroyed_key():
+        for item in uow.find(Item, document=document):
+            rules = load_word_rules(event.case, uow, vault)
+            own = rules.stored.get(item.id, ())
+            store_hidden_words(
+                item, [w for w in own if rules.decisions.find_binding(w.term)], uow, vault
+            )
+            forget_hashes(item, uow, vault)
+        for kind in (Proposal, FileTitle, RiskAnswer, AppliedChange):
+            for (key,) in uow.tally(kind, ("id",), document=document):
+                uow.remove(kind, key)
+        uow.remove(SendBack, document)
+        for edition in uow.find(Edition, document=document):
+            uow.save(replace(edition, sealed_title=None))
+        if uow.count(CaseRegister, id=event.case):
+            reconcile_case(event.case, None, uow, vault, event.occurred_at)
+            _forget_names(event.case, uow, vault)
+
+
+def _forget_names(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Drop the names behind labels that nothing bears any more; no label is handed out again."""
+    loaded, rules = load_terms(case, uow, vault), load_word_rules(case, uow, vault)
+    labeller = open_labels(loaded.record, vault)
+    borne = {one.row.name for one in loaded.terms.list_all()}
+    borne |= {one.name_row(labeller)[0] for its in rules.stored.values() for one in its}
+    for key, label in list(labeller.assigned.items()):
+        if label not in borne and not key.startswith(("#|", "!|", ">|")):
+            labeller.keep(f"#|{label}", labeller.assigned.pop(key))
+    uow.save(with_labels(loaded.record, labeller, vault))
+
+
+def close_surviving_copies(
+    items: Sequence[Item], rules: CaseRules, read: ReadFile, units: UnitOfWorkFactory, vault: Vault
+) -> None:
+    """Withdraw the copies of destroyed files that certainly show what was hidden since.
+
+    Each is read in its source's place. It cannot be made again, so its manager is told.
+    """
+    with units() as uow:
+        version = uow.get(CaseRegister, rules.case).version
+        editions = uow.find(Edition, item=[one.id for one in items], state=EditionState.PROVED)
+    times = [one.binds_since for one in rules.words.binding] + [
+        one.added_at for one, _ in rules.passages
+    ]
+    closed = []
+    for edition in editions:
+        if edition.register_version < version or any(
+            at and at >= edition.approved_at for at in times
+        ):
+            try:
+                text = _TEXTS.get(edition.sha256, partial(_read_copy, edition, read, vault))
+            except (Invalid, Corrupt):
+                closed.append(edition.id)  # nobody can say that it is clean
+            else:
+                closed += [edition.id] * _shows_hidden(edition, text, rules, units, vault)
+
+    def close() -> None:
+        if live := uow.find(Edition, id=closed, state=LIVE):
+            for one in live:
+                withdraw_edition(one, "register-changed", uow)
+            announce_closed(rules.case, len(live), uow)
+
+    commit_with_retry(close, uow := units())
+
+
+def _read_copy(edition: Edition, read: ReadFile, vault: Vault) -> str:
+    return read(vault.open(edition.object, edition_context(edition), _CHECKER)).reading.text
+
+
+def _shows_hidden(
+    edition: Edition, text: str, rules: CaseRules, units: UnitOfWorkFactory, vault: Vault
+) -> bool:
+    audience, since, register = (
+        Audience.parse(edition.audience),
+        edition.approved_at,
+        rules.register,
+    )
+    with units() as uow:
+        salt, is_requested = open_salt(rules.case, uow, vault), is_requesters_copy(edition, uow)
+        kept = uow.find(Proposal, item=edition.item, state=ProposalState.REJECTED)
+    passed = {one.fingerprint for one in kept if matches_register(one)}
+    named = [
+        one
+        for one in detect(text, register, detectors=(REGISTERED,))
+        if one.detector == REGISTERED.name
+    ]
+    spared = {Category.STAFF} if is_requested else set()
+    values = {
+        text[one.start : one.end]
+        for one in named
+        if not is_unsure(one.detector, one.confidence) and one.category not in spared
+    }
+    return bool(
+        select_hidden(
+            {one for one in values if fingerprint(salt, one) not in passed}, register, audience
+        )
+        or any(
+            place.certain and one.added_at >= since
+            for one, place in rules.find_passages(text, audience)
+        )
+        or any(
+            certain and span.category not in spared and (one.binds_since or since) >= since
+            for one, span, certain in rules.find_words(text, audience, named)
+        )
+    )

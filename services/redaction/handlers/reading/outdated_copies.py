@@ -1,0 +1,174 @@
+"""After an upgrade: holds each case to today's rules, and withdraws the copies that break them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+from itertools import chain
+
+from services.redaction.domain.copies import find_stretches, list_moved
+from services.redaction.domain.passages import Passage, concerns, list_unnamed
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    CaseRegister,
+    Edition,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+)
+from services.redaction.domain.secret_records import SecretSearch
+from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.handlers.documents.case_files import list_files
+from services.redaction.handlers.documents.kept_values import shows_unexplained_value
+from services.redaction.handlers.documents.stored_register import open_register, own_part
+from services.redaction.handlers.documents.withdrawals import (
+    LIVE,
+    withdraw_for_approval,
+)
+from services.redaction.handlers.reading.copies import OpenWords
+from services.redaction.handlers.reading.ended_versions import supersede
+from services.redaction.handlers.rules.checked_pages import reopen_unseen
+from services.redaction.handlers.rules.closing import Closings, list_copies, name_copies
+from services.redaction.handlers.rules.name_search import index_file, pass_over
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from shared.domain.audience import Audience
+from shared.domain.errors import LockgateError
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Actor, Vault
+from shared.sealed_text import ignore_destroyed_key
+
+_CHECKER = Actor("redaction", "check-copies")
+
+
+def check_older_cases(units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Hold each case of an earlier release to today's rules, once.
+
+    What those releases did not record is recorded, and each copy that may not be open is withdrawn.
+    A case that fails is tried again at the next call, and its error raised after all the others.
+    """
+    with units() as uow:
+        cases = _list_older(uow)
+    failures = []
+    for case in cases:
+        try:
+            _check_case(case, units, vault)
+        except LockgateError as error:
+            failures.append(error)
+    if failures:
+        raise failures[0]
+
+
+def list_copies_to_close(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tuple[str, str]]:
+    """The reference of each older case with the copies that its decisions close; none is closed."""
+    with units() as uow:
+        cases = _list_older(uow)
+    for record in cases:
+        with ignore_destroyed_key(), units() as uow:  # never committed
+            closings = Closings(record.id, uow)
+            for item in list_files(record.id, uow):
+                _renew_file(item, uow, vault)
+            reconcile_case(record.id, None, uow, vault, record.changed_at)
+            if closed := closings.list_ids():
+                yield record.reference, name_copies(list_copies(record.id, closed, uow))
+
+
+def _list_older(uow: UnitOfWork) -> list[CaseRegister]:
+    states = uow.tally(CaseRegister, ("id", "copies_checked", "rules_checked"))
+    return uow.find(CaseRegister, id=[key for key, *checked in states if not all(checked)])
+
+
+def _renew_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
+    """Give it today's index, and have it searched again for what goes with withheld passages."""
+    with pass_over(item):
+        index_file(item, uow, vault)
+        for search in uow.find(SecretSearch, id=item.id):
+            uow.save(replace(search, origins=()))
+
+
+def _check_case(record: CaseRegister, units: UnitOfWorkFactory, vault: Vault) -> None:
+    def finish() -> None:
+        reconcile_case(case, None, uow, vault, record.changed_at)
+        uow.save(replace(uow.get(CaseRegister, case), copies_checked=True, rules_checked=True))
+
+    case, uow = record.id, units()
+    if not record.copies_checked:
+        commit_with_retry(partial(_close_replaced, case, uow), uow)
+        with ignore_destroyed_key():
+            _record_relatives(case, units, vault)
+            _record_stretches(case, units, vault)
+            _withdraw_unexplained(case, units, vault)
+    for item in commit_with_retry(partial(list_files, case, uow), uow):
+        commit_with_retry(partial(_renew_file, item, uow, vault), uow)
+    commit_with_retry(finish, uow)
+
+
+def _withdraw_unexplained(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Withdraw the copies that show a kept registered value for which nobody gave a reason."""
+    with units() as uow:
+        kept = uow.tally(Proposal, ("item",), case=case, state=ProposalState.REJECTED)
+        editions = [one for one in uow.find(Edition, case=case, state=LIVE) if (one.item,) in kept]
+    for edition in editions:
+        with units() as uow:
+            if shows_unexplained_value(edition, uow, vault, _CHECKER):
+                withdraw_for_approval(uow.find(Edition, id=edition.id, state=LIVE), uow)
+                uow.commit()
+
+
+def _close_replaced(case: str, uow: UnitOfWork) -> None:
+    replaced = tuple(key for (key,) in uow.tally(Review, ("replaces",), case=case) if key)
+    for review in uow.find(Review, id=replaced) if replaced else ():
+        supersede(review, uow)
+
+
+def _record_relatives(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    """A passage of an earlier release stays open to the grown-up relatives on today's register.
+
+    If that changed since the passage was withheld, only to those for whom something was approved.
+    """
+    with units() as uow:
+        record = uow.get(CaseRegister, case)
+    register = own_part(record, open_register(record, vault, _CHECKER).register)
+    with units() as uow:
+        uow.save(replace(record, relatives=register.relatives))  # stale if it changed meanwhile
+        outdated, approved = {}, uow.tally(Edition, ("audience",), case=case)
+        for old in (one for one in uow.find(Passage, case=case) if one.shown_to is None):
+            unchanged = record.changed_at <= old.withheld_at
+            known = [one for one in register.relatives if unchanged or (one,) in approved]
+            passage = replace(old, shown_to=list_unnamed(old.audiences, known))
+            uow.save(passage)
+            for one in uow.find(Edition, document=old.document, version=old.version, state=LIVE):
+                reader = Audience.parse(one.audience)
+                if concerns(passage, reader) and not concerns(old, reader):
+                    outdated[one.id] = one
+        withdraw_for_approval(list(outdated.values()), uow)
+        uow.commit()
+
+
+def _record_stretches(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    with units() as uow:
+        live = tuple(key for (key,) in uow.tally(Review, ("id",), case=case, state=UNDER_REVIEW))
+        pairs = uow.tally(
+            PageCopy, ("item", "source_item"), document=live, source_document=live, same=True
+        )
+        items = {one.id: one for one in uow.find(Item, case=case)}
+    for key, source_key in sorted(pairs):
+        words = OpenWords(vault)
+        own, source = words.open(items[key]), words.open(items[source_key])
+        if not own or not source:
+            continue
+        with units() as uow:
+            where = {"document": items[key].document, "item": key, "source_item": source_key}
+            spared = []
+            for copy in uow.find(PageCopy, same=True, **where):
+                runs = copy.list_runs()
+                if moved := tuple(chain.from_iterable(list_moved(own, source, runs))):
+                    # Release 0.3.0 compared words without their columns.
+                    uow.save(replace(copy, same=False, differences=moved, checked_by=""))
+                    spared += [copy] if copy.checked_by else []
+                else:
+                    uow.save(replace(copy, stretches=find_stretches(own, source, runs)))
+            reopen_unseen(case, spared, uow)
+            uow.commit()
