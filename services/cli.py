@@ -629,6 +629,14 @@ def fsck(*, deep: bool, running: bool, strict: bool, as_json: bool) -> None:
 
 
 @cli.command()
+def copies_to_close() -> None:
+    """After migrate, list the copies that the first start will close. Closes none."""
+    from services.commands.closing_copies import print_copies_to_close
+
+    print_copies_to_close()
+
+
+@cli.command()
 @click.option("--remove-orphans", is_flag=True, help="Remove blobs unclaimed for a week.")
 def scrub(*, remove_orphans: bool) -> None:
     """Read every stored object now and authenticate each byte; list what is lost or altered."""

@@ -10,7 +10,7 @@ from services.intake import api, inner_api, pages, queue_names
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
-from services.intake.handlers import case_records, checking, deadlines, naming, uploads
+from services.intake.handlers import case_records, checking, deadlines, naming, uploads, wrong_files
 from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.chronologies import on_chronology_read
 from services.intake.handlers.desk import Desk, Partnership, Viewers
@@ -34,6 +34,7 @@ from services.intake.review.handlers.unsent_packs import PackResumer
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
 from services.intake.stored_texts import submit_stored_texts
+from services.intake.views.read_log import log_readings, watch_readings
 from shared.contracts.envelope import Event
 from shared.domain.access_tokens import Verify
 from shared.domain.calendar import Calendar
@@ -100,7 +101,7 @@ def build(
     staff = PeopleStaff(vault, clock)
     max_upload = min(MAX_SIZE, scanner.max_bytes or MAX_SIZE)
     desk = Desk(
-        vault,
+        watch_readings(vault),
         clock,
         calendar,
         staff,
@@ -130,6 +131,7 @@ def build(
         clock=clock,
         api_tokens=entrance.api_tokens,
     )
+    log_readings(application, vault)
     reports_skips = scanner.reports_skips if isinstance(scanner, SkippingScanner) else None
     checkers = Checkers(scanner.scan, inspector(sandbox), reports_skips, unlock)
     return Service(
@@ -173,7 +175,11 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "schedule.prepared": partial(on_schedule_prepared, desk=desk),
         "chronology.read": on_chronology_read,
         "document.progress": projections.document_progress,
-        "document.quarantined": projections.document_quarantined,
+        "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),
+        "copies.closed": projections.tell_of_closed_copies,
+        "export.agreed": projections.tell_of_export,
+        "deletion.stopped": wrong_files.on_deletion_stopped,
+        "document.deleted": partial(wrong_files.on_document_deleted, desk=desk),
         "document.proposed": projections.document_proposed,
         "document.proved": projections.document_proved,
         "edition.proved": projections.edition_proved,

@@ -59,6 +59,7 @@ from services.redaction.web import (
 )
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import chronology, file_titles
+from services.redaction.web.wrong_child import close_wrong_files
 from shared.contracts.envelope import Event
 from shared.cores import count_cores
 from shared.crypto.framing import Json
@@ -154,6 +155,7 @@ def build(
         verify=verify,
         clock=clock,
     )
+    close_wrong_files(application, units)
     application.config[READS_FIRST] = True  # reading a case writes much, and for long
     return Service(
         name=NAME,

@@ -14,6 +14,7 @@ from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.domain.role_records import RECORDS as ROLE_RECORDS
 from services.storage.handlers import advocates, facts, guest_contacts, released, viewings
+from services.storage.handlers.deletion import on_deletion_agreed
 from services.storage.handlers.family_holds import on_family_hold_changed, on_health_hold_changed
 from services.storage.handlers.label_key import on_roles_changed
 from services.storage.handlers.packs import on_pack_readable
@@ -208,6 +209,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "edition.proved": partial(facts.on_edition_proved, log=log, clock=clock, vault=vault),
         "advocate.admitted": advocates.on_advocate_admitted,
         "request-hold.changed": partial(on_request_hold_changed, log=log),
+        "deletion.agreed": partial(on_deletion_agreed, log=log),
         "case.opened": facts.on_case_opened,
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),

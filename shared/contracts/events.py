@@ -221,6 +221,7 @@ _event(
     agency=_id(),
     person=_id(),
 )
+_event("deletion.agreed", "intake", ("storage.facts",), document=_id(), first=_id(), second=_id())
 _event("document.replaced", "intake", ("redaction.facts", "storage.facts"), document=_id())
 _event(
     "document.withdrawn",
@@ -561,6 +562,8 @@ _event(
     audience=_audience(),
     person=_id(),
 )
+_event("deletion.stopped", "storage", ("intake.facts",), document=_id())
+_event("export.agreed", "storage", ("intake.facts",), person=_id())
 _event("document.deleted", "storage", ("redaction.work", "intake.facts"), document=_id())
 _event("sources.destroyed", "storage", ("redaction.work",), key=_id())
 _event("case.destroyed", "storage", ("intake.facts",), key=_id())

@@ -40,6 +40,11 @@ class Mark:
         """Whether a second reader may call it a false alarm."""
         return self.category not in {REGISTERED, WITHHELD}
 
+    @property
+    def needs_second_reader(self) -> bool:
+        """Whether the case hides the words, so that no manager can pass them alone."""
+        return self.category == PROFESSIONAL
+
     def in_context(self, text: str) -> tuple[str, str, str]:
         """What stands before the marked words in their paragraph, the words, and what follows."""
         before = text[max(0, self.start - _CONTEXT) : self.start].rpartition("\n")[2]

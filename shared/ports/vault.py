@@ -69,6 +69,8 @@ class Actor:
 Facts = Mapping[str, str | int]
 """What an entry of the log says: ids, hashes and codes only."""
 
+WRONG_CHILD = "wrong-child"
+"""The reason of a withdrawal after which no person opens the document's source or reading."""
 COPY_WITHDRAWN = "copy-withdrawn"
 """The code with which opening a withdrawn or replaced edition, or its certificate, is Refused."""
 RELEASE_READ = "release-read"

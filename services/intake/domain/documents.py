@@ -77,6 +77,7 @@ class Document:
     withdraw_reason: str = ""
     revision: int = 0
     channel: Channel | None = None
+    deleted_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -72,8 +72,9 @@ class Message:
 
     @property
     def passable(self) -> bool:
-        """Whether the answer is held back, and only by doubts."""
-        return self.state is MessageState.STOPPED and all(one.passable for one in self.found)
+        """Whether the answer is held back, and only by doubts that a manager can pass."""
+        doubts = (one.passable and not one.needs_second_reader for one in self.found)
+        return self.state is MessageState.STOPPED and all(doubts)
 
 
 def clean_text(field: str, untrusted: str) -> str:

@@ -76,6 +76,8 @@ class CaseNow:
     to_approve: int = 0
     safety_due: tuple[date, ...] = ()
     """When each immediate safety action that is not done is due."""
+    days_since_pack: int = 0
+    """Working days since the rapid review was sent to the Panel."""
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -293,6 +295,8 @@ def _first(name: str, place: Place, *rows: tuple[object, Status, str]) -> Task:
 
 _ANEW = {DecisionState.OPEN: "Edit the decision", DecisionState.COMPLETE: "Write a new decision"}
 _UNACKNOWLEDGED = "The pack is sent: record the acknowledgement when it comes"
+_CHASE_PANEL = "The Panel has not acknowledged the pack: ask whether it arrived"
+_ACKNOWLEDGEMENT_DAYS = 2
 _COVER = "Everybody has signed: the cover of the pack is being checked"
 _CHECKED = "The rapid review is with the redaction officer and the second reader"
 
@@ -361,13 +365,15 @@ def _is_signed_on_hold(now: CaseNow) -> bool:
 def _afterwards(now: CaseNow) -> Iterator[Task]:
     review, complete = now.clock(ClockCode.C5), now.decision is DecisionState.COMPLETE
     sent = now.done(ClockCode.C5) and not review.needless
+    unheard = sent and "acknowledged" in now.lacks
     held = f"The signed pack cannot leave: have {_count(now.unapproved, 'document')} approved"
     yield _first(
         "pack",
         Place.DECISION,
         (complete and now.parked and not sent, Status.URGENT, "Look at what was not delivered"),
         (now.unapproved and not sent, Status.URGENT, f"{held} for the Panel"),
-        (sent and "acknowledged" in now.lacks, Status.WAITING, _UNACKNOWLEDGED),
+        (unheard and now.days_since_pack >= _ACKNOWLEDGEMENT_DAYS, Status.URGENT, _CHASE_PANEL),
+        (unheard, Status.WAITING, _UNACKNOWLEDGED),
         (sent, Status.DONE, ""),
         (review.needless, Status.OPTIONAL, ""),
         (complete, Status.WAITING, "Waiting for the Panel's receipt"),

@@ -44,8 +44,9 @@ class TextCheck:
 
     @property
     def passable(self) -> bool:
-        """Whether it is held back, and only by doubts."""
-        return not self.waiting and bool(self.found) and all(one.passable for one in self.found)
+        """Whether it is held back, and only by doubts that a manager can pass."""
+        doubts = [one.passable and not one.needs_second_reader for one in self.found]
+        return not self.waiting and bool(doubts) and all(doubts)
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,6 +41,7 @@ from services.intake.domain.decisions import Decision, DecisionState
 from services.intake.domain.information_clocks import reckon_requests
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.standing import DueChange, Reminder, Standing, reminder_for
+from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.handlers.timings import keep_timings, started_clocks
@@ -226,6 +227,21 @@ def return_clock(request: AgencyRequest, today: date, calendar: Calendar) -> Clo
     )
 
 
+def is_held_question(request: AgencyRequest, uow: UnitOfWork) -> bool:
+    """Whether it is a reviewer's open question, in words that are held back from the agency."""
+    return bool(request.question and request.state is RequestState.OPEN) and any(
+        one.found for one in uow.find(TextCheck, case=request.case, record=request.id)
+    )
+
+
+def _postpone_if_held(request: AgencyRequest, today: date, uow: UnitOfWork) -> AgencyRequest:
+    """A question's clock starts on the day when its agency can read it."""
+    if request.day0 < today and is_held_question(request, uow):
+        uow.save(replace(request, day0=today))
+        return uow.get(AgencyRequest, request.id)
+    return request
+
+
 def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     """Record and send what changed about every clock of a case; answers how many did."""
     found = uow.get(Case, case)
@@ -233,7 +249,7 @@ def refresh(case: str, cause: str, *, uow: UnitOfWork, desk: Desk) -> int:
     known = {one.id: one for one in uow.find(Standing, case=case)}
     managers = desk.staff.managers(case, uow)
     changed = 0
-    requests = uow.find(AgencyRequest, case=case)
+    requests = [_postpone_if_held(one, today, uow) for one in uow.find(AgencyRequest, case=case)]
     facts = _facts(case, requests, uow)
     views = reckoned(found, facts, calendar, desk)
     times = Timeline.of(facts)

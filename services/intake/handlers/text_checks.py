@@ -18,7 +18,15 @@ from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
-from shared.domain.typed_text import AGENCY, BY_NAME, FOR_PARTNERS, POOL_ENTRY, POOL_NAME, TypedText
+from shared.domain.typed_text import (
+    AGENCY,
+    BY_NAME,
+    FAMILY_TELEPHONE,
+    FOR_PARTNERS,
+    POOL_ENTRY,
+    POOL_NAME,
+    TypedText,
+)
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext
 
@@ -149,7 +157,10 @@ def on_checked(event: Event, uow: UnitOfWork, desk: Desk) -> None:
 def _select_marks(check: TextCheck, found: Sequence[str]) -> tuple[str, ...]:
     marks = [Mark.parse(one) for one in found]
     if _is_identifier(check.typed):
-        marks = [one for one in marks if not one.passable]
+        is_number = check.typed == FAMILY_TELEPHONE.name
+        marks = [
+            one for one in marks if not one.passable or (one.needs_second_reader and is_number)
+        ]
     if check.typed == FOR_PARTNERS.name:
         marks = [one for one in marks if one.category == WITHHELD]
     if check.typed == POOL_NAME.name:
@@ -162,6 +173,7 @@ def _select_marks(check: TextCheck, found: Sequence[str]) -> tuple[str, ...]:
 def _tell_writer(check: TextCheck, uow: UnitOfWork) -> None:
     if check.typed in {POOL_NAME.name, POOL_ENTRY.name}:  # an email would give the case away
         return
+    call_second_reader(check.case, check.id, check.found, uow)
     if check.typed:
         send_notice("text-held-back", check.case, check.id, uow, roles=[Role.MANAGER])
     for record in uow.find(CaseRecord, id=check.record, holds=True):
@@ -169,6 +181,18 @@ def _tell_writer(check: TextCheck, uow: UnitOfWork) -> None:
         send_notice(
             "record-held-back", check.case, check.id, uow, roles=[Role.MANAGER], people=writer
         )
+
+
+def call_second_reader(case: str, about: str, found: Sequence[Mark], uow: UnitOfWork) -> None:
+    """Email the case's second readers if a text waits for one of them."""
+    if select_for_second_reader(found):
+        send_notice("words-to-read", case, about, uow, roles=[Role.REDACTION_APPROVER])
+
+
+def select_for_second_reader(found: Sequence[Mark]) -> list[Mark]:
+    """The marks that only a second reader can pass; none if the text must be changed anyway."""
+    can_leave = all(one.passable for one in found)
+    return [one for one in found if can_leave and one.needs_second_reader]
 
 
 def check_again(case: str, version: int, uow: UnitOfWork) -> None:
@@ -189,8 +213,15 @@ def pass_words(case: str, check_id: str, *, by: str, uow: UnitOfWork, desk: Desk
     check = next(iter(uow.find(TextCheck, id=check_id, case=case)), None)
     if check is None or not check.passable:
         raise Conflict("words-not-passable", "You cannot pass these words. Check the entry again.")
-    _log("record-words-passed", check, by, desk, marks=",".join(check.marks))
-    uow.save(_ask(replace(check, passed=check.marks), uow))
+    record_passed(check, [str(one) for one in check.found], by, uow, desk)
+
+
+def record_passed(
+    check: TextCheck, marks: Sequence[str], by: str, uow: UnitOfWork, desk: Desk
+) -> None:
+    """Log who passed these marks, and have the text checked again."""
+    _log("record-words-passed", check, by, desk, marks=",".join(marks))
+    uow.save(_ask(replace(check, passed=(*check.passed, *marks)), uow))
 
 
 def _log(kind: str, check: TextCheck, by: str, desk: Desk, **facts: str | int) -> None:

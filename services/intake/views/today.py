@@ -219,9 +219,9 @@ def _list_for_officer(now: CaseNow, _: Recording) -> Iterator[Duty]:
 
 
 def _list_for_approver(now: CaseNow, at: Recording) -> Iterator[Duty]:
-    if now.decision and has_doubts(at.case, at.uow):
+    if has_doubts(at.case, at.uow):
         address = f"/cases/{at.case}/decision/second-reading"
-        yield Duty("Read the marked words in the decision", address, Status.URGENT)
+        yield Duty("Read the marked words", address, Status.URGENT)
     if now.to_approve:
         yield Duty(f"Approve redacted documents ({now.to_approve})", "/redaction/")
 

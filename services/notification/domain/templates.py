@@ -458,6 +458,36 @@ _TEMPLATES: dict[str, Words] = {
         "words to change.",
         "/reviews",
     ),
+    "copies-closed": Words(
+        "Redacted copies were closed",
+        "Copies on one of your cases showed words that the case hides, so their recipients can no "
+        "longer open them. The case's log says which. Check who has read them, and ask the second "
+        "reader to approve again those whose sources are kept.",
+        "/cases",
+    ),
+    "export-agreed": Words(
+        "Two people agreed to an export",
+        "Two people agreed to take the records of one case, or of all, out of Lockgate. The log "
+        "says who. If you did not expect this, tell your data protection officer now.",
+        "/cases",
+    ),
+    "file-unreadable": Words(
+        "A file that you sent cannot be read",
+        "We accepted your file, but it cannot be read, so the review does not have what it says. "
+        "Open the request to see which file it is, and send a corrected version.",
+    ),
+    "deletion-proposed": Words(
+        "Deleting a file needs a second person",
+        "Somebody proposes to delete a file that was sent in error. Another manager or partner "
+        "must agree. Open the case and choose Data breaches.",
+        "/cases",
+    ),
+    "deletion-stopped": Words(
+        "A file was not deleted",
+        "The case has a legal hold or an open information request. The file stays closed. When "
+        "the hold has ended, two people can agree again under Data breaches.",
+        "/cases",
+    ),
     "text-held-back": Words(
         "Something typed on a case is held back",
         "Something typed on one of your cases holds words that its readers may not have. Open the "
@@ -603,8 +633,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "words-to-read": Words(
         "Marked words wait for a second reader",
-        "Words in a decision were marked because they may identify somebody. Their author thinks "
-        "that they do not, and asks you to read them. The decision waits for you.",
+        "Words in a decision, letter or answer were marked because they may identify somebody. It "
+        "waits until you pass them, or its author changes them.",
         "/decisions",
     ),
     "pack-on-hold": Words(

@@ -108,6 +108,7 @@ def confirm_export(case: str, export: str, actor: str, *, uow: UnitOfWork, log: 
         raise Refused("export-same-person", "Another person has to confirm your proposal.")
     if found.state is State.PROPOSED:
         log.append(uow, _build_entry(case, export, State.CONFIRMED, actor))
+        uow.emit("export.agreed", case="", aggregate=export, body={"person": found.proposed_by})
 
 
 def withdraw_export(case: str, export: str, actor: str, *, uow: UnitOfWork, log: Log) -> None:

@@ -29,6 +29,8 @@ from services.storage.sealing.streams import Measured, OpenedObject, unreadable_
 from shared.crypto import sealed as crypto
 from shared.crypto.framing import object_corrupt
 from shared.domain.errors import Corrupt, Refused
+from shared.observe.log import logger
+from shared.ports.blobs import purge
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
@@ -58,13 +60,25 @@ class Resealing(CaseWork):
         return self._end(job)
 
     def remove_retired(self) -> None:
-        """Delete the blobs that were replaced and that no opening can read from any longer."""
+        """Delete the blobs of deleted documents, and replaced ones that no opening still reads."""
+
+        def look(uow: UnitOfWork) -> list[tuple[RetiredBlob, int]]:
+            return [
+                (one, uow.count(StoredObject, blob=one.id, state=ObjectState.DISCARDED))
+                for one in uow.find(RetiredBlob)
+            ]
+
         before = self._clock.now() - GRACE
-        for retired in self._turns.read(lambda uow: uow.find(RetiredBlob)):
-            if retired.retired_at < before:
+        for retired, is_deleted in self._turns.read(look):
+            if is_deleted:
+                if not purge(self._blobs, retired.id):
+                    logger().warning("blob-versions-kept", count=1)
+            elif retired.retired_at < before:
                 self._blobs.delete(retired.id)
-                self._step("reseal:deleted")
-                self._turns.write(partial(_forget, retired.id))
+            else:
+                continue
+            self._step("reseal:deleted")
+            self._turns.write(partial(_forget, retired.id))
 
     def _one(self, job: Job, object_id: str) -> Job:
         now = self._turns.read(lambda uow: uow.get(Job, job.id))

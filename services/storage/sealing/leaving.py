@@ -6,10 +6,11 @@ get a copy's bytes from the vault, which asks here at each opening.
 
 from __future__ import annotations
 
+from services.storage.domain.key_sets import SOURCE_KINDS
 from services.storage.domain.records import DocumentFact, EditionFact, EditionState, StoredObject
 from shared.domain.errors import Refused
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import COPY_WITHDRAWN, Actor
+from shared.ports.vault import COPY_WITHDRAWN, WRONG_CHILD, Actor
 
 _COPIES = frozenset({"edition", "certificate"})
 _NOT_LEAVING = frozenset({"build-edition", "merge-chronology", "index", "export"})
@@ -20,7 +21,14 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
     """Refused ``copy-withdrawn`` for a withdrawn copy, or one of a withdrawn or older version.
 
     An edition's certificate and chronology have ids that begin with the edition's, and go with it.
+    The source of a wrong child's file is Refused ``document-withdrawn`` to every person; redaction
+    itself still compares it with other files, so that what was withheld in it stays so.
     """
+    if stored.kind in SOURCE_KINDS and actor.id != "redaction":
+        document = stored.document.partition(".")[0]
+        if uow.count(DocumentFact, id=document, reason=WRONG_CHILD):
+            said = "This document was withdrawn. Nobody can open it."
+            return Refused("document-withdrawn", said, document=document)
     if stored.kind not in _COPIES or actor.purpose in _NOT_LEAVING:
         return None
     editions = uow.find(EditionFact, document=stored.document)

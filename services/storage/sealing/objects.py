@@ -65,9 +65,14 @@ def find(uow: UnitOfWork, object_id: str) -> StoredObject:
 
 
 def find_stored(uow: UnitOfWork, object_id: str) -> StoredObject:
-    """An object whose bytes are kept; Invalid ``object-missing`` also for a discarded one."""
+    """An object whose bytes are kept; Invalid ``object-missing`` also for a discarded one.
+
+    One of a deleted document is Refused ``sources-destroyed``.
+    """
     record = find(uow, object_id)
     if record.state is ObjectState.DISCARDED:
+        if uow.count(LogLeaf, entry=f"deleted:{record.document.partition('.')[0]}"):
+            raise Refused("sources-destroyed", "This document was deleted.", object=object_id)
         raise Invalid("object-missing", "The object was discarded.", object=object_id)
     return record
 

@@ -7,6 +7,7 @@ from flask import Blueprint, render_template
 from services.intake.front import Front, actor
 from services.intake.handlers.breaches import BREACH, OUTCOME, breaches
 from services.intake.handlers.case_records import Recording
+from services.intake.handlers.wrong_files import find_deletion_state
 from services.intake.review.handlers.board import ShownClock
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -22,6 +23,7 @@ def add(pages: Blueprint, front: Front) -> None:
         with front.units() as uow:
             at = Recording(case, actor(), uow, front.desk)
             found, asked, reference = breaches(at), OUTCOME.fields_for(at), at.reference
+            files = {x.id: find_deletion_state(x.document, at) for x in found if x.document}
         waiting = [one.id for one in found if not one.outcome]
         return render_template(
             "review/breaches.html",
@@ -31,6 +33,7 @@ def add(pages: Blueprint, front: Front) -> None:
             breach=BREACH,
             outcome=OUTCOME,
             asked=asked,
+            files=files,
             waiting=waiting,
             form=Form(typed={"breach": waiting[0]} if len(waiting) == 1 else {}),
             back=f"/cases/{case}",

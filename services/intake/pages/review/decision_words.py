@@ -8,7 +8,7 @@ from markupsafe import Markup, escape
 
 from services.intake.domain.decisions import DecisionState
 from services.intake.review.handlers.annexes import PanelStage
-from shared.contracts.marks import LIKE_WITHHELD, REGISTERED, WITHHELD, Mark
+from shared.contracts.marks import LIKE_WITHHELD, PROFESSIONAL, REGISTERED, WITHHELD, Mark
 
 STATES = {
     DecisionState.DRAFT: ("Draft", "govuk-tag--grey"),
@@ -28,6 +28,7 @@ _LOOKS_LIKE = {
     REGISTERED: "is in this case's register: write its label",
     WITHHELD: "is withheld in this case: leave it out",
     LIKE_WITHHELD: "may retell something that is withheld in this case",
+    PROFESSIONAL: "is hidden in this case, and may be a professional's: write their role",
     "person": "looks like a name",
     "staff": "looks like a professional's name: write their role",
     "date": "is an exact date: write the month and year",

@@ -25,7 +25,7 @@ from services.intake.domain.messages import Message, MessageState, clean_text
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import Upload
 from services.intake.handlers import requests, text_checks, uploads
-from services.intake.handlers.deadlines import open_case_record, timeline
+from services.intake.handlers.deadlines import is_held_question, open_case_record, timeline
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.documents import file_name
 from services.intake.handlers.naming import names_of
@@ -93,8 +93,11 @@ def find_progress(messages: Sequence[Message], uow: UnitOfWork) -> dict[str, Que
         documents = sorted(one.id for one in sent if one.request in own)
         answers = [names[one] for one in documents if (one, message.audience) in proved]
         standing = [one for one in own.values() if one.state is not RequestState.CANCELLED]
+        stage = _find_stage(message, has_files=bool(documents))
+        if not documents and any(is_held_question(one, uow) for one in standing):
+            stage = QuestionStage.WITH_MANAGER
         found[key] = QuestionProgress(
-            QuestionStage.ANSWERED if answers else _find_stage(message, has_files=bool(documents)),
+            QuestionStage.ANSWERED if answers else stage,
             next(iter(standing), None),
             answers,
             releases.get((message.person, message.audience), ""),
@@ -112,7 +115,7 @@ def _find_stage(message: Message, *, has_files: bool) -> QuestionStage:
 def quote_passage(message: Message, uow: UnitOfWork, desk: Desk) -> str:
     """For the manager, the words asked about; empty once their copy is withdrawn or destroyed."""
     with ignore_destroyed_key():
-        if message.passage:
+        if message.sealed_passage:
             cited = open_passage(message.sealed_passage, message.case, message.document, desk.vault)
             stands = uow.count(EditionNote, id=cited.edition, state=EditionState.PROVED)
             return cited.words if stands else ""

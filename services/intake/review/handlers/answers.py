@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from services.intake.domain.messages import UNANSWERED, Message, MessageState, clean_text
@@ -56,8 +57,16 @@ def send_anyway(message_id: str, seen: str, *, by: str, uow: UnitOfWork, desk: D
     open_case_record(message.case, uow)
     if message.answer_object != seen or not message.passable:
         raise Conflict("answer-changed", "This answer cannot be sent as it is. Read it again.")
-    log_step("answer-words-passed", message, by, desk, object=seen, marks=",".join(message.marks))
-    return _check(replace(message, passed=message.marks), uow)
+    return record_passed(message, [str(one) for one in message.found], by, uow, desk)
+
+
+def record_passed(
+    message: Message, marks: Sequence[str], by: str, uow: UnitOfWork, desk: Desk
+) -> Message:
+    """Log who passed these marks of an answer, and have it checked again."""
+    facts = {"object": message.answer_object, "marks": ",".join(marks)}
+    log_step("answer-words-passed", message, by, desk, **facts)
+    return _check(replace(message, passed=(*message.passed, *marks)), uow)
 
 
 def close(message_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Message:
@@ -102,6 +111,7 @@ def on_answer_checked(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     log_step("answer-checked", message, SERVICE, desk, **facts)
     if message.found:
         uow.save(replace(message, state=MessageState.STOPPED))
+        text_checks.call_second_reader(message.case, message.id, message.found, uow)
         send_notice("answer-stopped", message.case, message.id, uow, roles=[Role.MANAGER])
         return
     uow.save(replace(message, state=MessageState.ANSWERED, told=True))

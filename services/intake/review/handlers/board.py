@@ -341,7 +341,9 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     panel = Exchange.of(gathered.progress.records.get(case.id, []))
     signed = [one.completed_at for one in decisions if one.completed_at and not one.is_correction]
     undelivered = gathered.deliveries.get(case.id, {})
+    sent_on = next((one.stopped_on for one in clocks if one.code is ClockCode.C5), None)
     now = CaseNow(
+        days_since_pack=gathered.calendar.working_days(sent_on, gathered.today) if sent_on else 0,
         panel=panel,
         decided_since=bool(signed and panel.answered_at and max(signed) > panel.answered_at),
         clocks=clocks,

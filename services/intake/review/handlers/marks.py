@@ -18,6 +18,7 @@ from services.intake.domain.decisions import (
 from services.intake.domain.signed_texts import TextMarks
 from services.intake.handlers.deadlines import open_case_record
 from services.intake.handlers.desk import Desk, service_actor
+from services.intake.handlers.text_checks import select_for_second_reader
 from services.intake.notices import send_notice
 from services.intake.people.handlers import directory
 from services.intake.review.handlers.completing import reason_of
@@ -26,6 +27,12 @@ from services.intake.review.handlers.decisions import (
     current_decision,
     current_version,
     to_check,
+)
+from services.intake.review.handlers.held_names import (
+    find_held_texts,
+    list_writers,
+    pass_held_words,
+    read_held_text,
 )
 from services.intake.review.handlers.seats import last_signatures, signatures_on
 from services.intake.review.handlers.signing import reasons_to_check
@@ -40,13 +47,14 @@ from shared.ports.vault import Actor, LogEntry
 
 @dataclass(frozen=True, slots=True)
 class Doubt:
-    """Marked words that a second reader may pass, in a version or the reasons of a dissent."""
+    """Marked words that a second reader may pass, in a decision, a dissent or other typed text."""
 
     text: str
     mark: Mark
     before: str
     words: str
     after: str
+    audience: str = "panel"
 
     @property
     def id(self) -> str:
@@ -100,15 +108,18 @@ def has_doubts(case: str, uow: UnitOfWork) -> bool:
     """Whether a second reader could pass anything now."""
     decision = current_decision(case, uow)
     marks = marks_on(decision, uow).values() if decision and not decision.receipt else ()
-    return any(one.passable for some in marks for one in some)
+    return any(one.passable for some in marks for one in some) or bool(find_held_texts(case, uow))
 
 
 def doubts_of(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> list[Doubt]:
     """What a second reader may pass now; opening the texts is on the log."""
-    decision = current_decision(case, uow)
+    decision, doubts = current_decision(case, uow), []
+    for key, held in find_held_texts(case, uow).items():
+        text, marks = read_held_text(key, held, by, desk), select_for_second_reader(held.found)
+        doubts += [Doubt(key, one, *one.in_context(text), held.audience) for one in marks]
     if decision is None or decision.receipt:
-        return []
-    dissents, doubts = _dissents(decision, uow), []
+        return doubts
+    dissents = _dissents(decision, uow)
     for key, marks in marks_on(decision, uow).items():
         passable = [one for one in marks if one.passable]
         if not passable:
@@ -149,16 +160,21 @@ def pass_words(case: str, chosen: Collection[str], *, by: str, uow: UnitOfWork, 
         raise Invalid("words-unchosen", "Select the words that identify nobody.")
     doubts = [one for one in doubts_of(case, by=by, uow=uow, desk=desk) if one.id in chosen]
     decision = current_decision(case, uow)
-    if decision is None or len(doubts) < len(set(chosen)):
+    if len(doubts) < len(set(chosen)):
         raise Conflict("decision-changed", "Someone has changed the text. Read it again.")
-    dissents = _dissents(decision, uow)
+    dissents, held = _dissents(decision, uow) if decision else {}, find_held_texts(case, uow)
     texts = sorted({one.text for one in doubts})
-    authors = {one.made_by for one in uow.find(DecisionVersion, case=case)}
-    if any(by == dissents[key].person if key in dissents else by in authors for key in texts):
+    authors = [one.made_by for one in uow.find(DecisionVersion, case=case)]
+    writers = {key: list_writers(one, uow, desk) for key, one in held.items()}
+    writers |= {key: [one.person] for key, one in dissents.items()}
+    if any(by in writers.get(key, authors) for key in texts):
         raise Refused("own-words", "You wrote this text. Another second reader must read it.")
     for key in texts:
         marks = [str(one.mark) for one in doubts if one.text == key]
-        _pass(decision, dissents.get(key), marks, by, uow, desk)
+        if key in held:
+            pass_held_words(held[key], marks, by, uow, desk)
+        elif decision:
+            _pass(decision, dissents.get(key), marks, by, uow, desk)
 
 
 def _pass(

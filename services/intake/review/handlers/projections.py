@@ -13,16 +13,22 @@ from services.intake.domain.documents import (
     DeliveryNote,
     Document,
     DocumentProgress,
+    DocumentState,
     EditionFile,
     EditionNote,
     EditionState,
     ReleaseNote,
     WorkStage,
 )
+from services.intake.domain.requests import AgencyRequest
+from services.intake.handlers.answering import officers_for
 from services.intake.handlers.deadlines import keep_fact
 from services.intake.handlers.desk import Desk
+from services.intake.notices import send_notice
 from services.intake.people.guest import Guest
+from services.intake.people.handlers.changes import tell
 from services.intake.people.handlers.guests import erase_guest
+from services.intake.people.records import Person
 from services.intake.review.handlers.decisions import (
     decision_blocked,
     decision_cleared,
@@ -32,6 +38,7 @@ from services.intake.review.handlers.marks import on_text_checked
 from services.intake.review.handlers.signing import dissent_blocked, dissent_cleared
 from shared.contracts.envelope import Event
 from shared.domain.errors import Unavailable
+from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
 SIGNATURE_PREFIX = "sig-"
@@ -252,3 +259,23 @@ def on_panel_receipt(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     )
     uow.save(replace(decision, receipt=body["receipt"]))
     keep_fact(fact, uow=uow, desk=desk)
+
+
+def tell_of_quarantine(event: Event, uow: UnitOfWork, desk: Desk) -> None:
+    """``document.quarantined``: keep it for the board, and tell the agency that sent the file."""
+    document_quarantined(event, uow)
+    for document in uow.find(Document, id=event.body["document"], state=DocumentState.ACCEPTED):
+        for request in uow.find(AgencyRequest, id=document.request):
+            officers = officers_for(request, uow, desk)
+            send_notice("file-unreadable", event.case, document.id, uow, people=officers)
+
+
+def tell_of_closed_copies(event: Event, uow: UnitOfWork) -> None:
+    """``copies.closed``: the case's managers learn of it, since no officer saw it happen."""
+    send_notice("copies-closed", event.case, event.case, uow, roles=[Role.MANAGER])
+
+
+def tell_of_export(event: Event, uow: UnitOfWork) -> None:
+    """``export.agreed``: every manager hears of it, without the case's reference."""
+    managers = [one.id for one in uow.find(Person, active=True) if Role.MANAGER in one.roles]
+    tell("export-agreed", event.body["person"], managers, uow)

@@ -3,5 +3,6 @@
 from __future__ import annotations
 
 from services.intake.handlers.breaches import BREACH, OUTCOME
+from services.intake.handlers.wrong_files import DELETION
 
-KINDS = (BREACH, OUTCOME)
+KINDS = (BREACH, OUTCOME, DELETION)

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import Edition, Review, ReviewState
+from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.approving.recipients import (
     PROFESSIONALS,
     CaseRecipients,
@@ -49,6 +50,17 @@ class Chosen:
 
     skipped: tuple[str, ...]
     for_later: tuple[str, ...]
+
+
+def list_twin_copies(
+    case: str, documents: Collection[str], audiences: Collection[str], uow: UnitOfWork
+) -> list[Edition]:
+    """These recipients' editions of other documents that have a page of these, word for word."""
+    pairs = uow.tally(PageCopy, ("document", "source_document"), case=case, same=True)
+    twins = set(documents)
+    while more := {key for pair in pairs if twins.intersection(pair) for key in pair} - twins:
+        twins |= more
+    return list_copies_held(case, twins.difference(documents), audiences, uow)
 
 
 def list_copies_held(

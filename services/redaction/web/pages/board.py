@@ -104,6 +104,7 @@ def _choose(desk: Desk, case: str, documents: Sequence[str], *, give: bool) -> s
     audiences = [str(Audience.parse(one)) for one in request.form.getlist("audience")]
     with desk.units() as uow:
         held = [] if give else allocation.list_copies_held(case, documents, audiences, uow)
+        twins = [] if give else allocation.list_twin_copies(case, documents, audiences, uow)
         copies = {f"{one.document} {one.audience}" for one in held}
         is_agreed = copies <= set(request.form.get("agreed", "").split(","))
         if is_agreed:
@@ -112,20 +113,26 @@ def _choose(desk: Desk, case: str, documents: Sequence[str], *, give: bool) -> s
                 vault=desk.vault,
             )  # fmt: skip
             uow.commit()
+    called = documents_named(desk, case)
+    also = ", ".join(sorted({called[one.document] for one in twins}))
+    warning = also and f"They can still read the same pages in {also}. Take them off that too."
     if not is_agreed:
-        readers, called = defaultdict(set), documents_named(desk, case)
+        readers = defaultdict(set)
         for one in held:
             readers[called[one.document]].add(one.audience)
         return render_template(
             "redaction/board_withdraw.html",
             rows=sorted((name, name_audiences(sorted(whom))) for name, whom in readers.items()),
             copies=sorted(copies),
+            warning=warning,
             documents=documents,
             audiences=audiences,
             here=_make_address(case, page=page_number()),
         )
     verb = "chosen" if give else "not chosen"
     said = [f"{_count_documents(documents)}: {verb} for {name_audiences(audiences)}."]
+    if warning:
+        said.append(warning)
     if chosen.skipped:
         said.append(f"{_count_documents(chosen.skipped)} cannot go to some of them, and will not.")
     if chosen.for_later:

@@ -8,8 +8,7 @@ from unittest.mock import patch
 import pytest
 from docx import Document
 
-from services.intake.review.handlers.family import passages_of
-from services.redaction.domain.records import EditionState, SpotState
+from services.redaction.domain.records import EditionState, Passage, SpotState
 from services.redaction.engine import taken_words
 from services.redaction.engine.secret_matching import SecretMatcher
 from services.redaction.handlers.approving import approvals
@@ -164,7 +163,8 @@ def test_withholding_outlasts_a_race_with_the_worker(site, monkeypatch):
     monkeypatch.setattr(secret_search, "_store", store_and_lose)
     withhold(site, FATHER)
     assert not races
-    assert site.do(passages_of, site.review("doc-2"))
+    with site.units() as uow:
+        assert uow.count(Passage, document="doc-2")
 
 
 def test_everywhere_on_a_mark_searches_the_text(site):
