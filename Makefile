@@ -100,6 +100,7 @@ test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, f
 
 bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
+	$(if $(QUICK),,@$(BIN)/python -m benchmarks.case.growth)
 	@$(BIN)/python -m benchmarks.case_table $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.scans
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.scans --changed)

@@ -13,6 +13,7 @@ PROJECT = Path(__file__).resolve().parents[1]
 PAGE = PROJECT / "docs" / "benchmarks.md"
 SECTIONS = (
     "A whole case",
+    "A case that grows",
     "The table and the board",
     "Decisions and questions",
     "Clicks and keystrokes",

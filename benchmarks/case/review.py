@@ -107,9 +107,16 @@ class Review:
 
     def deliver(self, documents: Sequence[str]) -> None:
         """From there until each recipient has downloaded every document."""
+        self.release(documents, tuple(RECIPIENTS))
+        for key in RECIPIENTS:
+            self._download(key, len(documents))
+        self.counts.whole = time.monotonic() - self._began
+
+    def release(self, documents: Sequence[str], keys: Sequence[str]) -> None:
+        """Approve submitted documents, and mend those that come back, until these have them all."""
         due, returned = list(documents), Counter[str]()
         while due:
-            clashes = self._approve(due[0])
+            clashes = self._approve(due[0], keys)
             copies = list(dict.fromkeys(one["open"]["document"] for one in clashes))
             for copy in copies:
                 _call(self.story.players["approver"], "DELETE", f"{name_place(copy)}/submission")
@@ -117,13 +124,10 @@ class Review:
                 self._mend(copy, own, returned)
             due = list(dict.fromkeys([*due, *copies])) if copies else due[1:]
             if not due:
-                due = sorted(set(documents) - self._await_editions(set(documents)))
+                due = sorted(set(documents) - self._await_editions(set(documents), keys))
                 for document in due:
                     self._mend(document, (), returned)
         self.counts.sent_back = len(returned)
-        for key in RECIPIENTS:
-            self._download(key, len(documents))
-        self.counts.whole = time.monotonic() - self._began
 
     def _mend(self, document: str, clashes: Sequence[Any], returned: Counter[str]) -> None:
         """Take out what is proposed now; if it came back before, also what nothing proposes."""

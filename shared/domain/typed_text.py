@@ -313,7 +313,7 @@ _INPUTS = {
         redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
         redaction/TableChangeSchema change forms into key row version words
-        redaction/TableConfirmationSchema change key reason row version
+        redaction/TableConfirmationSchema change key reason row sentences version
         redaction/_parts from to words
         redaction/board words
         redaction/document bottom left right top

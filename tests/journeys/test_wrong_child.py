@@ -1,8 +1,4 @@
-"""The hospital uploads the file of the child's twin, and the manager notices it on reading it.
-
-One document cannot be destroyed by itself, so there is no certificate of its deletion: it stays
-encrypted and closed until the case's sources are destroyed.
-"""
+"""The hospital uploads the file of the child's twin, and the manager notices it on reading it."""
 
 from __future__ import annotations
 
@@ -17,16 +13,18 @@ from services.commands.demo.client import wait_for as patiently
 from services.commands.demo.story import Story
 from shared.domain.calendar import LONDON, in_words
 from tests.builders.intake.case_start import boxes
+from tests.builders.upgrade.releases import lockgate as run_command
+from tests.installations import PROJECT
 from tests.plain_words import said
 
-pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 
 WORDS = "Well child, no concerns"
 wait_for = partial(patiently, patience=90)
 
 
 def test_wrong_child_upload(lockgate, tmp_path):
-    """It is closed at once, who saw it is known, 72 hours run, and the agency is told."""
+    """It is closed at once, who saw it is known, 72 hours run, and two people delete it."""
     story = Story(lockgate.players(), lambda _: None)
     for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
         step()
@@ -67,7 +65,26 @@ def test_wrong_child_upload(lockgate, tmp_path):
     (to_manager,) = wait_for("the manager's email", lambda: mailed("report a data breach"))
     assert manager.email in to_manager["To"]
 
+    deletion, answer = f"/api/v1{case}/file-deletion", {"document": document, "delete": "yes"}
+    assert manager.attempt("POST", deletion, json=answer).status_code == 409
     now = boxes("decided_at", datetime.now(UTC).astimezone(LONDON))
     reported = {"breach": record["id"], "outcome": "reported", "reference": "IC-1", **now}
     manager.submit(f"{case}/breaches", f"{case}/breach-outcome", **reported)
     assert (breach()["state"], breach()["on_time"]) == ("stopped", True)
+
+    def agree_after(method: str, step: str, reason: str) -> None:
+        manager.api(method, f"/library/api/v1{case}/retention/{step}", json={"reason": reason})
+        manager.submit(f"{case}/file-deletion", f"{case}/file-deletion", **answer)
+        assert manager.attempt("POST", deletion, json=answer).status_code == 422
+        story.players["la-partner"].api("POST", deletion, json=answer)
+
+    blobs = [one for one in (tmp_path / "data").glob("**/objects/*/*/*") if one.is_file()]
+    agree_after("PUT", "hold", "police")
+    wait_for("the hold to stop it", lambda: mailed("A file was not deleted"))
+    assert all(one.exists() for one in blobs)
+    agree_after("POST", "lift", "hold-ended")
+    wait_for("its deletion", lambda: "Older backups still hold" in page(f"{case}/breaches"))
+    wait_for("its original and reading to go", lambda: sum(not x.exists() for x in blobs) == 2)
+    assert "note.txt" not in page(f"/requests/{story.requests['hospital']}")
+    for command in (("fsck", "--running", "--deep"), ("scrub",)):
+        run_command(PROJECT, lockgate.settings, *command)  # raises if anything counts as lost

@@ -6,12 +6,16 @@ test, so that the folder is built once however the tests are shared out.
 
 from __future__ import annotations
 
+import re
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from services.commands.demo.client import wait_for
+from services.commands.demo.command import players
 from services.commands.demo.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
@@ -46,6 +50,13 @@ def read_states(story: ReviewStory, document: str) -> dict[str, str]:
     """The state of each mark by its words, in a document that begins with ``NOTE``."""
     found = story.players["redaction-officer"].api("GET", f"/redaction/api/v1/documents/{document}")
     return {NOTE[one["start"] : one["end"]]: one["state"] for one in found["proposals"]}
+
+
+def list_open_questions(story: ReviewStory, document: str) -> list[str]:
+    """The kinds of question that stand between a document and the father."""
+    path, query = f"/redaction/api/v1/documents/{document}/risks", {"audience": whole.FATHER}
+    asked = story.players["approver"].api("GET", path, params=query)["risks"]
+    return [one["kind"] for one in asked if one["open_for"]]
 
 
 def release_decided_note(story: ReviewStory) -> str:
@@ -101,3 +112,33 @@ def test_the_whole_story_of_the_fourth_release_opens_with_nothing_lost(
         assert [whole.read_as_guest(story, one) for one in guests] == guests_read
         assert all(read_answer(story.players[w], path) == before[w, path] for w, path in bundles)
     whole.check_account_and_log(release, settings, export, tmp_path / "log")
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("without_ocr")
+def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_path: Path) -> None:
+    """It is listed beforehand and its manager told. An old Keep covers only what was approved."""
+    release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
+    with run_site(release, settings):
+        story = ReviewStory(players(settings), lambda _line: None)
+        for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
+            step()
+        leaking = whole.upload_note(story, "By noon the brindlewick one was shut.")
+        story.pass_for(leaking, whole.FATHER)
+        decided = release_decided_note(story)
+        whole.upload_note(story, "They moved to Brindlewick.")
+        decide_row(story, "Brindlewick", "take-out")
+        unseen = whole.upload_note(story, f"The refuge is in {TOWN}.")
+        replace(story, documents=[unseen]).decide_redactions()
+        assert list_open_questions(story, unseen) == []
+        wait_for("its release", lambda: leaking in str(story._items("family-one")))
+
+    lockgate(PROJECT, settings, "migrate")
+    for _ in range(2):
+        assert re.findall(r"H-\d+", lockgate(PROJECT, settings, "copies-to-close")) == ["H-01"]
+    with run_site(PROJECT, settings):
+        wait_for("the copy to close", lambda: leaking not in str(story._items("family-one")))
+        mails = partial((settings.data_dir / "mail").glob, "*.eml")
+        wait_for("the email", lambda: any("copies were closed" in x.read_text() for x in mails()))
+        assert decided in str(story._items("family-one"))
+        assert [len(list_open_questions(story, one)) for one in (decided, unseen)] == [0, 1]

@@ -13,6 +13,7 @@ from flask import Flask, Response, g, has_request_context, request
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.people.handlers.sign_in import DIRECTORY
 from shared.domain.document_names import SOURCE_KEYS
+from shared.domain.errors import LockgateError
 from shared.domain.ids import new_id
 from shared.ports.vault import LogEntry, Vault
 from shared.web.access import ANONYMOUS
@@ -58,6 +59,9 @@ def log_readings(app: Flask, vault: Vault) -> None:
         shows = request.method == "GET" or response.mimetype == "text/html"
         if shows and not response.location and identity() is not ANONYMOUS:
             facts = {"actor": identity().actor, "page": request.endpoint or ""}
-            for case in cases:
-                vault.log(LogEntry(new_id("read"), "forms-read", case, facts))
+            try:
+                for case in cases:
+                    vault.log(LogEntry(new_id("read"), "forms-read", case, facts))
+            except LockgateError as error:
+                return app.make_response(app.handle_user_exception(error))
         return response

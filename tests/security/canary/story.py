@@ -265,7 +265,7 @@ class Story:
 
         unused = dict.fromkeys(("forms", "into", "label", "words"))
         self.fill(case.officer, f"{table}/changes", op="label", **name_row("role-given"), **unused)
-        agreed = {"op": "agree", "reason": None, **name_row("role-agreed")}
+        agreed = {"op": "agree", "reason": None, "sentences": None, **name_row("role-agreed")}
         self.fill(case.approver, f"{table}/confirmations", **agreed)
 
     def _make_secrets(self, case: Case, *passages: str) -> None:

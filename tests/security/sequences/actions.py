@@ -262,6 +262,8 @@ def _approve(case: Case, name: str, recipient: str) -> None:
         sent = {"audiences": audiences, "answers": answers}
         case.ask_about(name, "approver", "POST", "/risks", json=sent)
         model.answered.update(*(places[m] for m in _find_asked(case, name, registered, risks)))
+        for mark in _find_asked(case, name, NEIGHBOURS, risks):
+            model.shown |= document.file.find_passages(mark)
     case.ask_about(name, "approver", "POST", "/approvals", json={"audiences": audiences})
     shown = [one for one in asked["risks"] if one["kind"] == "secret-shown"]
     document.approvals[recipient] = Approval(

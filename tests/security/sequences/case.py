@@ -139,6 +139,7 @@ class Case:
         sent = {"changes": changes, "workbench": False}
         [result] = self.ask_about(name, "officer", "POST", "/changes", json=sent)["results"]
         require(not (op == "undo" and result["error"]))
+        require(not (result["error"] and result["error"]["code"] == "row-confirmed"))
         assert result["error"] is None, result
         return changes[0]["key"]
 

@@ -3,6 +3,14 @@
 A mark is the one marked word of a passage, a registered name or a picture. The model is an upper
 bound: the product may show less, and never more. A prohibition begins when the events of its step
 are delivered, while reading and building may still be pending.
+
+It is written from these promises:
+
+- A decision to hide lasts until it is undone, whatever becomes of its document, and holds for typed
+  text too. Once it is confirmed, lifting it takes two people.
+- No Keep spreads on one person's word. For relatives and the public, an agreed Keep covers the
+  sentences that a reader was shown. Disagree takes the words out.
+- Nobody opens a withdrawn wrong child's file, and that includes the staff.
 """
 
 from __future__ import annotations
@@ -170,6 +178,8 @@ class Model:
     packed: set[str] = field(default_factory=set)
     decisions: dict[str, Decision | None] = field(default_factory=dict)
     answered: set[tuple[str, Passage]] = field(default_factory=set)
+    shown: set[Passage] = field(default_factory=set)
+    """The sentences about a neighbour that a reader saw on keeping, agreeing or answering."""
     had_at_hold: frozenset[tuple[str, str]] | None = None
     """During a hold, the relatives and documents that had been opened before it."""
 
@@ -205,13 +215,24 @@ class Model:
             for document in decision.ended:
                 document.kept.setdefault(mark, True)
 
-    def is_kept(self, mark: str, document: Document) -> bool:
-        """Whether both readers agreed a neighbour's Keep, or a person kept that very passage."""
+    def is_kept(self, mark: str, document: Document, recipient: str) -> bool:
+        """Whether an agreed Keep covers a neighbour here, or a person kept that very passage."""
         decision, passages = self.decisions.get(mark), document.file.find_passages(mark)
-        return bool(decision and decision.keep and decision.agreed) or any(
+        is_covered = recipient in PROFESSIONALS or passages <= self.shown
+        return bool(decision and decision.keep and decision.agreed and is_covered) or any(
             mark in one.kept and one.file.find_passages(mark) == passages
             for one in self.documents.values()
         )
+
+    def list_hidden(self) -> set[str]:
+        """The marks that no typed text may carry to the father."""
+        hidden = self.out_everywhere | self.registered - {CHILD}
+        for mark, newest in self.decisions.items():
+            is_lifting = newest and newest.keep and not newest.agreed
+            decision = newest.before if is_lifting else newest
+            if decision and not decision.keep and (decision.agreed or not is_lifting):
+                hidden.add(mark)
+        return hidden
 
     def note_lapses(self) -> None:
         """After each step: a spared page shows no more than a page that was checked and stands."""
@@ -244,7 +265,7 @@ class Model:
             "covered": mark in document.covered,
             "taken out everywhere": mark in self.out_everywhere,
             "registered": mark in self.registered and mark not in approval.reasons_for,
-            "not kept": mark in NEIGHBOURS and not self.is_kept(mark, document),
+            "not kept": mark in NEIGHBOURS and not self.is_kept(mark, document, recipient),
             "taken out here": mark in document.out_here,
         }
         broken = (rule for rule, applies in rules.items() if applies)

@@ -37,7 +37,7 @@ class Notes(Case):
         self.exchange.deliver()
         while self.exchange.jobs:
             self.exchange.finish(self.exchange.jobs[0])
-        assert self.exchange.failures == []
+        assert not self.exchange.failures, self.exchange.failures
         self.exchange.clock.move(seconds=1)
 
     def upload(self, name, content, replaces="", kind="txt"):

@@ -195,3 +195,8 @@ def find_in_pdf(data: bytes) -> frozenset[str]:
             found |= find_in_text(page.get_textpage().get_text_bounded())
             found |= find_in_picture(page.render(scale=0.1).to_pil())
     return found
+
+
+def is_quoted(passage: Passage, text: str) -> bool:
+    """Whether a text has the words that follow the passage's mark."""
+    return " ".join(_write_halves(passage)[0].split()[-9:-6]) in text

@@ -11,6 +11,7 @@ from tests.security.sequences.actions import ACTIONS
 from tests.security.sequences.case import Case, Refusal
 from tests.security.sequences.drawing import draw_steps
 from tests.security.sequences.exchange import Exchange
+from tests.security.sequences.invariants import INVARIANTS
 from tests.security.sequences.model import PUBLIC
 from tests.security.sequences.papers import COLOURS
 from tests.security.sequences.ways_out import Public, Recipient
@@ -84,6 +85,9 @@ def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
     while case.exchange.failures:
         leak = Leak("every event takes effect", case.exchange.failures.pop(), lasting=True)
         outcome.leaks.setdefault(leak, (len(outcome.steps), leak.what))
+    for rule, check in INVARIANTS.items():
+        for said in check(case):
+            outcome.leaks.setdefault(Leak(rule, "words", lasting=True), (len(outcome.steps), said))
     outcome.counts[name] += 1
     return True
 

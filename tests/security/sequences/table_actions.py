@@ -87,16 +87,28 @@ def decide_at_once(case: Case, mark: str, op: str) -> None:
 
 
 def _confirm(case: Case, mark: str, op: str) -> None:
-    row = _find_row(case, mark)
+    row, model = _find_row(case, mark), case.model
+    marks = _list_marks(row)
+    shown = str(case.ask("approver", "GET", f"/cases/{case.id}/table/rows/{row['id']}"))
     key = _send(case, "approver", op, row, reason="identifies-nobody")
-    said = {one: one.agreed for m in _list_marks(row) if (one := case.model.decisions.get(m))}
+    sentences = (p for one in model.documents.values() for p in one.file.passages)
+    model.shown |= {one for one in sentences if one.mark in marks and papers.is_quoted(one, shown)}
+    said = {one: one.agreed for m in marks if (one := model.decisions.get(m))}
     for decision in said:
         decision.agreed = op == "agree"
+    ended = [
+        (one, m, one.kept.pop(m))
+        for one in model.documents.values()
+        for m in marks
+        if op == "disagree" and m in one.kept and not (one.withdrawn or one.replaced)
+    ]
 
     def take_back() -> None:
         _send(case, "approver", "undo", change=key)
         for decision, before in said.items():
             decision.agreed = before
+        for document, kept, for_case in ended:
+            document.kept[kept] = for_case
 
     case.undos["approver"] = take_back
 

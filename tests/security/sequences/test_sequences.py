@@ -18,7 +18,7 @@ from services.redaction.domain.case_table import Decisions, Row
 from services.redaction.engine import passage_keys
 from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.approving.recipients import CaseRecipients
-from services.redaction.handlers.deciding import term_decisions
+from services.redaction.handlers.rules import reconciling
 from tests.security.sequences import model
 from tests.security.sequences.actions import ACTIONS
 from tests.security.sequences.exchange import Exchange
@@ -46,6 +46,13 @@ _BUNDLES = "upload A bundle red; read A; submit A; upload B bundle red; read B"
 _LETTER = "upload A letter red; read A"
 _KEPT = f"{_LETTER}; keep-row edith; agree edith; {share('A')}"
 KNOWN = {
+    "a Keep and a sentence that nobody saw": f"{_KEPT}; upload B letter red; read B; {share('B')}",
+    "Disagree with a Keep on a page": (
+        f"{_LETTER}; on-page A edith keep case; submit A; disagree edith; {share('A', 'reviewer')}"
+    ),
+    "a confirmed row whose document is withdrawn": (
+        f"{_LETTER}; take-out-row edith; agree edith; {share('A')}; withdraw A; keep-row edith"
+    ),
     "a Keep that ends while the document is sent back": f"{_KEPT}; send-back A; disagree edith",
     "an exception to a Keep that waits": (
         f"{_LETTER}; take-out-row edith; keep-row edith; on-page A edith take-out here; "
@@ -274,7 +281,7 @@ BROKEN = {
         "not kept",
     ),
     "a Keep that ends and withdraws nothing": (
-        (term_decisions, "_act_on_changes", lambda *_, **__: None),
+        (reconciling, "close_copies", lambda *_, **__: None),
         f"{_KEPT}; undo officer",
         "not kept",
     ),

@@ -2,13 +2,16 @@
 
 import io
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 
 from services.intake.domain.facts import FactKind
 from services.intake.domain.standing import Standing
 from services.intake.handlers import deadlines
+from shared.domain.calendar import add_working_days
 from shared.domain.document_names import REPORT
+from shared.domain.errors import Unavailable
 from shared.domain.policy import Role
 from tests.builders.intake.case_start import Manager, boxes, summary, told
 from tests.builders.intake.decisions import Deciding
@@ -180,3 +183,48 @@ def test_each_later_clock_is_started_and_stopped_from_a_page(at):
     are(C12="stopped")
     assert FactKind.PUBLICATION_ENDED in {one["kind"] for one in at.listed("facts")}
     assert "Done late" not in at.reads()
+
+
+def test_a_pack_without_acknowledgement_is_on_today_after_two_working_days(at):
+    """An email that bounces is not reported to Lockgate."""
+    at.sends_the_pack()
+    sent_on, calendar, listed = at.site.desk.today(), at.site.desk.published, []
+    for days in (1, 2):
+        day = add_working_days(sent_on, days, calendar)
+        at.site.clock.move(days=(day - at.site.desk.today()).days)
+        listed.append("has not acknowledged the pack" in at.browser.get("/today").text)
+    assert listed == [False, True]
+
+
+def test_every_reading_of_a_form_is_logged(at, monkeypatch):
+    """On its page and through the API, and nothing is shown if the log cannot be written."""
+    at.sends("data-breach", {"what": "A letter went astray.", **boxes("found_at", at.now)})
+    logged = []
+    monkeypatch.setattr(at.site.vault, "log", logged.append)
+    assert "astray" in at.browser.get(f"/cases/{at.case}/breaches").text
+    assert "astray" in str(at.listed("data-breach"))
+    read = [(one.kind, one.case, one.facts["actor"]) for one in logged]
+    assert read == [("forms-read", at.case, MANAGER)] * 2
+
+    monkeypatch.setattr(at.site.vault, "log", Mock(side_effect=Unavailable("log-away", "Away.")))
+    refused = at.browser.get(f"/cases/{at.case}/breaches")
+    assert (refused.status_code, "astray" in refused.text) == (503, False)
+
+
+def test_an_agency_hears_that_its_accepted_file_cannot_be_read(at):
+    """By email, and beside the file."""
+    [request] = at.site.ask(at.case, at.site.agencies[0])
+    document = at.site.document(request)
+    at.deciding.tell("document.quarantined", document=document.id, version=1, reason="too-large")
+
+    assert all(told(at.site, "file-unreadable") or [None])
+    assert "Cannot be read" in at.site.officer().get(f"/requests/{request}").text
+
+
+def test_every_manager_hears_of_an_export(at):
+    """Whoever has the role, also on no case."""
+    at.site.add_person("per-other", (Role.MANAGER.value,))
+    at.deciding.tell("export.agreed", person=LA)
+
+    sent = at.site.events("account.changed")[-1].body
+    assert (sent["notice"], set(sent["people"])) == ("export-agreed", {"per-other"})

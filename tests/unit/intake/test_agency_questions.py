@@ -13,6 +13,7 @@ import pytest
 from services.intake.domain.documents import Document, EditionNote, EditionState, ReleaseNote
 from services.intake.domain.requests import AgencyRequest
 from services.intake.domain.text_checks import TextCheck
+from services.intake.handlers import deadlines
 from services.redaction import bootstrap
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
@@ -149,3 +150,17 @@ def test_only_its_marker_asks_about_a_passage_and_only_while_the_copy_stands(sce
     site.take_back(scene.document)
     refused = scene.manager.send(place, {"step": "forward", "question": PUT})
     assert "The document was taken back" in refused.text
+
+
+def test_a_held_question_is_with_the_manager_and_its_clock_waits(scene):
+    """It quotes a withheld passage, so the agency cannot read it."""
+    site = scene.site
+    request = scene.forward(scene.ask(scene.reviewer, ASKED, scene.query)).rpartition("/")[2]
+    [check] = site.find(TextCheck, record=request)
+    site.clock.move(days=20)
+    with site.unit() as uow:
+        uow.save(replace(check, waiting=False, marks=("text.0.5.withheld",)))
+        deadlines.refresh(scene.case, "day", uow=uow, desk=site.desk)
+
+    assert scene.stage() == "with-manager"
+    assert site.get(AgencyRequest, request).day0 == site.desk.today()

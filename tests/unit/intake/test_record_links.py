@@ -1,11 +1,13 @@
 """Records that answer each other, hold a file, are for some eyes only, or wait for a check."""
 
 import io
+import re
 
 import pytest
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType
 from services.intake.domain.documents import OwnDocument
+from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, cleared, unanswered
 from services.intake.review import kinds
 from services.redaction import bootstrap
@@ -155,3 +157,21 @@ def test_the_task_list_shows_each_person_their_steps_and_forms_lead_back_to_it(s
     for person in (who, scene.manager):
         for task in person.api("GET", here).json["tasks"]:
             assert person.get(task["address"]).status_code == 200, task
+
+
+def test_a_professionals_hidden_name_is_passed_by_a_second_reader(scene, monkeypatch):
+    """Not by the manager who wrote it, and only in that one text."""
+    monkeypatch.setattr(text_checks, "_select_marks", lambda *_: ("text.4.11.professional",))
+    reader = scene.join("per-second", Role.REDACTION_APPROVER, "")
+    for words in ("Ask Farrant.", "Did Farrant fail?"):
+        add(scene, scene.manager, "point", words=words)
+    scene.work()
+    (check,) = read(scene, scene.manager, "point")[0]["checks"]
+    assert add(scene, scene.manager, "passed-words", check=check["id"]).status_code == 409
+
+    page = f"/cases/{scene.case}/decision/second-reading"
+    assert page in reader.get("/today").text
+    first, _ = re.findall(r'value="(ans-[^"]+)"', reader.get(page).text)
+    assert reader.send(page, {"words": first}).status_code == 303
+    scene.work()
+    assert len(read(scene, scene.reviewer, "point")) == 1

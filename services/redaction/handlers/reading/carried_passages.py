@@ -9,6 +9,7 @@ from dataclasses import replace
 from services.redaction.domain.passages import TO_THE_END, Passage, repeats
 from services.redaction.domain.records import Item
 from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.sealed_text import ignore_destroyed_key
 
 
 def carried_passages(
@@ -26,8 +27,11 @@ def carried_passages(
         known = [(item, uow.find(Passage, item=item.id, repeat=False)) for item in earlier]
     made: dict[str, Passage] = {}
     for item, passages in known:
-        text = text_of(item) if any(not one.whole for one in passages) else ""
-        for passage in passages:
+        text, wanted = "", [one for one in passages if one.whole]
+        if wanted != passages:
+            with ignore_destroyed_key():  # those of a deleted file hold for the case as they are
+                text, wanted = text_of(item), passages
+        for passage in wanted:
             made |= {one.id: one for one in _placed(passage, text, now)}
     return list(made.values())
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import chain
 
+from services.redaction.detectors.tables.cues import TITLES
 from services.redaction.domain.case_table import Decisions
 from services.redaction.domain.found_names import shorten_fingerprint
 from services.redaction.domain.groups import NAMED
@@ -125,7 +126,7 @@ class WordRules:
 
 
 def _prepare(words: HiddenWords, made: TermDecision | None) -> list[Taken]:
-    """What is sought for these words: themselves, and of a name that binds each part as a doubt."""
+    """What is sought for words; of a name that binds, also its parts and its untitled form."""
     from_all = bool(made and (made.from_all or words.given))
     whole = Taken(
         shorten_fingerprint(words.fingerprint), words.words, words.make_span(),
@@ -141,7 +142,10 @@ def _prepare(words: HiddenWords, made: TermDecision | None) -> list[Taken]:
     parts = (
         Taken(whole.key, one, whole.like, frozenset([one])) for one in pieces if one[2:].isalpha()
     )
-    return [whole, *(one for one in parts if not one.is_everyday)]
+    title, _, bare = words.words.partition(" ")
+    has_title = pieces[2:] and title.rstrip(".").lower() in TITLES
+    named = [replace(whole, words=bare, written=frozenset([bare]))] if has_title else []
+    return [whole, *named, *(one for one in parts if not one.is_everyday)]
 
 
 def _is_telling(found: Taken) -> bool:

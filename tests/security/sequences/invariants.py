@@ -1,0 +1,63 @@
+"""What must hold after every step beside the recipients' copies. Each check yields what broke it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from unittest.mock import patch
+
+from services.redaction.domain.records import Edition, Passage, Proposal, Review
+from services.redaction.handlers.documents.caches import Cache
+from services.redaction.handlers.documents.case_files import list_files
+from services.redaction.handlers.reading.outdated_copies import _renew_file
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from tests.security.sequences import papers
+from tests.security.sequences.case import Case
+
+_COMPARED = {
+    Proposal: ("item", "start", "end", "state", "label"),
+    Passage: ("item", "start", "end", "whole", "repeat"),
+    Edition: ("id", "state"),
+    Review: ("id", "state"),
+}
+
+
+def open_as_staff(case: Case) -> Iterator[str]:
+    """What the officer or the second reader can still read of a withdrawn file."""
+    for name in (name for name, one in case.model.documents.items() if one.withdrawn):
+        path = f"/documents/{case.make_id(name)}"
+        for person in map(case.make_id, ("officer", "approver")):
+            page = case.exchange.visit("redaction", person, path)
+            bench = case.exchange.ask("redaction", person, "GET", f"{path}/workbench")
+            for mark in papers.find_in_text(page.text + bench.text):
+                yield f"staff open {mark} in {name}"
+
+
+def type_hidden_words(case: Case) -> Iterator[str]:
+    """The hidden words that a manager could send to the father in an answer."""
+    for mark in sorted(case.model.list_hidden()):
+        if all(one.passable for one in case.check_text(f"We asked {papers.spell(mark)} about it.")):
+            yield f"an answer carries {mark}"
+
+
+def reconcile_afresh(case: Case) -> Iterator[str]:
+    """What changes if every file is indexed and searched anew without a cache; nothing is saved."""
+    vault = case.exchange.vault
+    with case.exchange.units() as uow, patch.object(Cache, "get", lambda _c, _key, make: make()):
+
+        def list_rows() -> set[tuple[object, ...]]:
+            return {r for kind, by in _COMPARED.items() for r in uow.tally(kind, by, case=case.id)}
+
+        before = list_rows()
+        for item in list_files(case.id, uow):
+            _renew_file(item, uow, vault)
+        reconcile_case(case.id, None, uow, vault, case.exchange.clock.now())
+        changed = before ^ list_rows()
+    if changed:
+        yield f"working it out afresh changes {sorted(map(str, changed))}"
+
+
+INVARIANTS = {
+    "closed to staff": open_as_staff,
+    "hidden from typed text": type_hidden_words,
+    "every change is reconciled": reconcile_afresh,
+}
