@@ -5,8 +5,9 @@ from __future__ import annotations
 import click
 
 from services.commands.key_operations import open_vault
-from services.hosting.composition import open_records
+from services.redaction.bootstrap import NAME, RECORDS
 from services.redaction.handlers.reading.outdated_copies import list_copies_to_close
+from shared.adapters.uow_sql import sql_unit_of_work
 from shared.runtime.compose import open_database
 from shared.settings import load_settings
 
@@ -15,6 +16,8 @@ def print_copies_to_close() -> None:
     """Print, for each case of an earlier release, the copies that show what it hides."""
     settings = load_settings()
     with open_vault(settings) as (vault, _jobs):
-        units = open_records("redaction", open_database(settings, "redaction"), vault.clock)
+        engine = open_database(settings, NAME)
+        # Nothing is committed, so its events need no signature.
+        units = sql_unit_of_work(NAME, engine, RECORDS, lambda _event: b"", vault.clock)
         lines = [f"{case}: {copies}" for case, copies in list_copies_to_close(units, vault)]
     click.echo("\n".join(lines) or "No copy will be closed.")

@@ -61,6 +61,7 @@ class Books:
     destroyed: frozenset[str] = frozenset()
     findings: list[Finding] = field(default_factory=list)
     family_held: set[str] = field(default_factory=set)
+    deleted: set[str] = field(default_factory=set)
 
     def say(
         self, found: Class, what: str, row_id: str, reason: str, case: str = "", document: str = ""
@@ -89,10 +90,10 @@ def read_books(
     """Read every table; the entries of the log are boiled down to sealings as they pass."""
     sealed: dict[str, list[tuple[int, dict[str, Any]]]] = defaultdict(list)
     tables: dict[layout.Table, list[Row]] = {}
-    held: set[str] = set()
+    held, deleted = set[str](), set[str]()
     for table in layout.TABLES:
         if table is layout.LOG_LEAF:
-            for index, facts in sealed_objects(_noting_holds(rows(table), held)):
+            for index, facts in sealed_objects(_note_entries(rows(table), held, deleted)):
                 sealed[str(facts.get("object", ""))].append((index, facts))
         else:
             tables[table] = list(rows(table))
@@ -104,17 +105,19 @@ def read_books(
     destroyed = frozenset(r["id"] for r in tables[layout.CASE_KEY] if r["state"] != "active")
     objects = {row["id"]: row for row in tables[layout.OBJECT]}
     return Books(
-        blobs, receivers, deep, running, tables, dict(sealed), objects, destroyed, [], held
+        blobs, receivers, deep, running, tables, dict(sealed), objects, destroyed, [], held, deleted
     )
 
 
-def _noting_holds(leaves: Iterable[Row], held: set[str]) -> Iterator[Row]:
-    """The log's entries; after the last, ``held`` are the cases whose family gets nothing new."""
+def _note_entries(leaves: Iterable[Row], held: set[str], deleted: set[str]) -> Iterator[Row]:
+    """The log's entries; notes the cases whose family gets nothing new, and deleted documents."""
     for leaf in leaves:
         if leaf["entry_kind"] == "family-hold.set":
             held.add(leaf["case"])
         elif leaf["entry_kind"] == "family-hold.lifted":
             held.discard(leaf["case"])
+        elif leaf["entry_kind"] == "document.deleted":
+            deleted.add(leaf["document"])
         yield leaf
 
 

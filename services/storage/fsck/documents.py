@@ -31,10 +31,7 @@ def check_documents(books: Books) -> None:
 
 def _document(books: Books, row: Row, review: Row | None) -> None:
     fault = _original_fault(row, books.objects.get(row["object"]))
-    is_deleted = fault == "original-discarded" and any(
-        leaf["entry"] == f"deleted:{row['id']}" for leaf in books.tables[layout.LOG_LEAF]
-    )
-    if fault and not is_deleted:
+    if fault and not (fault == "original-discarded" and row["id"] in books.deleted):
         books.of(Class.LOST, "document", row, fault, row["id"])
     if review is None:
         if row["state"] == "accepted":

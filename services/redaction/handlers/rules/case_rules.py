@@ -104,7 +104,7 @@ class CaseRules:
         return found
 
     def _is_from_all(self, key: MarkKey, term: Term) -> bool:
-        found = self.words.find_for_mark(key, term)
+        found = self.words.find_for_mark(key, term) or self.words.decisions.find_binding(term.id)
         return is_given(key.detector, key.entry) or bool(found and found.from_all)
 
     def find_marks(
