@@ -42,7 +42,7 @@ def decide_row(story: ReviewStory, words: str, op: str, **agreement: str) -> Non
         ("approver", "confirmations", {"op": "agree", **agreement}),
     ):
         row = find_row(story, words)
-        named = {"key": f"{op}-{path}", "row": row["id"], "version": row["version"]}
+        named = {"key": f"{row['id']}-{path}", "row": row["id"], "version": row["version"]}
         story.players[who].api("POST", story._redaction(f"table/{path}"), json=sent | named)
 
 

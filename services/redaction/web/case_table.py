@@ -157,7 +157,7 @@ def show_places(desk: Desk, table: Table, row: Row) -> Json:
     if unread := dict(islice(table.case.list_unread_sentences(row).items(), _UNREAD_SHOWN)):
         with desk.units() as uow:
             names = name_documents(table.case.record.id, uow)
-        quoted = _quote(desk, list(unread.values()), names)
+        quoted = _quote(desk, list(unread.values()), names, whole=True)
         said = [one | {"id": key} for key, one in zip(unread, quoted, strict=True)]
         return {"sentences": said[:SENTENCES], "more_sentences": said[SENTENCES:], "pictures": []}
     in_turn = [one for some in zip_longest(*(t.marks for t in row.terms)) for one in some if one]
@@ -179,13 +179,17 @@ def show_places(desk: Desk, table: Table, row: Row) -> Json:
 
 
 def _quote(
-    desk: Desk, places: Sequence[tuple[Item, int, int]], names: Mapping[str, str]
+    desk: Desk,
+    places: Sequence[tuple[Item, int, int]],
+    names: Mapping[str, str],
+    *,
+    whole: bool = False,
 ) -> list[Json]:
     read = cache(partial(open_text, vault=desk.vault, actor=Actor(identity().actor, "review")))
     quoted = []
     for item, start, end in places:
         text = read(item)
-        first, last = widen_to_quotation(text, start, end)
+        first, last = widen_to_quotation(text, start, end, whole=whole)
         quoted.append({
             "document": item.document, "name": names[item.document], "item": item.id,
             "start": start, "end": end, "before": text[first:start], "words": text[start:end],

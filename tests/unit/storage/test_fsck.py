@@ -189,7 +189,8 @@ def test_a_destroyed_case_may_lose_its_blobs(world: World):
     """After erasure the ciphertext is worth nothing and may go."""
     world.room.vault.destroy_case("case-1", "per-a", "per-b")
     world.blob("orig-doc-1").unlink()
-    unheard = {("lost", f"unheard-{queue}") for queue in ("intake-facts", "notification-work")}
+    queues = ("intake-facts", "notification-work", "redaction-work")
+    unheard = {("lost", f"unheard-{queue}") for queue in queues}
     assert world.found() == unheard  # nobody listens here
 
 

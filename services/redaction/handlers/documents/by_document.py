@@ -7,7 +7,7 @@ read in the caller's transaction, so a result is never older than what that tran
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, TypeVar, cast
 
@@ -36,6 +36,7 @@ _DERIVED: Cache[list[_Derived]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=Tr
 _PROPOSALS: Cache[tuple[Proposal, ...]] = Cache(
     None, _LIFETIME, _MOST_PROPOSALS, lambda found: 10 + len(found)
 )
+_PARTS: Cache[dict[str, tuple[str, object]]] = Cache(None, 2 * MINUTE, 16, sliding=True)
 
 
 def derive_from_documents(
@@ -73,3 +74,22 @@ def find_proposals(item: Item, uow: UnitOfWork) -> tuple[Proposal, ...]:
         (item.case, item.id, token),
         lambda: tuple(uow.find(Proposal, item=item.id, order_by="start")),
     )
+
+
+def derive_from_some(
+    case: str,
+    documents: Collection[str],
+    uow: UnitOfWork,
+    key: Hashable,
+    load: Callable[[tuple[str, ...]], Mapping[str, P]],
+) -> dict[str, P]:
+    """``load(documents)`` in order of id, on the same terms, without a look at any other."""
+    tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=tuple(documents)).keys())
+    shared = _PARTS.get((case, key), dict)
+    known = {one: its for one in tokens if (its := shared.get(one)) and its[0] == tokens[one]}
+    stale = tuple(sorted(set(documents) - known.keys()))
+    known |= (
+        {one: (tokens.get(one, ""), part) for one, part in load(stale).items()} if stale else {}
+    )
+    shared.update(known)
+    return {one: cast(P, known[one][1]) for one in sorted(known)}

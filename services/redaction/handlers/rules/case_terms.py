@@ -38,7 +38,10 @@ from services.redaction.domain.terms import (
     note_words,
 )
 from services.redaction.engine.secret_matching import join_wrapped_lines, widen_to_sentence
-from services.redaction.handlers.documents.by_document import derive_from_documents
+from services.redaction.handlers.documents.by_document import (
+    derive_from_documents,
+    derive_from_some,
+)
 from services.redaction.handlers.documents.case_files import find_files, list_documents, open_text
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.sealed_pieces import open_pieces, seal_pieces
@@ -51,7 +54,6 @@ from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
 
 _PURPOSE = "redaction-file-terms"
-_FEW = 3  # documents, which are loaded sooner than the cache of all is brought up to date
 _SENTENCE_KEY = 20  # characters
 _REACH, _AROUND = 400, 60  # characters of a sentence on either side, and where there is none
 _LISTER = Actor("redaction", "list-terms")
@@ -121,13 +123,13 @@ def load_terms(
     some = ({document} if document else None) if isinstance(document, str) else set(document)
     load = partial(_load_files, case, uow, vault, read_text)
     # Words in memory are found by the index key, so not once the sources are destroyed.
-    if (some is None or len(some) > _FEW) and (
-        index_key := find_index_key(case, uow, vault, make=False)
-    ):
-        loaded = derive_from_documents(case, uow, ("terms", index_key), load, _join_files)
-        loaded = [one for one in loaded if some is None or one.review.id in some]
-    else:
+    index_key = find_index_key(case, uow, vault, make=False)
+    if not index_key:
         loaded = _join_files(load(list_documents(case, uow) if some is None else sorted(some)))
+    elif some is None:
+        loaded = derive_from_documents(case, uow, ("terms", index_key), load, _join_files)
+    else:
+        loaded = _join_files(derive_from_some(case, some, uow, ("terms", index_key), load))
     files = {one.item.id: (one.review, one.item) for one in loaded}
     marks = {one.item.id: one.marks for one in loaded if one.marks}
     if to_follow:
@@ -221,11 +223,17 @@ def store_words(item: Item, text: str, uow: UnitOfWork, vault: Vault) -> FileWor
     return noted
 
 
-def widen_to_quotation(text: str, start: int, end: int) -> tuple[int, int]:
-    """What a reader is shown of a place: its sentence over any line breaks, or what is around."""
-    at = max(0, start - _REACH)
-    near = join_wrapped_lines(text[at : end + _REACH])
-    first, last = (at + one for one in widen_to_sentence(near, start - at, end - at, _REACH))
+def widen_to_quotation(text: str, start: int, end: int, *, whole: bool = True) -> tuple[int, int]:
+    """What a reader is shown of a place: its sentence, or what is around if it stands alone.
+
+    A ``whole`` sentence, as a Keep covers it, runs on over line breaks.
+    """
+    if whole:
+        at = max(0, start - _REACH)
+        near = join_wrapped_lines(text[at : end + _REACH])
+        first, last = (at + one for one in widen_to_sentence(near, start - at, end - at, _REACH))
+    else:
+        first, last = widen_to_sentence(text, start, end)
     if first >= start and last <= end:
         return max(0, start - _AROUND), end + _AROUND
     return first, last
