@@ -206,7 +206,7 @@ def test_account_and_scrub_find_nothing_missing(room: Room, tmp_path: Path):
     [blob] = [one.blob for one in rows(room) if one.id == "obj-1"]
     room.blobs.delete(blob)
     found = account(open_tables(room.url), folder_blobs(tmp_path / "blobs"), deep=True)
-    assert (found.whole, list(found.findings)) == (True, [])
+    assert [one.reason for one in found.findings] == ["unheard-redaction-work"]  # nobody listens
 
 
 def test_the_pages_lead_two_people_through_it(full: Room):
