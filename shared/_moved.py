@@ -231,6 +231,10 @@ NAMES = {
         "recall_all": "services.storage.transparency.release_entries:recall_all"
     },
     "services.notification.web.pack_pages": {"of_case": "get_case_target"},
+    "services.redaction.domain.policy": {
+        "age_band": "services.redaction.domain.age_labels:age_band",
+        "days_from": "services.redaction.domain.date_labels:days_from",
+    },
     "services.redaction.domain.comparison": {"merged": "merge_ranges"},
     "shared.typesetting": {"fonts": "bundled_fonts"},
     "shared.ports.retry": {"RACES": "COMMIT_RACES", "lasting": "commit_with_retry"},

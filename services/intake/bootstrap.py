@@ -7,6 +7,7 @@ from functools import partial
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake import api, inner_api, pages, queue_names
+from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
@@ -22,6 +23,7 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.register_labels import labels_of
 from services.intake.review.handlers import answers, marks, projections, team_roles
+from services.intake.review.handlers.completing import settle_cover
 from services.intake.review.handlers.copies_clock import reconcile_copies
 from services.intake.review.handlers.dispatch import on_dispatch_changed
 from services.intake.review.handlers.information_requesters import announce_requests
@@ -166,9 +168,14 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
             event.body["upload"], units=units, uow=uow, desk=desk, checkers=checkers
         )
 
+    def note_register(event: Event, uow: UnitOfWork) -> None:
+        answers.on_people_listed(event, uow)
+        if uow.count(Case, id=event.case, state=CaseState.OPEN):
+            settle_cover(event.case, "", uow, desk)
+
     return {
         "upload.received": check,
-        "register.people-listed": answers.on_people_listed,
+        "register.people-listed": note_register,
         "secrets.changed": answers.on_secrets_changed,
         "answer.checked": partial(answers.on_answer_checked, desk=desk),
         "schedule.listed": partial(on_schedule_prepared, desk=desk),
@@ -176,7 +183,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "chronology.read": on_chronology_read,
         "document.progress": projections.document_progress,
         "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),
-        "copies.closed": projections.tell_of_closed_copies,
+        **dict.fromkeys(("copies.closed", "papers.altered"), projections.tell_managers),
         "export.agreed": projections.tell_of_export,
         "deletion.stopped": wrong_files.on_deletion_stopped,
         "document.deleted": partial(wrong_files.on_document_deleted, desk=desk),

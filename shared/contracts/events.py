@@ -441,6 +441,7 @@ _event("reading.requested", "redaction", ("redaction.work",), document=_id(), ve
 _event("roles.changed", "redaction", ("redaction.work", "storage.facts"), version=_count())
 _event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+_event("papers.altered", "redaction", ("intake.facts",), papers=_count())
 _event("copies.closed", "redaction", ("intake.facts",), copies=_count())
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 _event(

@@ -68,7 +68,7 @@ def decide_first(officer: Visitor) -> str:
     officer.follow("Use forms instead")
     officer.page.locator("img.lockgate-page").scroll_into_view_if_needed()
     officer.page.wait_for_function("() => document.images[0].naturalWidth > 500")
-    officer.press("Take out everywhere")
+    officer.press("Take out in the whole case")
     officer.reads("saved")
     officer.press("Keep")
     if officer.page.get_by_role("button", name="Leave it readable").count():

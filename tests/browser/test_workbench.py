@@ -114,7 +114,7 @@ def test_a_registered_name_is_kept_only_once_that_is_confirmed(site, opened):
     saved(page)
     assert site.states("doc-1") == [ProposalState.REJECTED]
     officer.follow("Use forms instead")
-    officer.press("Take out everywhere")
+    officer.press("Take out in the whole case")
     officer.press("Keep")
     officer.look("keeping a registered name by form")
     assert site.states("doc-1") == [ProposalState.ACCEPTED]

@@ -28,6 +28,7 @@ from services.intake.review.handlers.marks import has_doubts
 from services.intake.review.handlers.panel_cases import panel_cases
 from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.progress import AGENCY, owed_answers
+from services.intake.review.handlers.register_differences import list_differences
 from services.intake.review.handlers.report_drafts import latest_report
 from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent_packs
 from services.intake.views.calls import Call, list_calls
@@ -135,6 +136,12 @@ def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Rol
         questions = _list_questions_to_pass_on(at)
         has_others = len(questions) < now.unanswered
         found = [*(one for one in found if has_others or one.task != "messages"), *questions]
+    if Role.MANAGER in roles and not (now.destroyed or now.over):
+        page, differences = (
+            f"/cases/{at.case}/notification-pack",
+            list_differences(at.case, at.uow, at.desk),
+        )
+        found += [Duty(one, page, Status.URGENT) for one in differences]
     asked = not now.destroyed and any(
         one.code in INFORMATION_REQUESTS and not one.stopped_on for one in now.clocks
     )

@@ -465,6 +465,13 @@ _TEMPLATES: dict[str, Words] = {
         "reader to approve again those whose sources are kept.",
         "/cases",
     ),
+    "papers-altered": Words(
+        "Check the dates and ages in papers that were sent",
+        "An earlier version of Lockgate reworded dates or ages in a report, rapid review or letter "
+        "without asking, and may have changed its meaning. Open the case, then Documents, then "
+        "Changes to our own papers.",
+        "/cases",
+    ),
     "export-agreed": Words(
         "Two people agreed to an export",
         "Two people agreed to take the records of one case, or of all, out of Lockgate. The log "

@@ -22,6 +22,8 @@ from services.redaction.chronology.when import (
     read_when,
 )
 from services.redaction.domain import policy
+from services.redaction.domain.age_labels import age_band
+from services.redaction.domain.date_labels import days_from
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import Treatment
 from services.redaction.domain.register import DateStyle, Entry, Register
@@ -136,7 +138,7 @@ class Dating:
     def called(self, day: date) -> str:
         """A day that ``days`` gave, in words that ``read`` understands."""
         if self.style is DateStyle.DAY and self.register.incident:
-            return policy.days_from(day, self.register.incident)
+            return days_from(day, self.register.incident)
         return in_words(day.isoformat()[: DAY if self.style is DateStyle.EXACT else MONTH])
 
     def read(self, typed: str) -> Days | None:
@@ -178,7 +180,7 @@ class Dating:
         if months < 0:
             return "Not yet born"
         if reads is not Treatment.KEEP:
-            return policy.age_band(f"{months // 12} years").removeprefix("age ").capitalize()
+            return age_band(f"{months // 12} years").removeprefix("age ").capitalize()
         return f"About {_in_months(months)}" if months else "Month of birth"
 
 

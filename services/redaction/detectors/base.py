@@ -52,6 +52,7 @@ from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
 from services.redaction.detectors.structured.illegible import UnreadDetector
+from services.redaction.detectors.structured.plain_facts import drop_plain_facts
 from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.detectors.text.layout import evened, unwrapped
@@ -183,7 +184,7 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
             found += stamped(detector.name, detector.find(text, register))
         if detector is REGISTERED:
             text = close_full_names(lower_opening_words(text, found), found)
-    found = stamped("completed", completed(text, found))
+    found = stamped("completed", completed(text, drop_plain_facts(text, found)))
     found += stamped("later", later(text, found))
     return adopt(parted(text, found))
 

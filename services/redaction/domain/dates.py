@@ -177,7 +177,7 @@ _PARTS = (
     (re.compile(r"/12(?!\d)|months?|mths?|\bmos?\b|\d ?m(?![a-z])"), 12),
     (re.compile(r"/52(?!\d)|weeks?|wks?|\d ?w(?![a-z])"), 52),
     (re.compile(r"/7(?!\d)|\bdays?\b|\d days?"), 365),
-    (re.compile(r"hours?|hrs?"), 8760),
+    (re.compile(r"hours?|hrs?\b"), 8760),
 )
 _DECADES = {"teens": 15, "twenties": 25, "thirties": 35, "forties": 45, "fifties": 55}
 _DECADES |= {"sixties": 65, "seventies": 75, "eighties": 85, "nineties": 95}

@@ -45,7 +45,7 @@ CERTAIN = 0.9
 """The confidence from which a match of the register starts as taken out."""
 BY_RULES = frozenset({Category.DATE, Category.AGE})
 """The policy writes these differently for each audience, and a review needs them."""
-_DOUBT_BELOW = 0.6
+_DOUBT_BELOW, _WEAK_BELOW = 0.6, 0.45
 _AROUND = 40
 _SPACE = re.compile(r"\s+")
 _WITHIN = re.compile(r"[^\W_]{2}")
@@ -176,13 +176,18 @@ def is_colleagues(found: Proposal | Spot, person: str) -> bool:
     return found.decided_by not in {"", FOR_CASE, person}
 
 
+def follows_rules(proposal: Proposal) -> bool:
+    """Whether it is a date or an age, and more than a weak guess, so that nobody is asked."""
+    return proposal.category in BY_RULES and proposal.confidence >= _WEAK_BELOW
+
+
 def taken_out_if_certain(proposal: Proposal, certain: float, at: datetime) -> Proposal:
     """Accept what the sender hid, and a match of the register with this confidence, if open.
 
-    Unless nothing can be that certain, dates and ages are accepted too.
+    Unless nothing can be that certain, dates and ages that follow the rules are accepted too.
     """
     sure = proposal.detector == "register" and proposal.confidence >= certain
-    sure |= proposal.category in BY_RULES and certain <= 1
+    sure |= follows_rules(proposal) and certain <= 1
     sure |= proposal.detector == BY_SENDER
     if sure and not proposal.candidates and proposal.state is ProposalState.OPEN:
         return replace(proposal, state=ProposalState.ACCEPTED, decided_at=at)

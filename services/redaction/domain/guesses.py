@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.labels import Labeller
@@ -34,8 +35,9 @@ def list_replacements(
     labeller: Labeller,
 ) -> list[Replacement]:
     """What the policy writes, but no month, day, age or area that is worked out from a guess."""
-    made = replacements(reading.text, spans, audience, register, labeller)
     guesses = list_guesses(reading)
+    is_guess = partial(overlaps, guesses)
+    made = replacements(reading.text, spans, audience, register, labeller, is_guess=is_guess)
     kinds = {
         at: f"[{span.category.replace('-', ' ')}]"
         for span in (spans if guesses else ())

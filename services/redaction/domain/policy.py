@@ -18,12 +18,13 @@ What is written never depends on the length of what it hides.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from datetime import date
 from enum import StrEnum
 
-from services.redaction.domain.dates import PartialDate, parse_age, parse_date
+from services.redaction.domain.age_labels import write_age
+from services.redaction.domain.date_labels import DateLabels, month_and_year
+from services.redaction.domain.date_ranges import SEASONS, read_dates
 from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE, resolve
 from services.redaction.domain.person_labels import Mention, forms_in, in_use, label_people
@@ -89,17 +90,14 @@ _NUMBERED = frozenset(
 _LABELLED = frozenset(["register", BY_HAND])
 """Who gives whole labels; those of rules are numbered."""
 _ADULTS = frozenset(["parent", "carer", "mother", "father", "partner", "adoptive", "foster"])
-_SEASONS = ("winter", "winter", "spring", "spring", "spring", "summer", "summer", "summer",
-            "autumn", "autumn", "autumn", "winter")  # fmt: skip
-_BANDS = ((1, "under 1"), (5, "1 to 4"), (10, "5 to 9"), (14, "10 to 13"), (18, "14 to 17"),
-          (25, "18 to 24"), (40, "25 to 39"), (60, "40 to 59"))  # fmt: skip
 _OUTWARD = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?) ?\d[A-Z]{2}\b", re.IGNORECASE)
 _OUTWARD_ONLY = re.compile(r"[A-Z]{1,2}\d[A-Z\d]?", re.IGNORECASE)
-_MONTH_OR_SEASON = "|".join((*MONTHS, *sorted(set(_SEASONS))))
+_MONTH_OR_SEASON = "|".join((*MONTHS, *SEASONS))
 _ANY_YEAR = r"(?:19\d|20[0-4])\d"
 _NO_DAY = re.compile(
     rf"(?i)(?:(?:early|late|mid)[ -])?(?:(?:{_MONTH_OR_SEASON})(?: {_ANY_YEAR})?|{_ANY_YEAR})"
 )
+_OTHER_DAY = re.compile(r"(?i)birthday|\bedd\b|expected|estimated")
 _GAP = re.compile(r"[\s,]{0,3}")
 _WORKED_OUT = re.compile(r"(\d{1,2}\.\d)\d+")
 """An age in years with a long fraction, which beside any date gives the birthday away."""
@@ -192,13 +190,19 @@ def replacements(
     audience: Audience,
     register: Register,
     labeller: Labeller,
+    *,
+    is_guess: Callable[[int, int], bool] = lambda _start, _end: False,
 ) -> list[Replacement]:
     """What an edition writes in place of what: sorted, not overlapping, repeated labels joined.
 
     Every span given is taken; a caller with decisions passes only those that were accepted.
+    A date that ``is_guess`` says nothing of the year of any other.
     """
     made: list[Replacement] = []
-    for span in labelled(text, resolve(spans, text, threshold=0.0), register, labeller):
+    every = labelled(text, resolve(spans, text, threshold=0.0), register, labeller)
+    dated = (one[:2] for one in every if one.category is Category.DATE and one.detector != BY_HAND)
+    dates = DateLabels(text, (one for one in dated if not is_guess(*one)), register)
+    for span in every:
         how = treatment(span, audience, register)
         value = text[span.start : span.end]
         exact = span.category is Category.AGE and _WORKED_OUT.fullmatch(value)
@@ -207,7 +211,9 @@ def replacements(
             continue
         if how is Treatment.KEEP or _already_broad(value, span, audience, register):
             continue
-        written = _written(value, span, how, audience, register)
+        written = _written(span, how)
+        if how is Treatment.GENERALISE:
+            written = f"[{_broader(text, span, audience, register, dates)}]"
         last = made[-1] if made else None
         if last and last.text == written and _goes_on(text[last.end : span.start], span, written):
             made[-1] = Replacement(last.start, span.end, written)
@@ -262,7 +268,7 @@ def _goes_on(between: str, span: Span, written: str) -> bool:
         return False
     if "\n" in between:
         return span.category in _IN_LINES
-    return span.category is not Category.DATE or ":" not in written
+    return span.category is not Category.DATE or not written.startswith(("[date:", "[Year"))
 
 
 def _already_broad(value: str, span: Span, audience: Audience, register: Register) -> bool:
@@ -274,62 +280,40 @@ def _already_broad(value: str, span: Span, audience: Audience, register: Registe
     return date_style(audience, register) is not DateStyle.SEASON
 
 
-def _written(value: str, span: Span, how: Treatment, audience: Audience, register: Register) -> str:
+def _written(span: Span, how: Treatment) -> str:
     if how is Treatment.REMOVE:
         return ""
-    if how is Treatment.GENERALISE:
-        return f"[{_broader(value, span, audience, register)}]"
     if span.category is Category.DATE_OF_BIRTH:
         return f"[{span.label.partition(' (')[0]}]"
     return f"[{span.label}]"
 
 
-def _broader(value: str, span: Span, audience: Audience, register: Register) -> str:
+def _broader(
+    text: str, span: Span, audience: Audience, register: Register, dates: DateLabels
+) -> str:
     if span.category is Category.AGE:
-        return age_band(value)
+        return write_age(text, span.start, span.end)
     if span.category is Category.DATE:
-        return _date(value, date_style(audience, register), register)
+        is_public = audience.kind is AudienceKind.PUBLIC and text != text[span.start : span.end]
+        return dates.write(span[:2], date_style(audience, register), with_years=is_public)
     if span.category is Category.DATE_OF_BIRTH:
-        # A label with a remark is a reckoning: the date in its words is another day's.
-        shown = "" if "(" in span.label else month_and_year(parse_date(value))
-        return f"date of birth: {shown}" if shown else "date of birth"
+        return _write_birth(text, span, register)
     if span.category in {Category.ADDRESS, Category.POSTCODE}:
-        return _area(value, span)
+        return _area(text[span.start : span.end], span)
     return without_number(span.label)
 
 
-def _date(value: str, style: DateStyle, register: Register) -> str:
-    read = parse_date(value)
-    exact = read.exact()
-    if style is DateStyle.DAY and exact is not None and register.incident is not None:
-        return days_from(exact, register.incident)
-    if style is DateStyle.SEASON:
-        shown = _SEASONS[read.month - 1] if 1 <= read.month <= 12 else ""  # noqa: PLR2004
-    else:
-        shown = month_and_year(read)
-    return f"date: {shown}" if shown else "date"
-
-
-def days_from(day: date, incident: date) -> str:
-    """A day counted from the incident, for example "Day 0 - 14" or "Day 0 + 3"."""
-    apart = (day - incident).days
-    if not apart:
-        return "Day 0"
-    return f"Day 0 {'+' if apart > 0 else '-'} {abs(apart)}"
-
-
-def month_and_year(read: PartialDate) -> str:
-    """The month and year of a date as words, as far as known."""
-    month = MONTHS[read.month - 1] if 1 <= read.month <= 12 else ""  # noqa: PLR2004
-    return " ".join(filter(None, (month, str(read.year or ""))))
-
-
-def age_band(value: str) -> str:
-    """The band an age falls into, for example "age 5 to 9"; "age" when it cannot be read."""
-    years = parse_age(value)
-    if years is None:
-        return "age"
-    return "age " + next((band for limit, band in _BANDS if years < limit), "60 or over")
+def _write_birth(text: str, span: Span, register: Register) -> str:
+    """A label with a remark is a reckoning, and a birthday or a due date is in another year."""
+    found = [] if "(" in span.label else read_dates(text[span.start : span.end])
+    if len(found) != 1 or not (shown := month_and_year(read := found[0].read)):
+        return "date of birth"
+    entry = register.entry(span.entry) if span.entry else None
+    if entry and entry.dob:
+        agrees = read.month in {0, entry.dob.month} and read.year in {0, entry.dob.year}
+        return f"date of birth: {shown}" if agrees else "date of birth"
+    is_other_day = read.year and _OTHER_DAY.search(text, max(0, span.start - 40), span.end + 24)
+    return f"{'date' if is_other_day else 'date of birth'}: {shown}"
 
 
 def _area(value: str, span: Span) -> str:

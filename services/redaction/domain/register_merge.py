@@ -1,4 +1,4 @@
-"""Adding people to a register without changing anything that it holds."""
+"""Adding people to a register without changing those that it holds."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from services.redaction.domain.register import Entry, Register
 
 
 def merge_registers(kept: Register, offered: Register) -> Register:
-    """``kept`` with the offered people and addresses that it lacks, and its empty dates filled."""
+    """``kept`` with the offered people and addresses that it lacks, and that incident date."""
     entries = list(kept.entries)
     for new in offered.entries:
         for place, old in enumerate(kept.entries):
@@ -21,7 +21,7 @@ def merge_registers(kept: Register, offered: Register) -> Register:
                 break
         else:
             entries.append(replace(new, label=_find_free_label(new.label, entries)))
-    return replace(kept, entries=tuple(entries), incident=kept.incident or offered.incident)
+    return replace(kept, entries=tuple(entries), incident=offered.incident or kept.incident)
 
 
 def _is_same_person(old: Entry, new: Entry) -> bool:

@@ -20,6 +20,7 @@ from functools import partial
 
 from services.redaction.domain.dates import parse_date
 from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.paper_dates import is_unchosen
 from services.redaction.domain.policy import Treatment, date_style, is_own, treatment
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import DateStyle, Register
@@ -206,7 +207,12 @@ def residual_risks(
     if not wanted:
         return []
     gone = Covered(withheld)
-    proposals = [one for one in proposals if not gone.touches(one.start, one.end)]
+    proposals = [
+        one
+        for one in proposals
+        if not gone.touches(one.start, one.end)
+        and not (is_unchosen(one) and one.state is ProposalState.REJECTED)  # a paper's deadline
+    ]
     visible = [
         replace(one, whole=True) if (one.start, one.end) in own else one
         for one in _visible(proposals, audience, register)

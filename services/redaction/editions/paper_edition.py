@@ -1,6 +1,6 @@
 """One of the partnership's own papers, typeset as a publication.
 
-It has the guarantees of a text edition, and no notices: labels read as words, and what a
+It has the guarantees of a text edition, and no notices: names read as words, and what a
 publication rightly drops is told to the people who approve it (``list_left_out``).
 """
 
@@ -94,7 +94,7 @@ def build_paper(
         "depth": depth,
         "contents-apart": content.has_cover or count > _BELOW_TITLE,
         "numbered": content.is_numbered,
-        "items": content.body,
+        "items": _join_captions(content.body),
         "footnotes": content.footnotes,
         "pictures": shown,
         "closing": [*list_losses(reading, undrawn=bool(content.scripts)), *notes],
@@ -134,6 +134,22 @@ def _complete_cover(content: PaperContent, paper: Paper) -> list[Node]:
         cover.insert(first, {"k": "title", "c": paper.title})
     lines = () if content.has_cover else filter(None, (paper.author, paper.date))
     return [*cover, *({"k": "line", "c": one} for one in lines)]
+
+
+def _join_captions(body: Sequence[Node]) -> list[Node]:
+    """A table with a page of its own takes the caption and the headings above it along."""
+    joined: list[Node] = []
+    for node in body:
+        above: list[Node] = []
+        while node["k"] == "table" and node["sheet"] and joined and _leads_table(joined):
+            above.insert(0, joined.pop())
+        joined.append({**node, "above": above} if above else node)
+    return joined
+
+
+def _leads_table(before: Sequence[Node]) -> bool:
+    *earlier, last = (one["k"] for one in before[-2:])
+    return last == "heading" or (last == "caption" and not {"picture", "diagram"} & {*earlier})
 
 
 def _is_logo(figure: Figure) -> bool:

@@ -1,7 +1,6 @@
-"""Labels as the words of a sentence: "Child A's bag", "on a date in spring", "aged 5 to 9".
+"""Names as the words of a sentence: "Child A's bag".
 
-A label that names nothing, such as "[address]" or "[Withheld]", keeps its brackets: the reader must
-see that something is missing.
+Every other label keeps its brackets: the reader must see that its words are not the author's.
 """
 
 from __future__ import annotations
@@ -20,9 +19,6 @@ _NAMED = frozenset(
     for name in "PERSON STAFF SCHOOL HEALTH_PROVIDER PLACEMENT PLACE ORGANISATION ADDRESS".split()
 )
 _SAYS_MISSING = re.compile(r"redact|removed|withheld|hidden", re.IGNORECASE)
-_BEFORE_A_DAY = re.compile(r"\b(?:on|dated) \Z", re.IGNORECASE)
-_BEFORE_AN_AGE = re.compile(r"\bage[ds]?(?: of|:)? \Z", re.IGNORECASE)
-_BEFORE_A_SENTENCE = re.compile(r"(?:\A[\d.\s]*|[.?!] |\n)\Z")
 _BARE_APOSTROPHE = re.compile(r"['\u2019](?= \w)")
 _OPEN_QUOTE = re.compile(r"(?:\u2018|(?<!\w)')(?:[^'\u2019]|(?<=\w)['\u2019](?=\w))*\Z")
 _REACH = 400  # characters before a label that are looked at
@@ -43,8 +39,6 @@ def write_labels(pieces: Sequence[Piece], names: Collection[str]) -> list[Piece]
         words = piece.text
         if piece.label:
             words = _choose_words(words, before, names)
-            if piece.text in names and written:
-                written[-1] = _drop_role(written[-1], words)
         elif after_name and _BARE_APOSTROPHE.match(words) and not _OPEN_QUOTE.search(before):
             words = f"{words[0]}s{words[1:]}"  # "Child A' bag" would tell how the name ends
         written.append(replace(_find_look(pieces, at) if piece.label else piece, text=words))
@@ -53,22 +47,9 @@ def write_labels(pieces: Sequence[Piece], names: Collection[str]) -> list[Piece]
 
 
 def _choose_words(label: str, before: str, names: Collection[str]) -> str:
-    inner = label[1:-1]
-    if label in names or label.startswith("[Day 0"):
-        return inner
-    if label.startswith("[date: "):
-        words = "a date in " * bool(_BEFORE_A_DAY.search(before)) + inner.removeprefix("date: ")
-    elif label.startswith("[age "):
-        words = "aged " * (not _BEFORE_AN_AGE.search(before)) + inner.removeprefix("age ")
-    else:
-        return bracketed(label)
-    return words[0].upper() + words[1:] if _BEFORE_A_SENTENCE.search(before) else words
-
-
-def _drop_role(piece: Piece, name: str) -> Piece:
-    """So that "social worker Jo Hart" does not become "social worker Social Worker 1"."""
-    role = re.compile(rf"(?<![\w-]){re.escape(without_number(name))} \Z", re.IGNORECASE)
-    return replace(piece, text=role.sub("", piece.text))
+    """After its own role a name keeps them too: "social worker [Social Worker 1]"."""
+    doubles = f" {before.lower()}".endswith(f" {without_number(label[1:-1]).lower()} ")
+    return label[1:-1] if label in names and not doubles else bracketed(label)
 
 
 def _find_look(pieces: Sequence[Piece], at: int) -> Piece:

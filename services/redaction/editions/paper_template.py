@@ -173,7 +173,9 @@ _PAGES = rb"""
     whole(above: 1.6em, sticky: after == "caption", breakable: false, align(center, drawn))
   }
   else if item.k == "lists" { whole(inset: (left: inner), entries(item.lists)) }
-  else if item.k == "table" and item.sheet > 0 { tabled(item + (squeezed: true)) }
+  else if item.k == "table" and item.sheet > 0 {
+    tabled(item + (squeezed: true), above: item.at("above", default: ()).map(draw).join())
+  }
   else if item.k == "table" { whole(below: 1.8em, grid-of(item + (squeezed: true))) }
   else {
     whole(

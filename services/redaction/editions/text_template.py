@@ -74,9 +74,9 @@ TABLES = rb"""
     table(columns: columns, ..cells(t.rows))
   }
 }
-#let tabled(t) = if t.sheet > 0 {
+#let tabled(t, above: none) = if t.sheet > 0 {
   let height = calc.max(210, calc.min(297, t.sheet * 0.7))
-  page(width: t.sheet * 1mm, height: height * 1mm, flipped: false, grid-of(t))
+  page(width: t.sheet * 1mm, height: height * 1mm, flipped: false, above + grid-of(t))
 } else { grid-of(t) }
 """
 """Text in its direction, and tables, for a template that has defined ``piece`` and ``rule``."""

@@ -39,6 +39,7 @@ from services.redaction.editions.withheld import (
     without_blocks,
 )
 from services.redaction.engine.page_cache import PageCache
+from services.redaction.engine.paper_wording import list_wording
 from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.shown_pages import ShownPages, show_page
 from services.redaction.engine.verifier_requests import SECONDS, ask_verifier
@@ -219,11 +220,13 @@ def written(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replac
 
 
 def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> Withheld | None:
-    """What the verifier needs to look for withheld passages and the case's secrets, if any.
+    """What the verifier needs to look for withheld passages and secrets, and to check a paper.
 
-    It is not made from ``written``, so that a fault there is found.
+    The passages are not made from ``written``, so that a fault there is found.
     """
-    if not wanted.withheld and not wanted.secrets:
+    is_set = not (is_paged(reading, wanted) or is_everything(wanted.withheld))
+    paper = wanted.paper if is_set else None
+    if not (wanted.withheld or wanted.secrets or paper):
         return None
     labels = _replaced(reading, wanted, labeller)
     marks = {one.text for one in (*labels, *wanted.withheld)} | {r.label for r in wanted.regions}
@@ -242,6 +245,7 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
         labels=" ".join([*marks, _PAGE_NUMBER]),
         notices=" ".join(own),
         secrets=secrets,
+        wording=list_wording(reading, written(reading, wanted, labeller), paper) if paper else (),
     )
 
 

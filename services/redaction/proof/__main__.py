@@ -102,12 +102,15 @@ def _file(item: Any) -> tuple[str, bytes | Path]:
 
 
 def _withheld(given: Any) -> Withheld:
-    if not isinstance(given, dict) or {*given, "secrets"} != set(Withheld.__slots__):
+    if not isinstance(given, dict) or {*given, "secrets", "wording"} != set(Withheld.__slots__):
         raise _unreadable()
-    secrets = given.pop("secrets", None)
-    if not all(isinstance(text, str) for text in given.values()):
+    secrets, wording = given.pop("secrets", None), given.pop("wording", [])
+    texts = [*given.values(), *wording] if isinstance(wording, list) else [None]
+    if not all(isinstance(text, str) for text in texts):
         raise _unreadable()
-    return Withheld(**given, secrets=None if secrets is None else _read_secrets(secrets))
+    return Withheld(
+        **given, wording=wording, secrets=None if secrets is None else _read_secrets(secrets)
+    )
 
 
 def _read_secrets(given: Any) -> Secrets:

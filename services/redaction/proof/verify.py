@@ -38,6 +38,7 @@ from services.redaction.proof.sharing import Account, shared_views
 from services.redaction.proof.structure import edition_faults, letters
 from services.redaction.proof.views import Found, Part, Unreadable, sniff
 from services.redaction.proof.withheld import Runs, Withheld
+from services.redaction.proof.wording import list_missing
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
 VERIFIER = "lockgate-proof/7"
@@ -95,6 +96,8 @@ def verify_files(
             findings |= {
                 Finding(index, "file/structure", code) for code in _faults(data, kind, looked)
             }
+        if withheld and withheld.wording and list_missing(withheld.wording, looked.said):
+            findings.add(Finding(index, "file/pdf-text", "words-differ"))
         seen = looked.account
         state = _ocr_state(engine, looked, asked=ocr)
         pages = ranges(seen.whole), ranges(seen.same | looked.proved), seen.sampled
@@ -104,7 +107,7 @@ def verify_files(
     more = {
         "structure": edition, "kept": bool(kept), "ocr": seen_by_eye,
         "same-pixels": shared or looked.compared, "covers": looked.compared,
-        "proved-pictures": looked.pictured,
+        "proved-pictures": looked.pictured, "wording": bool(withheld and withheld.wording),
         "withheld": withheld is not None and bool(withheld.source.strip()),
     }  # fmt: skip
     astray = shared or any(report.pages_read for report in reports)

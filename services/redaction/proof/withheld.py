@@ -6,7 +6,7 @@ looked for. The words of labels are passed over on both sides, since labels stan
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from services.redaction.proof.case_secrets import Secrets
@@ -21,7 +21,7 @@ class Withheld:
     """A file's text with the passages and without, both without what labels replace.
 
     ``labels`` are all labels in one text; ``notices`` is what an edition says of its own accord.
-    ``secrets`` come from the whole case.
+    ``secrets`` come from the whole case. A paper must have each stretch of its ``wording``.
     """
 
     source: str
@@ -29,6 +29,7 @@ class Withheld:
     labels: str
     notices: str
     secrets: Secrets | None = None
+    wording: Sequence[str] = ()
 
 
 class Runs:

@@ -136,6 +136,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "case.linked": ("redaction.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),
     "clock.changed": ("notification.facts",),
+    "papers.altered": ("intake.facts",),
     "copies.closed": ("intake.facts",),
     "deletion.agreed": ("storage.facts",),
     "deletion.stopped": ("intake.facts",),

@@ -23,6 +23,7 @@ from services.intake.review.handlers.annexes import current_review
 from services.intake.review.handlers.decision_page import ShownDecision, listed, shown_decision
 from services.intake.review.handlers.pack_gaps import find_gaps
 from services.intake.review.handlers.pack_hold import set_hold
+from services.intake.review.handlers.register_differences import list_differences
 from services.intake.review.handlers.unsent_packs import find_unsent_packs
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Role, Target
@@ -98,8 +99,9 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         has_review = bool(current_review(case, uow))
         doubts = marks.has_doubts(case, uow)
         late = [one for one in find_unsent_packs(uow, [case]) if one.is_late(desk.clock.now())]
-        gaps = None
+        gaps, differences = None, list[str]()
         if shown and shown.decision.state is not DecisionState.COMPLETE:
+            differences += list_differences(case, uow, desk)
             gaps = find_gaps(decisions.current_version(shown.decision, uow), uow, desk)
     return render_template(
         "review/decision.html",
@@ -115,6 +117,7 @@ def _page(front: Front, case: str, form: Form, status: int = 200) -> Any:
         has_review=has_review,
         doubts=doubts,
         gaps=gaps,
+        differences=differences,
         late_pack=late[0] if late else None,
         partnership=desk.partnership,
         states=STATES,

@@ -20,6 +20,7 @@ from services.intake.pages.review.case_records import fill_form, sent_as_typed, 
 from services.intake.pages.review.facts import FORMS
 from services.intake.review.handlers.notification_pack import is_main_question, notification_pack
 from services.intake.review.handlers.referrals import REFERRAL
+from services.intake.review.handlers.register_differences import list_differences
 from services.intake.review.handlers.register_offer import build_register_offer, send_to_register
 from services.intake.review.kinds.notification import (
     PARTS,
@@ -119,6 +120,7 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         if form is None and at.manages and not is_begun(at):
             form = _offer_answers(at)
         offer = build_register_offer(at) if at.manages and form is None else None
+        differences = list_differences(case, uow, front.desk) if offer else ()
     ticked = Form(typed={"register": [value for value, _ in offer.options] if offer else []})
     return render_template(
         "review/notification_pack.html",
@@ -137,7 +139,8 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         asked=_ASKED if form else (),
         asks=FORMS[FactKind.SIN_SENT],
         offer=offer,
-        registered=registered,
+        registered=registered and not differences,
+        differences=differences if registered else (),
         form=form or ticked,
         errors=form.errors if form else {},
         back=f"/cases/{case}",

@@ -30,6 +30,7 @@ from services.intake.log_entries import log_made_again
 from services.intake.people.handlers import directory
 from services.intake.review.handlers.cases import read_cleared_reference, sin_reference
 from services.intake.review.handlers.pack_gaps import describe_for_panel, find_gaps
+from services.intake.review.handlers.register_differences import list_differences
 from services.intake.review.handlers.seats import (
     appointment_of,
     posts_of,
@@ -85,7 +86,7 @@ def check_cover_anew(decision: Decision, uow: UnitOfWork, desk: Desk) -> None:
 
 
 def settle_cover(case: str, check_id: str, uow: UnitOfWork, desk: Desk) -> None:
-    """After a check of typed text: complete a decision that waited for it, or redraft its pack."""
+    """After a check or a correction: complete a decision that waited, or redraft its pack."""
     for decision in uow.find(Decision, case=case, state=DecisionState.OPEN):
         if not unsigned(seats_of(case, uow), signatures_on(decision, uow)):
             if not timeline(case, uow).withdrawal():
@@ -97,10 +98,10 @@ def settle_cover(case: str, check_id: str, uow: UnitOfWork, desk: Desk) -> None:
 def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     """Complete an open decision that every seat has signed, once its cover has been checked.
 
-    One that is on hold stays open.
+    One that is on hold stays open, as it does while the notification and the register disagree.
     """
     decision = uow.get(Decision, decision_id)
-    if decision.held_at:
+    if decision.held_at or list_differences(decision.case, uow, desk):
         return
     signatures = signatures_on(decision, uow)
     if unsigned(seats_of(decision.case, uow), signatures) or not _is_cover_ready(

@@ -270,9 +270,9 @@ def tell_of_quarantine(event: Event, uow: UnitOfWork, desk: Desk) -> None:
             send_notice("file-unreadable", event.case, document.id, uow, people=officers)
 
 
-def tell_of_closed_copies(event: Event, uow: UnitOfWork) -> None:
-    """``copies.closed``: the case's managers learn of it, since no officer saw it happen."""
-    send_notice("copies-closed", event.case, event.case, uow, roles=[Role.MANAGER])
+def tell_managers(event: Event, uow: UnitOfWork) -> None:
+    """Send the case's managers the notice that is named like the event."""
+    send_notice(event.type.replace(".", "-"), event.case, event.case, uow, roles=[Role.MANAGER])
 
 
 def tell_of_export(event: Event, uow: UnitOfWork) -> None:

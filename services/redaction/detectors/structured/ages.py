@@ -6,7 +6,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import cues
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import from_first
 from services.redaction.domain.dates import ONES, TEENS, TENS
@@ -34,7 +36,7 @@ _WILL_BE = re.compile(
 )
 # Before the word that says it was one.
 _OLD = re.compile(
-    rf"(?i)(?<![\w£$€.])(?:{_COUNT}{_HALF}?[- ]?{_UNIT}(?:{_HALF}|{_MORE})?[- ](?:old|of age)"
+    rf"(?i)(?<![\w£$€.])(?:(?:[0-9]{{1,2}}-(?=[0-9])|{_COUNT} (?:to|or) |(?<=between ){_COUNT} and )?{_COUNT}{_HALF}?[- ]?{_UNIT}(?:{_HALF}|{_MORE})?[- ](?:old|of age)"
     rf"|[0-9]{{1,3}}/(?:12|52|7) (?:old|of age))(?![A-Za-z])"
 )
 _BIRTHDAY = re.compile(
@@ -67,6 +69,13 @@ _SENTENCE = re.compile(
     r"(?:years?|months?)(?:,? (?:and )?(?:\d{1,2}|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twenty)"
     r" (?:months?|weeks?|days?))*(?:'s?)?(?= imprisonment|(?:')? imprisonment| in prison|(?:')? detention)"
 )
+# "who is seven", "Alfie was 3 when"
+_STATED = re.compile(
+    rf"s(?:(?<= is)|(?<= was)) (?:(?:now|only|just|then|about|nearly|almost) )?(?P<age>(?:[0-9]{{1,2}}|{_WORD}){_HALF}?)"
+    r"(?=[,;)]\D|\.(?![0-9])|$| (?:when|at the time|now|and [a-z])\b| and [a-z])"
+)
+_SUBJECT = re.compile(r"([A-Za-z]+) (?:i|wa)\Z")
+_SOMEBODY = frozenset(("who", "he", "she", "i", "child", "boy", "girl", *cues.KIN))
 _LED = (
     "age", "aging", "turned", "turning", "turns", "becomes", "becoming", "became", "will be ", "would be ", "have been ", "will turn", "would turn", "have turned",
 )  # fmt: skip
@@ -92,10 +101,19 @@ def ages(text: str, low: str) -> Iterator[Span]:
                 yield from _leading(text, low, start)
         elif not low[end : end + 1].isalpha() or low[start:end] == "birthday":
             yield from _closing(text, low[start:end], start, end)
+    for match in _STATED.finditer(text):
+        who = _SUBJECT.search(text, max(0, match.start() - 30), match.start())
+        if who and _is_somebody(who[1]):
+            yield _age(*match.span("age"))
     for match in from_first(_SHORT, text):
         start = match.start()
         if match.lastgroup != "kin" or _KIN_BEFORE.search(text, max(0, start - 20), start):
             yield _age(*match.span())
+
+
+def _is_somebody(word: str) -> bool:
+    low = word.lower()
+    return low in _SOMEBODY or (word.istitle() and (low in GIVEN_NAMES or not ordinary(low)))
 
 
 def _leading(text: str, low: str, start: int) -> Iterator[Span]:

@@ -34,10 +34,12 @@ from services.redaction.detectors.structured.date_parser import (
 from services.redaction.detectors.structured.derived_birth_dates import revealed
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.structured.ocr_repair_dates import unread_births
+from services.redaction.detectors.structured.plain_facts import is_nobodys_age
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text import windows
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.spoken_numbers import spoken_days
+from services.redaction.domain.date_ranges import read_dates
 from services.redaction.domain.dates import MONTHS, PartialDate, full_year
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
@@ -68,6 +70,7 @@ _ILL_READ = re.compile(
     r"|[0-9](?<![\w/.-].)[0-9]? ?- ?[0-9]{1,2} ?- ?2[1-9][0-9]{2}(?![\w/-]|[.][0-9])"
     rf"|[3-9](?<![\w/.-].)[0-9](?:st|nd|rd|th)(?: of)? (?:{SHORT_MONTH})[a-z]{{0,6}}(?: (?:19|2[0-9])[0-9]{{2}}| '[0-9]{{2}})?(?![\w/-])"
 )
+_SEVERAL = re.compile(r"and|to |or |until|[&,-]|/.*[a-z]")
 _FIGURES = re.compile("[0-9]+")
 _AGED = re.compile(r"(?i)(?<![a-z])aged? [0-9]{1,2}[ ,(]{1,3}$")
 _HOURS = ("night", "evening", "morning", "afternoon", "weekend", "hours")
@@ -99,7 +102,8 @@ class DateDetector:
         found += [_span(text, low, Found(*one, 0.85), births) for one in spoken_days(low)]
         months = chain(_roman_months(text), _slipped_months(text), _in_boxes(text))
         found += [_span(text, low, one, births) for one in months]
-        return [*found, *spoken, *revealed(text, days, spoken), *_beside_words(text, low)]
+        own = (one for one in spoken if not is_nobodys_age(text, one.start, one.end))
+        return [*found, *spoken, *revealed(text, days, own), *_beside_words(text, low)]
 
     def _births(self, register: Register) -> Births:
         """The birthdays of a register; the last ones are kept, since one case is read on end."""
@@ -203,6 +207,9 @@ def _span(text: str, low: str, one: Found, births: Births) -> Span:
     near = _is_birth(text, low, start, end)
     aged = not read.day and _AGED.search(text, max(0, start - 12), start)  # "Age 11 (June 2013)"
     owners = _owners(read, births.days, near=near or bool(aged)) if births.days else []
+    if births.days and not owners and _SEVERAL.search(low, start, end):
+        days = (one.read for one in read_dates(text[start:end]))
+        owners = [who for day in days for who in _owners(day, births.days, near=False)]
     if owners:
         entry = owners[0] if len(owners) == 1 else ""
         sure = 0.97 if read.exact() else max(0.6, min(sure, 0.75))

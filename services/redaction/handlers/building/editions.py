@@ -53,6 +53,7 @@ from services.redaction.handlers.building.searchable_guesses import keep_searcha
 from services.redaction.handlers.deciding.file_titles import CheckTitle
 from services.redaction.handlers.documents.decision_hashes import item_decisions
 from services.redaction.handlers.documents.labels import open_labels, reserving
+from services.redaction.handlers.documents.own_papers import list_unchosen, reopen_unchosen
 from services.redaction.handlers.documents.reviews import (
     current_items,
     edition_context,
@@ -89,6 +90,7 @@ _MOST_PLACES = 50
 _FOUND_AS = {
     "withheld": "withheld passage",
     "secret": "words withheld or taken out elsewhere",
+    "words-differ": "words that differ from the author's",
     "cover-not-opaque": "a cover that can be seen through",
     "ink-lost": "ink of the original that is missing",
     "ink-added": "ink that the original does not have",
@@ -171,8 +173,9 @@ def _make(edition: Edition, workshop: Workshop) -> list[_Outcome]:
     """The outcome of an edition, and then those of its pictures that were still to be built."""
     with workshop.units() as early:
         stale, secrets_version = _stale_reason(edition, early), get_version(edition.case, early)
-    if stale:
-        return [_refuse(edition, stale, workshop)]
+        unchosen = list_unchosen(early.get(Review, edition.document), early)
+    if stale or unchosen:
+        return [_refuse(edition, stale or "changes-not-chosen", workshop)]
     job = _job(edition, workshop)
     labeller = reserved_labels(
         edition.case, job.reading, job.wanted, workshop.units, workshop.vault
@@ -520,6 +523,7 @@ def _block(
     review = uow.get(Review, edition.document)
     if review.state is ReviewState.SUBMITTED:
         uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
+    reopen_unchosen(review, uow)
     announce_end("edition.blocked", edition, reason, uow)
 
 

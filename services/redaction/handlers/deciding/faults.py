@@ -39,6 +39,7 @@ _WORD = re.compile(r"\w+(?:[-'\u2019.@/:]\w+)*")
 _VERIFIER = "verifier-found"
 STOPPED_BECAUSE = {
     _VERIFIER: "the check found something that identifies somebody",
+    "changes-not-chosen": "dates or ages in it would change although nobody chose that",
     "lines-not-checked": "a scanned page has writing that was not read, covered or confirmed",
     "decisions-changed": "the decisions were changed after approval",
     "register-changed": "the register was changed after approval",
@@ -93,6 +94,7 @@ _FOUND = {
 """By how an edition's ``places`` name it. Any other name is where a registered value was read."""
 _COVER_MORE = "Cover the place with a larger box."
 _TO_MEND = {
+    "changes-not-chosen": "Decide them under Dates and ages.",
     "lines-not-checked": "Cover it, or confirm the page.",
     "page-not-read": "Check the pages that could not be read, and confirm them.",
     **dict.fromkeys(("text-without-place", "region-invalid", "ink-lost"), _COVER_MORE),

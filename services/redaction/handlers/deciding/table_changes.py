@@ -11,8 +11,9 @@ from dataclasses import dataclass, field, replace
 from typing import cast
 
 from services.redaction.domain import person_labels
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.case_table import KEEP_REASONS, Row, RowState
-from services.redaction.domain.decisions import BY_RULES, require_other_person
+from services.redaction.domain.decisions import BY_RULES, follows_rules, require_other_person
 from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
@@ -135,7 +136,8 @@ def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> Non
     """Those that an earlier release left to be decided."""
     state = ProposalState.OPEN
     for one in uow.find(Proposal, case=case.record.id, state=state, category=tuple(BY_RULES)):
-        if one.item in case.files:
+        is_record = one.item in case.files and case.files[one.item][0].agency != PARTNERSHIP
+        if is_record and follows_rules(one):
             uow.save(replace(one, state=ProposalState.ACCEPTED, decided_at=deciding.at))
 
 

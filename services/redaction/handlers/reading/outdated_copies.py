@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import chain
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.copies import find_stretches, list_moved
 from services.redaction.domain.passages import Passage, concerns, list_unnamed
 from services.redaction.domain.records import (
@@ -17,11 +18,13 @@ from services.redaction.domain.records import (
     Proposal,
     ProposalState,
     Review,
+    ReviewState,
 )
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.documents.kept_values import shows_unexplained_value
+from services.redaction.handlers.documents.own_papers import list_altered_papers, reopen_unchosen
 from services.redaction.handlers.documents.stored_register import open_register, own_part
 from services.redaction.handlers.documents.withdrawals import (
     LIVE,
@@ -91,6 +94,11 @@ def _renew_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
 def _check_case(record: CaseRegister, units: UnitOfWorkFactory, vault: Vault) -> None:
     def finish() -> None:
         reconcile_case(case, None, uow, vault, record.changed_at)
+        if altered := list_altered_papers(case, uow):
+            uow.emit("papers.altered", case=case, aggregate=case, body={"papers": len(altered)})
+        for review in uow.find(Review, case=case, agency=PARTNERSHIP, state=ReviewState.PROPOSED):
+            if review not in altered:
+                reopen_unchosen(review, uow)
         uow.save(replace(uow.get(CaseRegister, case), copies_checked=True, rules_checked=True))
 
     case, uow = record.id, units()

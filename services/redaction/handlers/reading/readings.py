@@ -17,17 +17,21 @@ from typing import Protocol
 
 from services.redaction.chronology.lines import row_blocks
 from services.redaction.detectors.scoring.language import language_warnings
+from services.redaction.domain.action_dates import find_due_dates
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.carried_decisions import list_pages_with_lost_words
 from services.redaction.domain.decisions import (
+    Covered,
     carry_forward,
     fingerprint,
     places_of,
     proposed,
+    span_of,
     taken_out_if_certain,
 )
 from services.redaction.domain.likeness import page_marks, sketch
 from services.redaction.domain.pagination import Pagination
+from services.redaction.domain.paper_dates import start_paper_dates
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.reading_json import to_bytes
@@ -45,11 +49,13 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.regions import carried_regions, list_pages_lying_alike, same_pages
+from services.redaction.domain.register import Register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import BY_HAND, Category, Detect, Findings, Reason, Span
 from services.redaction.domain.workbench_records import PageViews
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import open_reading, reading_context, unreadable
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import withdraw_editions
@@ -79,6 +85,7 @@ from services.redaction.readers.base.assemble import MAX_BLOCKS, MAX_TEXT
 from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.host.client import Attachment, OnAttachment, Progress, ReadResult
 from shared.contracts.envelope import Event
+from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.source import Source
@@ -200,6 +207,8 @@ def on_document_accepted(
     with units() as early:
         known = list_withheld(event.case, early)
         others = list_printed_files(event.case, early)
+        purpose = titles_of([review.id], early)[review.id].purpose
+        is_own = is_paper(review, early)
     readable = [
         ((one.item, prints[one.item.id]), one.reading)
         for one in found
@@ -214,7 +223,8 @@ def on_document_accepted(
 
     def start(decided: Sequence[Proposal]) -> list[Proposal]:
         carried = carry_forward(list({p.id: p for p in fresh}.values()), decided)
-        return [taken_out_if_certain(p, certain, event.occurred_at) for p in carried]
+        marks = [taken_out_if_certain(p, certain, event.occurred_at) for p in carried]
+        return _start_paper(marks, found, review, purpose, secrets.register) if is_own else marks
 
     has_rows = review.agency != PARTNERSHIP and any(
         row_blocks(one.reading) for one in found if one.reading
@@ -559,6 +569,25 @@ def _added_by_hand(review: Review, units: UnitOfWorkFactory, vault: Vault) -> li
             for one in kept[item.id]:
                 found[_by_hand(one, text)] = None
     return list(found)
+
+
+def _start_paper(
+    marks: Sequence[Proposal],
+    found: Sequence[ReadItem],
+    review: Review,
+    purpose: str,
+    register: Register,
+) -> list[Proposal]:
+    """A rapid review's due dates are always asked: one that an annex counts would tell Day 0."""
+    started = []
+    for item, reading in ((one.item, one.reading) for one in found if one.reading):
+        own = [one for one in marks if one.item == item.id]
+        due = find_due_dates(reading, map(span_of, own)) if purpose == RAPID_REVIEW else {}
+        asked = Covered(one[:2] for one in due)
+        started += start_paper_dates(
+            own, reading.text, register.incident, review.received_at, asked
+        )
+    return started
 
 
 def _withheld_before(

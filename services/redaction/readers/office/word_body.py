@@ -237,6 +237,9 @@ class BodyReader(TextReader):
             add_line(self._assembly, BlockKind.PARAGRAPH, line)
 
     def _list_depth(self, properties: Element | None) -> int:
+        numbering = None if properties is None else properties.find(f"{WORD}numPr")
+        if value_of(numbering, "numId") == "0":  # switches its style's numbering off
+            return 0
         return find_list_depth(properties) or self._styles.list_depth(
             value_of(properties, "pStyle")
         )

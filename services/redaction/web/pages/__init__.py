@@ -7,6 +7,7 @@ from flask import Blueprint
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import (
     board,
+    papers,
     people,
     queue,
     read,
@@ -31,6 +32,7 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     review.add(pages, desk)
     release.add(pages, desk)
     read.add(pages, desk)
+    papers.add(pages, desk)
     read_again.add(pages, desk)
     schedule.add(pages, desk)
     return pages

@@ -12,6 +12,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
 from services.redaction.domain.second_reading import NamedPlace
 from services.redaction.handlers.approving import approvals, second_reading
@@ -281,6 +282,8 @@ def _document(desk: Desk, sight: Sight, offered: list[str], ticked: list[str]) -
     shown = asked.get("to-recipient") or asked.get("recipient", "")
     if shown not in offered:
         shown = min(ticked or offered[:1], key=lambda one: not Audience.parse(one).label)
+        if sight.review.agency == PARTNERSHIP and "PUBLIC" in (ticked or offered):
+            shown = "PUBLIC"
     compared = ticked if len(ticked) > 1 else offered
     return {
         "item": item,

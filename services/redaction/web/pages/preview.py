@@ -56,7 +56,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             called=documents_named(desk, sight.review.case),
             screen=screen,
             refusal=refusal,
-            left_out=_list_left_out(desk, item, audience),
+            left_out=list_dropped(desk, item, audience),
             address=lambda part=None, **other: url_for(
                 "redaction.preview", part=part, **{**here, **other}
             ),
@@ -100,7 +100,7 @@ def _plan_paper(desk: Desk, item: Item, reading: Reading, audience: Audience) ->
     return add_paper(wanted, item, reading, desk.publisher, units=desk.units, vault=desk.vault)
 
 
-def _list_left_out(desk: Desk, item: Item, audience: Audience) -> list[str]:
+def list_dropped(desk: Desk, item: Item, audience: Audience) -> list[str]:
     """What the publication layout drops of this file: the copy has no notice that says so."""
     with desk.units() as uow:
         if uow.get(Review, item.document).agency != PARTNERSHIP:

@@ -152,7 +152,7 @@ def test_a_label_stays_in_its_cell_and_row():
         ("Daytime", "01632 960771", "[telephone number]"),
         ("Carer postcode", "LS6 2RT", "[postcode]"),
         ("Carer date of birth", "14091958", "[date of birth]"),
-        ("DOB", ["14", "09", "58"], "[date of birth]"),
+        ("DOB", ["14", "09", "58"], "[date of birth: September 1958]"),
     ],
 )
 def test_a_value_in_boxes_is_one_value(label, value, instead):

@@ -109,7 +109,7 @@ def test_date_of_birth_by_audience(audience: str, shown: str) -> None:
 
 @pytest.mark.parametrize(
     ("audience", "shown"),
-    [("REVIEWER", "on 12 March 2021"), ("PARTNER", "on [date: March 2021]"), ("PUBLIC", "on [date: spring]")],
+    [("REVIEWER", "on 12 March 2021"), ("PARTNER", "on [date: March 2021]"), ("PUBLIC", "on [Year 1, spring]")],
 )  # fmt: skip
 def test_event_dates_generalise(audience: str, shown: str) -> None:
     """An event's date keeps its season or month, not its day."""
@@ -237,7 +237,7 @@ def test_days_are_counted_from_the_incident(on: str, shown: str, audience: str) 
 @pytest.mark.parametrize(
     ("audience", "shown"),
     [("REVIEWER", "18 February 2026"), ("PANEL", "[date: February 2026]"),
-     ("FAMILY:Mother", "[date: February 2026]"), ("PUBLIC", "[date: winter]")],
+     ("FAMILY:Mother", "[date: February 2026]"), ("PUBLIC", "[Year 1, winter]")],
 )  # fmt: skip
 def test_dates_without_a_known_incident(audience: str, shown: str) -> None:
     """Month and year where no day can be counted; the reviewer reads them as they are."""
@@ -249,7 +249,7 @@ def test_families_and_the_public_count_no_days() -> None:
     assert (
         written("Seen 18 February 2026.", "FAMILY:Mother", KNOWN) == "Seen [date: February 2026]."
     )
-    assert written("Seen 18 February 2026.", "PUBLIC", KNOWN) == "Seen [date: winter]."
+    assert written("Seen 18 February 2026.", "PUBLIC", KNOWN) == "Seen [Year 1, winter]."
 
 
 def test_a_register_may_ask_for_coarser_dates_and_never_for_finer() -> None:

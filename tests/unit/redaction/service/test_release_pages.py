@@ -181,7 +181,7 @@ def test_regions_are_outlined_on_the_page(site: Site):
 
 # --- undo, accept, preview, carry forward ---------------------------------------------------------
 def test_undo_all_of_a_value_on_the_page(site: Site):
-    """Take out everywhere, undo everywhere: both documents follow."""
+    """Take out in the whole case, undo everywhere: both documents follow."""
     for document in ("doc-1", "doc-2"):
         site.accept(document, PLAIN)
     officer = site.browser(OFFICER)

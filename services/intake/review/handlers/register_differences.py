@@ -1,0 +1,54 @@
+"""Where a case's notification and its identity register disagree."""
+
+from __future__ import annotations
+
+import json
+import re
+from functools import lru_cache
+
+from services.intake.domain.case_records import CaseRecord
+from services.intake.domain.register_people import RegisterNote
+from services.intake.handlers.desk import Desk, service_actor
+from services.intake.review.handlers.notification_pack import answers, children
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import ObjectContext
+
+TWO_DATES = "The notification and the register have different days of the incident: correct one"
+CHILD_MISSING = "A child in the notification is not on the register: add them"
+
+
+def list_differences(case: str, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:
+    """Each as a task for the manager. It is remembered by the ids of what was compared."""
+    records = uow.tally(
+        CaseRecord, ("id",), case=case, record_kind=("incident", "child"), holds=True
+    )
+    if not records:
+        return ()
+    note = next(iter(uow.find(RegisterNote, id=case)), None)
+    known = _get_slot(frozenset(records), note.object if note else "")
+    if not known:
+        known.append(_compare(case, note, uow, desk))
+    return known[0]
+
+
+@lru_cache(4096)
+def _get_slot(_records: frozenset[object], _register: str) -> list[tuple[str, ...]]:
+    return []
+
+
+def _compare(case: str, note: RegisterNote | None, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:
+    register = {}
+    if note:
+        context = ObjectContext(case, "register", note.version, "register")
+        register = json.loads(desk.vault.read(note.object, context, service_actor("list-people")))
+    days = {answers("incident", case, uow, desk).get("happened_on"), register.get("incident")}
+    people = [_split_name(" ".join(one.get("names", ()))) for one in register.get("entries", ())]
+    notified = [_split_name(one.get("name", "")) for one in children(case, uow, desk).values()]
+    lacks = any(
+        name and not any({name[0], name[-1]} <= set(known) for known in people) for name in notified
+    )
+    return (TWO_DATES,) * (len(days - {None, ""}) > 1) + (CHILD_MISSING,) * lacks
+
+
+def _split_name(name: str) -> list[str]:
+    return re.findall(r"\w+", name.casefold())

@@ -1,0 +1,122 @@
+"""The partnership's own papers: their dates to decide, and what each copy changes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from flask import Blueprint, flash, redirect, render_template, request, url_for
+from flask.typing import ResponseReturnValue
+
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.decisions import BY_RULES
+from services.redaction.domain.guesses import replace_guesses
+from services.redaction.domain.records import UNDER_REVIEW, Proposal, ProposalState, Review
+from services.redaction.handlers.approving.recipients import list_written_for
+from services.redaction.handlers.building import reader
+from services.redaction.handlers.documents.own_papers import is_paper, list_altered_papers
+from services.redaction.web import views
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages.named import documents_named, recipients_of
+from services.redaction.web.pages.preview import list_dropped
+from shared.domain.audience import Audience, name_audiences
+from shared.domain.errors import Invalid
+from shared.domain.policy import Action
+from shared.web.guard import get_case_target, guarded
+from shared.web.titles import titles_of
+
+_AROUND = 120  # characters
+_MOST_DATES = 300  # on one form
+
+
+def add(pages: Blueprint, desk: Desk) -> None:
+    """The routes of the three pages."""
+
+    @pages.app_template_global()
+    def is_own_paper(review: Review) -> bool:
+        with desk.units() as uow:
+            return is_paper(review, uow)
+
+    @pages.get("/cases/<case>/papers")
+    @guarded(Action.RETURN_READ, get_case_target)
+    def list_papers(case: str) -> str:
+        with desk.units() as uow:
+            own = uow.find(Review, case=case, agency=PARTNERSHIP, order_by="received_at")
+            altered = list_altered_papers(case, uow)
+            rows = [
+                (one, name_audiences(altered[one]) if one in altered else "")
+                for one in own
+                if one in altered or (one.state in UNDER_REVIEW and is_paper(one, uow))
+            ]
+        called = documents_named(desk, case)
+        return render_template("redaction/papers.html", case=case, rows=rows, called=called)
+
+    @pages.get("/documents/<document>/wording")
+    @guarded(Action.RETURN_READ, desk.find_target)
+    def show_wording(document: str) -> str:
+        with desk.units() as uow:
+            offer = reader.offer(document, reader.View.NAMES, "", uow)
+        shown, rows, dropped = _describe_paper(desk, document), None, []
+        if offer.item and offer.view is reader.View.NAMES:
+            reading, audience = desk.reading(offer.item), Audience.parse(shown["audience"])
+            made, guesses = (
+                desk.preview(offer.item, reading, audience),
+                replace_guesses(reading, ()),
+            )
+            sides = (guesses, replace_guesses(reading, made))
+            rows = [
+                [views.around_of(reading, one.start, one.end, side, _AROUND) for side in sides]
+                for one in made
+            ]
+            dropped = list_dropped(desk, offer.item, audience)
+        return render_template("redaction/wording.html", rows=rows, dropped=dropped, **shown)
+
+    @pages.get("/documents/<document>/dates")
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    def show_dates(document: str) -> str:
+        shown, item = _describe_paper(desk, document), desk.file(document)
+        reading = desk.reading(item)
+        made = desk.preview(item, reading, Audience.parse(shown["audience"]))
+        with desk.units() as uow:
+            marks = uow.find(
+                Proposal,
+                item=item.id,
+                category=tuple(BY_RULES),
+                state=ProposalState.OPEN,
+                order_by="start",
+                limit=_MOST_DATES,
+            )
+        rows = [
+            (
+                one.id,
+                views.around_of(reading, one.start, one.end, (), _AROUND),
+                next((x.text for x in made if x.start < one.end and one.start < x.end), ""),
+            )
+            for one in marks
+        ]
+        return render_template("redaction/dates.html", rows=rows, **shown)
+
+    @pages.post("/documents/<document>/dates")
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    def decide_dates(document: str) -> ResponseReturnValue:
+        listed, changed = (request.form.getlist(name) for name in ("listed", "change"))
+        for state, chosen in (
+            (ProposalState.ACCEPTED, [one for one in listed if one in changed]),
+            (ProposalState.REJECTED, [one for one in listed if one not in changed]),
+        ):
+            if chosen:
+                desk.decide_marks(document, chosen, state, ProposalState.OPEN)
+        flash("Your choices are saved.", "success")
+        return redirect(url_for("redaction.document_page", document=document), 303)
+
+
+def _describe_paper(desk: Desk, document: str) -> dict[str, Any]:
+    """With the recipient that was asked for, or else whom it was written for, or the public."""
+    with desk.units() as uow:
+        review = uow.get(Review, document)
+        if not is_paper(review, uow):
+            raise Invalid("paper-missing", "This is not one of the partnership's own papers.")
+        title = titles_of([document], uow)[document]
+    offered = dict(recipients_of(desk, review))
+    wanted = (request.args.get("audience"), *list_written_for(title), "PUBLIC", *offered)
+    audience = next(one for one in wanted if one in offered)
+    return {"review": review, "called": title.called, "audiences": offered, "audience": audience}
