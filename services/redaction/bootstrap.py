@@ -262,6 +262,7 @@ def _consumers(
                 verifier=workshop.verifier,
             ),
         ),
+        "document.translated": titles.on_document_translated,
         "document.named": titles.on_document_named,
         "deadline.changed": waiting_work.follow_recipients(deadlines.on_deadline_changed),
         "requester.changed": waiting_work.follow_recipients(requesters.on_requester_changed),

@@ -214,6 +214,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),
         **dict.fromkeys(("roles.changed", "roles.listed"), on_roles_changed),
+        "document.translated": titles.on_document_translated,
         "document.named": titles.on_document_named,
         **dict.fromkeys(("question.asked", "question.answered"), on_question_told),
         "chronology.read": chronologies.on_chronology_read,

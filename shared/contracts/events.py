@@ -221,6 +221,13 @@ _event(
     agency=_id(),
     person=_id(),
 )
+_event(
+    "document.translated",
+    "intake",
+    ("redaction.facts", "storage.facts"),
+    document=_id(),
+    language=_code(),
+)
 _event("deletion.agreed", "intake", ("storage.facts",), document=_id(), first=_id(), second=_id())
 _event("document.replaced", "intake", ("redaction.facts", "storage.facts"), document=_id())
 _event(

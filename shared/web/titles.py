@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from shared.contracts.envelope import Event
 from shared.domain.document_names import title_of
+from shared.domain.errors import Unavailable
 from shared.ports.records import Record
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -16,6 +17,7 @@ class DocumentTitle:
     """A document's short reference and what it is; ``id`` is the document's.
 
     ``audience`` is whom it was written for, where that is one recipient.
+    English has no ``language``.
     """
 
     id: str
@@ -23,6 +25,7 @@ class DocumentTitle:
     reference: str = ""
     purpose: str = ""
     audience: str = ""
+    language: str | None = None
 
     @property
     def title(self) -> str:
@@ -47,6 +50,13 @@ def on_document_named(event: Event, uow: UnitOfWork) -> None:
                 body["document"], event.case, body["reference"], body["purpose"], body["audience"]
             )
         )
+
+
+def on_document_translated(event: Event, uow: UnitOfWork) -> None:
+    """Keep its language; raises Unavailable, to be tried again, until its name is known."""
+    if not (known := uow.find(DocumentTitle, id=event.body["document"])):
+        raise Unavailable("document-not-yet", "The document's name has not been heard of.")
+    uow.save(replace(known[0], language=event.body["language"]))
 
 
 def titles_of(documents: Collection[str], uow: UnitOfWork) -> dict[str, DocumentTitle]:

@@ -47,6 +47,7 @@ class SentDraft:
     authors: tuple[str, ...]
     fingerprint: str
     empty_sections: tuple[str, ...] | None = None
+    language: str | None = None
 
 
 def check_text(untrusted: str) -> str:

@@ -10,6 +10,7 @@ from services.intake.domain.messages import Message
 from services.intake.domain.requests import AgencyRequest
 from services.intake.people.records import Agency
 from shared.domain.document_names import PURPOSES
+from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import ReservingVault, Vault
 
@@ -64,6 +65,10 @@ def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = Non
             "audience": audience,
         },
     )
+    for draft in uow.find(SentDraft, id=document.id) if own else ():
+        if draft.language not in {None, ENGLISH}:
+            body, named = {"document": draft.id, "language": draft.language}, f"{draft.id}.name"
+            uow.emit("document.translated", case=draft.case, aggregate=named, body=body)
 
 
 def _join_to_question(document: Document, uow: UnitOfWork) -> str:

@@ -1,6 +1,7 @@
 """Which dates and ages of the partnership's own papers stay unasked. No I/O here.
 
 None is ever changed by rule. Those outside the family's story start as kept; all others are open.
+A pseudonym that fits nobody on the register starts as kept too.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from services.redaction.domain.date_ranges import read_dates
 from services.redaction.domain.dates import PartialDate
 from services.redaction.domain.decisions import BY_RULES, Covered
 from services.redaction.domain.records import Proposal, ProposalState
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, SPREAD, Category
 from shared.domain.calendar import local_date
 
 _OF_FAMILY = re.compile(
@@ -37,6 +38,7 @@ _IS_ISSUED = re.compile(
 )
 _INVITES = re.compile(r"(?i)\b(?:meet\w*|invit\w+|reply|let us know)\b")
 _SENTENCE_END = re.compile(r"[.!?]\s+(?=[A-Z])|\n(?![a-z])")
+_PSEUDONYM = re.compile(r"(?:(?:Mrs?|Ms|Miss|Dr)\.? )?[A-Z]")
 _REACH = 400
 
 
@@ -44,6 +46,11 @@ def is_unchosen(mark: Proposal) -> bool:
     """Whether a date or an age has the state that a rule gave it."""
     by_rule = not mark.decided_by and mark.detector not in {BY_HAND, BY_SENDER}
     return mark.category in BY_RULES and by_rule and mark.state is not ProposalState.OPEN
+
+
+def is_kept_by_rule(mark: Proposal) -> bool:
+    """Whether it is a paper's deadline, policy date or pseudonym, about which nobody is asked."""
+    return mark.state is ProposalState.REJECTED and not mark.decided_by and bool(mark.decided_at)
 
 
 def start_paper_dates(
@@ -63,7 +70,14 @@ def start_paper_dates(
             return replace(mark, state=ProposalState.REJECTED, decided_at=at)
         return replace(mark, state=ProposalState.OPEN, decided_at=None)
 
-    return [start(one) if is_unchosen(one) else one for one in marks]
+    def keep_pseudonym(mark: Proposal) -> Proposal:
+        is_new = mark.state is ProposalState.OPEN and not (mark.entry or mark.candidates)
+        is_guess = mark.detector not in {"register", BY_HAND, *SPREAD}
+        if is_new and is_guess and _PSEUDONYM.fullmatch(text, mark.start, mark.end):
+            return replace(mark, state=ProposalState.REJECTED, decided_at=at)
+        return mark
+
+    return [start(one) if is_unchosen(one) else keep_pseudonym(one) for one in marks]
 
 
 def _is_outside_story(

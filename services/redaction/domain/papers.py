@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from shared.domain import document_names as names
+from shared.domain.languages import ENGLISH
 
 
 class Opening(StrEnum):
@@ -53,3 +54,4 @@ class Paper:
     author: str = ""
     date: str = ""
     whole: bool = False
+    language: str = ENGLISH

@@ -20,7 +20,7 @@ from functools import partial
 
 from services.redaction.domain.dates import parse_date
 from services.redaction.domain.decisions import Covered, span_of
-from services.redaction.domain.paper_dates import is_unchosen
+from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.policy import Treatment, date_style, is_own, treatment
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import DateStyle, Register
@@ -210,8 +210,7 @@ def residual_risks(
     proposals = [
         one
         for one in proposals
-        if not gone.touches(one.start, one.end)
-        and not (is_unchosen(one) and one.state is ProposalState.REJECTED)  # a paper's deadline
+        if not gone.touches(one.start, one.end) and not is_kept_by_rule(one)
     ]
     visible = [
         replace(one, whole=True) if (one.start, one.end) in own else one

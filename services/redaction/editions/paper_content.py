@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 
@@ -30,10 +30,11 @@ from shared.office.text_styles import PLAIN
 
 NO_PICTURE, NO_DIAGRAM, NOTES = "[Picture not shown]", "[Diagram not shown]", "Notes"
 _FIGURE = re.compile(r"\[(picture, part|diagram) \d{1,3}\]")
-_ONE_NOTE = re.compile(r"\[[^\[\]]*\]|[^\[]+|\[")
+_ONE_NOTE = re.compile(r"\[[^\[\]]*\]?|[^\[]+")
 _HEADING_NUMBER = re.compile(r"(\d{1,2}(?:\.\d{1,2})*\.?)\s+")
 _MARKER = re.compile(r"(\(?(?:\d{1,3}|[A-Za-z]{1,4})[.)])\s+|[\u2022\u2023\u25aa\u25e6\xb7]\s*")
 _CAPTION = re.compile(r"(?:Figure|Table|Chart|Diagram) \d[\d.]* ?[:.\u2013-] .{0,200}")
+_STYLE_NOTE = re.compile(r" ?\[(?:underlined|bold)(?:: ?|\])")
 _HEAD_FILL = "e7ebef"
 _SEVERAL, _DEEPEST = 3, 6
 _LARGE = 135  # percent of the usual type
@@ -97,7 +98,10 @@ class PaperContent(Content):
         by_source, names = dict(zip(blocks, edited, strict=True)), self._edits.names
         placed = [_Placed(one, role, by_source[one]) for one, role in outline.blocks]
         for one in placed:
-            cells = (write_labels(list(_split_notes(cell)), names) for cell in one.block.cells)
+            cells = (
+                write_labels(list(_drop_style_notes(_split_notes(cell))), names)
+                for cell in one.block.cells
+            )
             one.block = replace(one.block, cells=tuple(map(tuple, cells)))
         return placed
 
@@ -327,6 +331,18 @@ def _split_notes(pieces: Pieces) -> Iterator[Piece]:
     for piece in pieces:
         if piece.look == "note":
             yield from (replace(piece, text=one) for one in _ONE_NOTE.findall(piece.text))
+        else:
+            yield piece
+
+
+def _drop_style_notes(pieces: Iterable[Piece]) -> Iterator[Piece]:
+    """Without "[underlined: ...]" around words, which is for a form: here the type shows it."""
+    is_open = False
+    for piece in pieces:
+        if piece.look == "note" and _STYLE_NOTE.fullmatch(piece.text):
+            is_open = not piece.text.endswith("]")
+        elif piece.look == "note" and is_open and piece.text == "]":
+            is_open = False
         else:
             yield piece
 

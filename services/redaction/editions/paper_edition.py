@@ -88,6 +88,7 @@ def build_paper(
         "part": "" if paper.opening is Opening.LETTER else paper.title,
         "publisher": drawable(paper.publisher.name)[0],
         "logo": logo,
+        "language": paper.language,
         "cover": cover,
         "has-cover": has_cover,
         "contents": _CONTENTS * had_contents,

@@ -16,8 +16,8 @@ _SETTINGS = rb"""
   date: datetime(year: 2000, month: 1, day: 1),
 )
 #set text(
-  font: ("Libertinus Serif", "DejaVu Sans Mono"), size: size, lang: "en", region: "GB",
-  ligatures: false, hyphenate: false,
+  font: ("Libertinus Serif", "DejaVu Sans Mono"), size: size, lang: d.language, region: "GB",
+  dir: ltr, ligatures: false, hyphenate: false,
 )
 #set par(leading: 0.68em, spacing: 1.2em, justify: false)
 #set par(leading: 0.62em, spacing: 1.05em) if letter

@@ -75,9 +75,9 @@ class Deciding:
             self.site.desk.staff.grant(self.case, person, role, "", by=MANAGER, uow=uow)
         return self.site.browser(person)
 
-    def register(self, *more: dict[str, Any]) -> None:
+    def register(self, *more: dict[str, Any], **other: str) -> None:
         """Put the register in force, with these entries besides."""
-        content = {**cast.REGISTER, "entries": [*cast.REGISTER["entries"], *more]}
+        content = {**cast.REGISTER, **other, "entries": [*cast.REGISTER["entries"], *more]}
         with self.redaction() as uow:
             self._register = registers.save_register(
                 self.case,

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import io
 import re
 from dataclasses import replace
 
+import docx
+import pikepdf
 import pytest
 
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
@@ -22,6 +25,7 @@ AS_WRITTEN = (
     "Every child aged under 5 years with a bruise must see a paediatrician.",
     "A child aged under 13 cannot consent.",
     "The training must be finished by 30 June 2029.",
+    "Mr X and Child Q were not known to Ofsted.",
     "The bruising protocol was revised in May 2022.",
     "We would like to meet you and your family on 14 January 2027 at 2pm.",
 )
@@ -103,6 +107,43 @@ def test_the_verifier_stops_a_difference_that_nobody_chose(case, monkeypatch, ch
 
     [edition] = case.ask_about(NAME, "officer", "GET")["editions"]
     assert edition["places"] == ["words that differ from the author's"] * (changed != "must see")
+
+
+def test_a_paper_keeps_its_authors_structure(case):
+    """No bullet where numbering is off, no note on underlining, a caption on its table's page."""
+    made = docx.Document()
+    line = made.add_paragraph("Not a list.", "List Bullet")
+    line._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = 0
+    line = made.add_paragraph("Between\t")
+    line.add_run("both sides").underline = True
+    made.add_paragraph("Table 1: the visits")
+    for cell in (one for row in made.add_table(3, 12).rows for one in row.cells):
+        cell.text = "responsibilities"
+    made.save(file := io.BytesIO())
+    case.upload(NAME, file.getvalue(), kind="docx")
+    case.share(NAME)
+
+    assert "Between both sides" in (read := case.read(NAME))
+    assert "\u2022" not in read
+    assert "page 2 of 3 Table 1: the visits respons" in read
+
+
+def test_a_translation_is_marked_with_its_language_and_direction(case):
+    """In its PDF and on the relative's page."""
+    case.upload(NAME, "\u06c1\u0645 \u0622\u067e \u06a9\u0648 \u062f\u0648\u0628\u0627\u0631\u06c1")
+    case.announce("document.translated", document=case.make_id(NAME), language="ur")
+    for one in case.ask_about(NAME, "officer", "GET")["proposals"]:
+        case.change(NAME, "decide", marks={one["id"]: "open"}, state="rejected")
+    case.share(NAME)
+
+    [release] = case.ask_storage("father", "GET", "/releases").json
+    key, item = release["id"], release["items"][0]["id"]
+    file = case.ask_storage("father", "GET", f"/releases/{key}/files/{item}").data
+    with pikepdf.open(io.BytesIO(file)) as pdf:
+        assert str(pdf.Root.Lang).startswith("ur")
+    path = f"/bundles/{key}/read/{item}?page=2"
+    page = case.exchange.visit("storage", case.make_id("father"), path).text
+    assert re.search('(?s)lang="ur".*dir="auto">\u06c1\u0645 ', page)
 
 
 def test_an_older_papers_unchosen_changes_are_listed_and_never_made_again(case):

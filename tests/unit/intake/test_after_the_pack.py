@@ -1,7 +1,7 @@
 """The Panel's answer, breaches, and every later clock, as people use their pages."""
 
 import io
-from datetime import timedelta
+from datetime import date, timedelta
 from unittest.mock import Mock
 
 import pytest
@@ -228,3 +228,24 @@ def test_every_manager_hears_of_an_export(at):
 
     sent = at.site.events("account.changed")[-1].body
     assert (sent["notice"], set(sent["people"])) == ("export-agreed", {"per-other"})
+
+
+def test_a_notification_that_disagrees_with_the_register_holds_the_pack(at):
+    """Both differences are on Today at once, and the pack leaves with the last correction."""
+    at.sends("incident", boxes("happened_on", date(2026, 1, 16)))
+    at.sends("child", {"part": "harmed", "name": "Nia Quillwort"})
+    at.deciding.register(incident="2026-01-06")
+    at.deciding.settle()
+    at.decides(outcome="no-lcspr")
+    wanted = ("different days of the incident", "is not on the register")
+    assert all(
+        one in at.browser.get("/today").text and one in at.deciding.reads() for one in wanted
+    )
+
+    child = {"label": "Child Z", "kind": "person", "names": ["Nia Rose Quillwort"]}
+    at.deciding.register(child, incident="2026-01-06")
+    at.deciding.settle()
+    assert at.site.events("decision.completed") == []
+    at.sends("incident", boxes("happened_on", date(2026, 1, 6)))
+    assert len(at.site.events("decision.completed")) == 1
+    assert not any(one in at.browser.get("/today").text for one in wanted)

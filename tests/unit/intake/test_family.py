@@ -1,5 +1,6 @@
 """Each relative gets a letter with the reasons, or it is on record why not yet."""
 
+import io
 from dataclasses import replace
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from services.intake.domain.decisions import Outcome
 from services.intake.domain.letters import HEADINGS, TELEPHONE, Letterhead, suggested
 from services.intake.domain.uploads import Upload
+from services.intake.people.records import CaseMembership
 from shared.domain.policy import Role
 from tests.builders.intake.family import FATHER, MOTHER, Family
 from tests.builders.intake.room import CONTENT, MANAGER
@@ -109,3 +111,21 @@ def test_a_reason_ends_when_those_whom_it_is_about_have_their_letters(site) -> N
     site.send_letter(FATHER)
     site.remind(days=30)
     assert not site.notices()
+
+
+def test_a_translators_file_goes_as_the_letter_with_its_language(site) -> None:
+    """Another kind of file, or no language, is refused with what to do."""
+    manager = site.browser(MANAGER)
+    [member] = site.find(CaseMembership, person=MOTHER)
+    here = f"/cases/{site.case}/family/{member.id}"
+
+    def upload(name, language):
+        sent = {"file_language": language, "file": (io.BytesIO(b"%PDF text"), name)}
+        return manager.upload(f"{here}/translation", sent, of=here)
+
+    assert "Choose a Word file" in upload("letter.txt", "ur").text
+    assert "Choose the language" in upload("letter.pdf", "").text
+    assert upload("letter.pdf", "ur").status_code == 303
+    site.work()
+    [named], [translated] = map(site.events, ("document.named", "document.translated"))
+    assert (named.body["audience"], translated.body["language"]) == ("FAMILY:Mother", "ur")

@@ -7,8 +7,10 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
+from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
 from services.intake.handlers.case_records import Recording
+from services.intake.pages.multipart import file_parts
 from services.intake.pages.review.drafts import fresh_form, render, save, writing
 from services.intake.review.handlers import family
 from services.intake.review.handlers.family import Telling
@@ -17,11 +19,13 @@ from services.intake.review.handlers.rapid_review import is_needed
 from services.intake.review.handlers.word_files import fingerprint_of
 from services.intake.views.own_documents import shown
 from shared.domain.errors import Conflict, Invalid
+from shared.domain.languages import ENGLISH, LANGUAGES
 from shared.domain.policy import Action
 from shared.web.forms import Form
 from shared.web.guard import guarded
 
 _HERE = "/cases/<case>/family"
+_SENT = "The letter is sent for redaction. It opens for them once it is approved."
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -48,6 +52,11 @@ def add(pages: Blueprint, front: Front) -> None:
     def save_letter(case: str, membership: str) -> Any:
         return _save(front, case, membership)
 
+    @pages.post(f"{_HERE}/<membership>/translation")
+    @guarded(Action.REVIEW_WRITE, target=front.of_case, max_body=MAX_SIZE, streamed=True)
+    def upload_letter(case: str, membership: str) -> Any:
+        return _upload(front, case, membership)
+
 
 def _page(at: Recording) -> str:
     tellings = family.tellings_of(at)
@@ -73,7 +82,7 @@ def _page(at: Recording) -> str:
 def _has_changed(telling: Telling) -> bool:
     last = last_good(telling.sent)
     now = fingerprint_of(family.passages_of(telling.letter.text))
-    return last is not None and last.fingerprint != now
+    return last is not None and last.fingerprint not in {"", now}
 
 
 def _letter(front: Front, at: Recording, telling: Telling, form: Form) -> str:
@@ -86,6 +95,8 @@ def _letter(front: Front, at: Recording, telling: Telling, form: Form) -> str:
         telling=telling,
         anew="anew" in request.args,
         signed=family.signed_decision(at),
+        languages=list(LANGUAGES.items()),
+        here=f"{request.script_root}/cases/{at.case}/family/{telling.relative.membership}",
         replaces=last_good(telling.sent),
         back=f"/cases/{at.case}/family",
     )
@@ -102,12 +113,34 @@ def _save(front: Front, case: str, membership: str) -> Any:
         return redirect(f"/cases/{case}/family", 303)
     try:
         with writing(front, case) as at:
-            family.send_letter(membership, at)
+            family.send_letter(membership, at, request.form.get("language", ENGLISH))
     except (Invalid, Conflict) as error:
         errors = error.errors if isinstance(error, WrongFields) else {"text": error.message}
         with writing(front, case) as at:
             telling = family.telling_of(membership, at)
             form = fresh_form(telling.letter, telling.letter.text, errors)
             return _letter(front, at, telling, form), 422
-    flash("The letter is sent for redaction. It opens for them once it is approved.", "success")
+    flash(_SENT, "success")
     return redirect(f"/cases/{case}/family", 303)
+
+
+def _upload(front: Front, case: str, membership: str) -> Any:
+    """The language comes first in the form, and the file is sealed as it streams in."""
+    said, wrong = dict[str, str](), "Choose a file to upload"
+    boundary = request.mimetype_params.get("boundary", "")
+    try:
+        for part in file_parts(request.stream, boundary, said.__setitem__):
+            if part.file_name and wrong:
+                with writing(front, case) as at:
+                    language = said.get("file_language", "")
+                    family.upload_letter(membership, part.file_name, part.chunks, language, at)
+                wrong = ""
+    except (Invalid, Conflict) as error:
+        wrong = error.message
+    if not wrong:
+        flash(_SENT, "success")
+        return redirect(f"/cases/{case}/family", 303)
+    with writing(front, case) as at:
+        telling = family.telling_of(membership, at)
+        text = telling.letter.text or family.suggested_letter(telling.relative, at)
+        return _letter(front, at, telling, fresh_form(telling.letter, text, {"file": wrong})), 422

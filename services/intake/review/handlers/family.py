@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -30,6 +31,7 @@ from services.intake.review.handlers.own_documents import (
     Sending,
     Sent,
     last_good,
+    send_file,
     send_text,
     sent_of,
 )
@@ -37,6 +39,7 @@ from services.intake.review.handlers.word_files import Passage
 from shared.domain.audience import Audience
 from shared.domain.document_names import FAMILY_LETTER
 from shared.domain.errors import Invalid
+from shared.domain.languages import ENGLISH, LANGUAGES
 from shared.domain.policy import Role
 
 NOT_TOLD = "family-not-told"
@@ -169,7 +172,7 @@ def passages_of(letter: str) -> list[Passage]:
     return [Passage(heading, "\n".join(lines).strip()) for heading, lines in found]
 
 
-def send_letter(membership: str, at: Recording) -> None:
+def send_letter(membership: str, at: Recording, language: str = ENGLISH) -> None:
     """Send a relative's letter for redaction; commits. A reason for not telling them ends.
 
     Raises WrongFields for a letter that is not finished, and what ``send_text`` raises.
@@ -185,8 +188,29 @@ def send_letter(membership: str, at: Recording) -> None:
         raise WrongFields(
             {"text": "The decision is signed, but the letter says that there is none"}
         )
-    sending = Sending(FAMILY_LETTER, relative.audience, authors_of([letter]))
-    send_text(sending, passages_of(letter.text), at)
+    send_text(_address(telling, language), passages_of(letter.text), at)
+    _end_reasons(relative, at)
+
+
+def upload_letter(
+    membership: str, name: str, chunks: Iterable[bytes], language: str, at: Recording
+) -> None:
+    """Send a translator's file as a relative's letter; commits. Raises as ``send_letter``."""
+    if not name.strip().lower().endswith((".docx", ".pdf")):
+        raise Invalid("letter-file", "Choose a Word file (.docx) or a PDF")
+    telling = telling_of(membership, at)
+    send_file(_address(telling, language), name, chunks, at)
+    _end_reasons(telling.relative, at)
+
+
+def _address(telling: Telling, language: str) -> Sending:
+    if language not in LANGUAGES:
+        raise Invalid("letter-language", "Choose the language of the letter")
+    authors = authors_of([telling.letter])
+    return Sending(FAMILY_LETTER, telling.relative.audience, authors, language=language)
+
+
+def _end_reasons(relative: Relative, at: Recording) -> None:
     everybody = all(last_good(one.sent) for one in tellings_of(at))
     for record in holding(NOT_TOLD, at.case, at.uow):
         if record.about in relative.people or (everybody and not record.about):

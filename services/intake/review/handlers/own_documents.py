@@ -27,6 +27,7 @@ from shared.domain.audience import AudienceKind
 from shared.domain.document_names import SIDE_BY_SIDE, title_of
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
+from shared.domain.languages import ENGLISH
 from shared.domain.policy import Role
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
@@ -43,6 +44,7 @@ class Sending:
     empty_sections: tuple[str, ...] | None = None
     about: str = ""
     """The id of what a text answers. It begins the fingerprint; each id has its own versions."""
+    language: str = ENGLISH
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +63,7 @@ class Sent:
     stopped: bool
     fingerprint: str
     authors: frozenset[str]
+    language: str = ENGLISH
 
     @property
     def stands(self) -> bool:
@@ -93,6 +96,7 @@ def sent_of(case: str, purpose: str, uow: UnitOfWork, audience: str = "") -> lis
             stopped=last.get(key) is EditionState.BLOCKED,
             fingerprint=drafts[key].fingerprint if key in drafts else "",
             authors=frozenset((begun[key].person, *(drafts[key].authors if key in drafts else ()))),
+            language=(drafts[key].language if key in drafts else None) or ENGLISH,
         )
         for key in ids
         if begun[key].state is not UploadState.ABANDONED
@@ -144,7 +148,7 @@ def send_text(sending: Sending, passages: Sequence[Passage], at: Recording) -> U
     """
     made_of = sending.about + fingerprint_of(passages)
     before = last_good(list_sent_versions(sending, at))
-    if before and before.fingerprint == made_of:
+    if before and (before.fingerprint, before.language) == (made_of, sending.language):
         raise Conflict("draft-unchanged", "This was sent already, and nothing has changed since")
     at.uow.commit()
     name = f"{title_of(sending.purpose)}.docx"
@@ -192,7 +196,11 @@ def _begin(sending: Sending, name: str, made_of: str, at: Recording) -> Upload:
         desk=desk,
     )
     authors = tuple(sorted(sending.authors))
-    uow.add(SentDraft(upload.document, at.case, authors, made_of, sending.empty_sections))
+    uow.add(
+        SentDraft(
+            upload.document, at.case, authors, made_of, sending.empty_sections, sending.language
+        )
+    )
     return upload
 
 

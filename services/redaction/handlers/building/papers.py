@@ -21,6 +21,7 @@ from shared.domain.audience import AudienceKind
 from shared.domain.calendar import local_date
 from shared.domain.date_names import MONTHS
 from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
+from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.web.titles import titles_of
@@ -75,6 +76,7 @@ def add_paper(
         author="" if is_national else _AUTHORS.get(named.purpose, ""),
         date=f"{MONTHS[day.month - 1]} {day.year}" * is_dated,
         whole=whole,
+        language=named.language or ENGLISH,
     )
     return replace(wanted, paper=paper)
 

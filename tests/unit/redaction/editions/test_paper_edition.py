@@ -202,15 +202,14 @@ def test_a_letter_has_one_letterhead_and_no_cover_contents_or_page_number():
         ("[Child A]'s bag", "Child A's bag"),
         ("[Child A]\u2019 bag", "Child A\u2019s bag"),
         ("She said 'I saw [Child A]' and left", "She said 'I saw Child A' and left"),
-        ("The social worker [Social Worker 2] rang", "The Social Worker 2 rang"),
-        ("On [date: spring], and in [date: May 2026]", "On a date in spring, and in May 2026"),
-        ("[date: spring]", "Spring"),
-        ("seen on [Day 0 - 14]", "seen on Day 0 - 14"),
-        ("She was [age 5 to 9], he aged [age 1 to 4]", "She was aged 5 to 9, he aged 1 to 4"),
+        ("The social worker [Social Worker 2] rang",) * 2,
+        ("On [date: spring], and in [date: May 2026]",) * 2,
+        ("seen on [Day 0 - 14]",) * 2,
+        ("She was [age 5 to 9], he aged [age 1 to 4]",) * 2,
         ("at [address] on [date]: [Withheld]", "at [address] on [date]: [Withheld]"),
     ],
 )
-def test_a_label_reads_as_words_unless_it_says_that_something_is_missing(written, read_as):
+def test_only_a_name_reads_as_words(written, read_as):
     """A bare apostrophe would tell that the name ends in s."""
     parts = filter(None, re.split(r"(\[.*?\])", written))
     pieces = [Piece(one, label=one.startswith("[")) for one in parts]
