@@ -36,6 +36,7 @@ _IS_ISSUED = re.compile(
     r"(?i)(?:\b(?:published|issued|revised|updated|introduced|amended|into force|dated)"
     r"(?: (?:in|on))? |\(|\w (?-i:[A-Z][\w']*),? )\Z"
 )
+_ACTS_ON = re.compile(r"(?i)\b(?:under|with|per|using|following|despite)\b")
 _INVITES = re.compile(r"(?i)\b(?:meet\w*|invit\w+|reply|let us know)\b")
 _SENTENCE_END = re.compile(r"[.!?]\s+(?=[A-Z])|\n(?![a-z])")
 _PSEUDONYM = re.compile(r"(?:(?:Mrs?|Ms|Miss|Dr)\.? )?[A-Z]")
@@ -97,8 +98,11 @@ def _is_outside_story(
     is_personal = named.touches(first, last) or _OF_FAMILY.search(sentence)
     if all(_is_ahead(one, today) for one in dates):
         return not is_personal or bool(_INVITES.search(sentence))
-    is_cited = _OF_POLICY.search(sentence) and _IS_ISSUED.search(text, first, mark.start)
-    return bool(is_cited) and not is_personal
+    policy, lead = _OF_POLICY.search(sentence), _IS_ISSUED.search(text, first, mark.start)
+    if is_personal or not (policy and lead) or _ACTS_ON.search(sentence, 0, policy.start()):
+        return False
+    # Guidance is also "issued" to a parent, on a day.
+    return not any(one.day for one in dates) or lead[0].startswith(("published", "into force"))
 
 
 def _is_ahead(read: PartialDate, today: date) -> bool:

@@ -58,6 +58,8 @@ def test_limits_deadlines_and_policies_stay_without_a_decision(case):
         ("The trial is listed for 4 May 2029.", "4 May 2029"),
         ("The protocol was not followed in June 2024.", "June 2024"),
         ("Her care plan, under the policy, was revised in June 2024.", "June 2024"),
+        ("An order under the Children Act was issued in June 2024.", "June 2024"),
+        ("Safe sleep guidance was issued on 3 June 2024.", "3 June 2024"),
         ("A neighbour, Edith Crabtree, rang.", "Edith Crabtree"),
         ("They lived at 14 Alder Close.", "14 Alder Close"),
         ("She went to Brindlewick Primary School.", "Brindlewick Primary School"),

@@ -4,9 +4,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
-from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.keyword_index import standing, watch
@@ -90,8 +89,11 @@ _COUNTS = frozenset(
 watch("ages", dict.fromkeys(_LED, True) | dict.fromkeys(_CLOSED, False))
 
 
-def ages(text: str, low: str) -> Iterator[Span]:
-    """Spans for ages, and for lengths of prison sentences. ``low`` is ``text`` in small letters."""
+def ages(text: str, low: str, names: Collection[str] = ()) -> Iterator[Span]:
+    """Spans for ages, and for lengths of prison sentences. ``low`` is ``text`` in small letters.
+
+    ``names`` are the words of registered names, which may be the subject of "is seven".
+    """
     for start, end, leads in standing("ages", low):
         if leads:
             waits = (
@@ -103,7 +105,7 @@ def ages(text: str, low: str) -> Iterator[Span]:
             yield from _closing(text, low[start:end], start, end)
     for match in _STATED.finditer(text):
         who = _SUBJECT.search(text, max(0, match.start() - 30), match.start())
-        if who and _is_somebody(who[1]):
+        if who and (who[1] in names or _is_somebody(who[1])):
             yield _age(*match.span("age"))
     for match in from_first(_SHORT, text):
         start = match.start()
@@ -113,7 +115,7 @@ def ages(text: str, low: str) -> Iterator[Span]:
 
 def _is_somebody(word: str) -> bool:
     low = word.lower()
-    return low in _SOMEBODY or (word.istitle() and (low in GIVEN_NAMES or not ordinary(low)))
+    return low in _SOMEBODY or (word.istitle() and low in GIVEN_NAMES)
 
 
 def _leading(text: str, low: str, start: int) -> Iterator[Span]:

@@ -94,7 +94,8 @@ class DateDetector:
         dates = [*numbered(text, births), *worded(text, low)]
         found = [_span(text, low, one, births) for one in dates]
         days = [span for span, one in zip(found, dates, strict=True) if one.read.day]
-        spoken = list(ages(text, low))
+        names = {word for one in register.entries for name in one.names for word in name.split()}
+        spoken = list(ages(text, low, names))
         held = [*written_births(text, births), *said_births(low, births)]
         if written is not text:  # "6l5/03": mending takes the stroke for a figure
             held += written_births(written, births)

@@ -93,7 +93,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             )
             for one in marks
         ]
-        return render_template("redaction/dates.html", rows=rows, **shown)
+        return render_template("redaction/paper_dates.html", rows=rows, **shown)
 
     @pages.post("/documents/<document>/dates")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)

@@ -142,6 +142,7 @@ def test_every_age_is_hidden_in_a_band_that_holds_it(form):
         "The injuries were thought to be 3-6 weeks old.",
         "It showed the left 4th, right 6th and 8th ribs.",
         "The score was 14.",
+        "Ferritin was 8.",
         "The maternal grandmother rang.",
     ],
 )

@@ -235,7 +235,7 @@ def test_what_detection_only_lists_is_on_the_last_list_and_needs_no_decision(sit
         ("He likes to dress as ", "Harry", " Potter."),
         ("He likes to dress as Harry ", "Potter", "."),
     ]
-    site.submit("a")
+    assert [one.category for one in site.proposals("a")] == ["age"]
 
 
 def test_the_workbench_says_of_each_file_that_the_rules_worked_alone(site):

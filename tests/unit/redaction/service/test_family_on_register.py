@@ -24,7 +24,7 @@ def build_person(label, role, name, **more):
     return {"label": label, "kind": "person", "role": role, "names": [name], **more}
 
 
-def test_details_from_intake_replace_nothing_that_an_officer_entered(make_database, clock):
+def test_details_from_intake_replace_only_the_incident_date(make_database, clock):
     """A label in use stays its owner's, and a son is not taken for his father."""
     site, actor = make_site(make_database, clock), Actor(MANAGER, "test")
     kept = [
@@ -42,7 +42,7 @@ def test_details_from_intake_replace_nothing_that_an_officer_entered(make_databa
     site.hear("case.details-entered", object="det-1", by=MANAGER)
     with site.units() as uow:
         register = registers.open_register(uow.get(CaseRegister, CASE), site.vault, actor).register
-    assert register.incident == date(2026, 11, 1)
+    assert register.incident == date(2026, 11, 2)
     assert [(one.label, *one.names, one.dob) for one in register.entries] == [
         ("Child A", "Tilly Doyle", date(2024, 5, 6)),
         ("Father B", "Tom Doyle", date(1990, 1, 1)),
