@@ -23,7 +23,7 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.register_labels import labels_of
 from services.intake.review.handlers import answers, marks, projections, team_roles
-from services.intake.review.handlers.completing import settle_cover
+from services.intake.review.handlers.completing import settle_differences
 from services.intake.review.handlers.copies_clock import reconcile_copies
 from services.intake.review.handlers.dispatch import on_dispatch_changed
 from services.intake.review.handlers.information_requesters import announce_requests
@@ -171,7 +171,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
     def note_register(event: Event, uow: UnitOfWork) -> None:
         answers.on_people_listed(event, uow)
         if uow.count(Case, id=event.case, state=CaseState.OPEN):
-            settle_cover(event.case, "", uow, desk)
+            settle_differences(event.case, uow, desk)
 
     return {
         "upload.received": check,

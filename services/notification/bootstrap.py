@@ -125,6 +125,7 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         **dict.fromkeys(daily_email.NEW_WORK, partial(daily_email.on_new_work, clock=clock)),
         "work.counted": partial(daily_email.on_work_counted, clock=clock),
         "decision.cleared": checked,
+        "register.compared": partial(holding.on_register_compared, vault=vault, clock=clock),
         "decision.blocked": _both(told, checked),
         "document.accepted": _both(told, gone),
         "document.withdrawn": _both(told, gone),

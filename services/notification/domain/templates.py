@@ -650,6 +650,12 @@ _TEMPLATES: dict[str, Words] = {
         "deadline does not move.",
         "/decisions",
     ),
+    "register-differs": Words(
+        "The signed pack is held back",
+        "The notification and the register of one of your cases disagree. Today says how. The pack "
+        "goes once that is corrected; the deadline does not move.",
+        "/cases",
+    ),
     "annex-gone": Words(
         "The partners must sign a new decision",
         "An agency corrected or took back a document that was to go to the Panel with a signed "
@@ -867,6 +873,7 @@ _REASONS = {
     "pack-annexes-changed": "An annex changed. The pack is being put together again.",
     "decision-blocked": "Its text identifies a person. Change the text; the partners must then "
     "sign a new decision.",
+    "register-differs": "The notification and the register disagree. Correct one of them.",
     "annex-gone": "An agency corrected or took back one of its documents. The partners must sign a "
     "new decision.",
     "decision-replaced": "The partners signed a newer decision. Its pack goes instead.",

@@ -26,7 +26,7 @@ from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
 
-_TEXT, _ANNEX = "decision-blocked", "annex-gone"
+_TEXT, _ANNEX, _REGISTER = "decision-blocked", "annex-gone", "register-differs"
 """Why a pack is held back; the e-mail that says so has the same name."""
 _REPLACED = "decision-replaced"
 """Another reason, which nobody is told by e-mail: there is nothing left to do."""
@@ -39,6 +39,13 @@ def on_text_checked(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock
     reason = _TEXT if event.type == "decision.blocked" else ""
     heard = Obstacle(text_id(body["decision"], body["version"]), event.case, reason, event.sequence)
     keep_newest(heard, uow)
+    settle_packs(event, uow, vault=vault, clock=clock)
+
+
+def on_register_compared(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
+    """``register.compared``: the last answer counts, for every pack of the case."""
+    reason = _REGISTER if event.body["differs"] else ""
+    keep_newest(Obstacle(event.case, event.case, reason, event.sequence), uow)
     settle_packs(event, uow, vault=vault, clock=clock)
 
 
@@ -69,7 +76,7 @@ def obstacle_of(pack: Pack, uow: UnitOfWork, vault: Vault) -> str:
     if is_replaced(pack, uow):
         return _REPLACED
     found = {one.id: one.reason for one in uow.find(Obstacle, case=pack.case) if one.reason}
-    parts = [text_id(pack.decision, pack.version), *pack.annexes]
+    parts = [text_id(pack.decision, pack.version), *pack.annexes, pack.case]
     if _TEXT in found.values():  # it may be the reasons of a dissent
         signed = signature_ids(pack, lambda name, place: vault.open(name, place, _HOLDER))
         parts += [text_id(signature, pack.version) for signature in signed]

@@ -84,8 +84,9 @@ class DateLabels:
 
     @cached_property
     def _first_year(self) -> int:
+        """Not a bare year: "the 1989 Act" would tell a reader all the others."""
         dates = (x for at in self._written for x in self._add_year(self._read_certain(at), at))
-        return min(filter(None, map(_find_seasons_year, dates)), default=0)
+        return min(filter(None, map(_find_seasons_year, filter(_name_season, dates))), default=0)
 
     @cached_property
     def _years(self) -> Counter[int]:

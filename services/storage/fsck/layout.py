@@ -196,6 +196,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "emails.chosen": ("notification.facts",),
     "reading.chosen": ("redaction.facts",),
     "names.changed": ("redaction.work",),
+    "register.compared": ("notification.work",),
     "register.changed": ("redaction.work",),
     "register.people-listed": ("intake.facts",),
     "secrets.changed": ("redaction.work", "intake.facts"),

@@ -249,3 +249,5 @@ def test_a_notification_that_disagrees_with_the_register_holds_the_pack(at):
     at.sends("incident", boxes("happened_on", date(2026, 1, 6)))
     assert len(at.site.events("decision.completed")) == 1
     assert not any(one in at.browser.get("/today").text for one in wanted)
+    at.sends("incident", boxes("happened_on", date(2026, 1, 7)))
+    assert at.site.events("register.compared")[-1].body == {"differs": True}

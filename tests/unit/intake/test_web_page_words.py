@@ -93,6 +93,7 @@ def test_what_the_pdf_cuts_at_a_line_or_a_page_is_whole_again(at):
 
     said = [re.sub("[\u200b\u200e\u200f]", "", one.text_content()) for one in body.xpath("./p")]
     assert said == [*lines, "Twolines"]
+    assert body.xpath("./p/a/@href") == [ADDRESS]
     assert [one.tail for one in body.xpath(".//br")] == ["lines"]
     shown = [[cell.text_content().strip() for cell in row] for row in body.xpath(".//tr")]
     assert shown == [[text.strip() for text in row] for row in rows]

@@ -529,3 +529,15 @@ def test_a_pack_waits_while_only_storage_knows_that_an_annex_is_withdrawn(
     for _ in range(3):
         room.turn(3600)
     assert room.pack().state is PackState.RECEIVED
+
+
+def test_a_register_that_differs_holds_a_pack_until_it_has_left(room: Room):
+    """One that has left is not sent again."""
+    room.complete()
+    states = []
+    for differs in (True, False, True, False):
+        room.again(room.happen("register.compared", differs=differs))
+        for _ in range(2):
+            room.turn(1)
+        states.append(room.pack().state)
+    assert (states, room.gateway.calls) == ([PackState.HELD, *[PackState.RECEIVED] * 3], 1)

@@ -137,7 +137,8 @@ def _add_preview(pages: Blueprint, front: Front, files: PublicFiles) -> None:
         with front.units() as uow:
             barred = not_publishable(Recording(case, actor(), uow, front.desk))
         form = f"/cases/{case}/publication?previewed={opened.review.edition.file.id}"
-        preview = {"barred": barred, "form": form}
+        changes = f"/redaction/documents/{opened.review.edition.document}/wording?audience=PUBLIC"
+        preview = {"barred": barred, "form": form, "changes": changes}
         return _render_page(opened, files, front, back=f"/cases/{case}/publishing", preview=preview)
 
     @pages.get("/cases/<case>/publishing/preview/pictures/<int:picture>")

@@ -95,6 +95,14 @@ def settle_cover(case: str, check_id: str, uow: UnitOfWork, desk: Desk) -> None:
             draft_pack(decision, uow, desk)
 
 
+def settle_differences(case: str, uow: UnitOfWork, desk: Desk) -> None:
+    """After a change to the notification or the register: hold an unsent pack, or let it go."""
+    if uow.count(Decision, case=case, state=DecisionState.COMPLETE):
+        body = {"differs": bool(list_differences(case, uow, desk))}
+        uow.emit("register.compared", case=case, aggregate=f"{case}.compared", body=body)
+    settle_cover(case, "", uow, desk)
+
+
 def complete_if_signed(decision_id: str, uow: UnitOfWork, desk: Desk) -> None:
     """Complete an open decision that every seat has signed, once its cover has been checked.
 

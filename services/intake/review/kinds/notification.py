@@ -21,7 +21,7 @@ from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
 from services.intake.review.handlers.case_details import offer_from_referral
-from services.intake.review.handlers.completing import settle_cover
+from services.intake.review.handlers.completing import settle_differences
 from services.intake.review.handlers.notification_pack import answers, children
 from services.intake.review.handlers.partners import empty_seats, tell_partners
 from shared.domain.errors import Conflict
@@ -168,7 +168,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         check=lambda values, at: _check_ages("happened_on", at, incident=values),
-        then=lambda _record, _values, at: settle_cover(at.case, "", at.uow, at.desk),
+        then=lambda _record, _values, at: settle_differences(at.case, at.uow, at.desk),
         shown_on=_PACK,
     ),
     Kind(
@@ -182,7 +182,7 @@ KINDS = (
         reads=Action.DECISION_SEE,
         many=True,
         check=_check_child,
-        then=lambda _record, _values, at: settle_cover(at.case, "", at.uow, at.desk),
+        then=lambda _record, _values, at: settle_differences(at.case, at.uow, at.desk),
         shown_on=_PACK,
         again="Add another child",
     ),
