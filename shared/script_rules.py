@@ -22,7 +22,10 @@ PICTURE_RULES = _CLASSES + b'#show arabic: set text(font: "Noto Naskh Arabic")\n
 OUTLINES_TEMPLATE = rb"""
 #set page(width: auto, height: 40pt, margin: (x: 10pt, top: 20pt, bottom: 0pt), fill: none)
 #set text(size: 10pt, top-edge: "baseline", bottom-edge: "baseline")
-#for (word, font) in json(bytes(sys.inputs.content)) { page(text(font: font, word)) }
+#for (word, font) in json(bytes(sys.inputs.content)) {
+  set text(dir: rtl) if word.contains(regex("\p{Arabic}"))  // or a comma ends on its wrong side
+  page(text(font: font, word))
+}
 """
 
 PDF_RULES = (

@@ -1,5 +1,7 @@
 """Typed text comes out of a PDF as it went in."""
 
+import json
+import re
 from random import Random
 from unicodedata import is_normalized
 
@@ -8,7 +10,7 @@ import pytest
 
 from shared import typesetting
 from shared.glyphs import all_covered
-from shared.typesetting import section, typeset
+from shared.typesetting import _draw_outlines, section, typeset
 
 WORDS = (
     "Health visitor officer 1 2 12 0.5 -3 1,200 3/12 14:05 £40 ≤ ⩽ → μg 38°C m² ½ Ștefan Nguyễn "
@@ -81,3 +83,11 @@ def test_the_library_forgets_a_report(monkeypatch):
     monkeypatch.setattr(typesetting, "forget", lambda: calls.append("forget"))
     typeset("Title", "Part", [section("", ["secret"])])
     assert calls == ["forget"]
+
+
+def test_an_arabic_comma_is_drawn_to_the_left_of_its_word():
+    """A word's outlines are listed from the left."""
+    comma, word = "\u060c", "\u0648\u0627\u0644\u062f\u060c"
+    outlines = json.loads(_draw_outlines(word))
+    glyphs = {one: re.findall(r'href="(#\w+)"', outlines[one][0]) for one in (comma, word)}
+    assert glyphs[word][0] == glyphs[comma][0]

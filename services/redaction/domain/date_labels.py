@@ -23,8 +23,8 @@ _ANOTHER_YEAR = re.compile(
     r"(?i)\b(?:(?:last|next|previous|following|every|each) year"
     r"|years? (?:ago|earlier|later|before|after|on|previously))\b"
 )
-_SHORT_YEAR = re.compile(r"[a-zA-Z.,] \d\d\Z")
-_GOES_ON = re.compile(r" [a-z]|[.,]\d")
+_SHORT_YEAR = re.compile(r"[a-zA-Z]([.,]?\s+(?:- )?)\d\d\Z")
+_ENDS_PHRASE = re.compile(r"[.,;:)](?!\d)|[\t\n]|\Z| at | - | [A-Z][a-z]| \d\d?[:.]\d\d")
 _DECEMBER = 12
 
 
@@ -103,9 +103,10 @@ class DateLabels:
         dates = self._read(value)
         if any(one.order == 0 for one in dates) and self._is_month_first:
             return []
-        if dates and _SHORT_YEAR.search(value) and _GOES_ON.match(self._text, place[1]):
+        if dates and (short := _SHORT_YEAR.search(value)):
             year = dates[-1].read.year
-            if self._years[year] <= 1 and year != (incident and incident.year):
+            is_usual = self._years[year] > 1 or _ENDS_PHRASE.match(self._text, place[1])
+            if year != (incident and incident.year) and not (short[1] == " " and is_usual):
                 return [one._replace(read=PartialDate(0, one.read.month)) for one in dates]
         return dates
 

@@ -204,8 +204,10 @@ def _day_first(one: int, two: int, year: int) -> PartialDate:
 def _with_month(text: str, match: re.Match[str]) -> Found | None:
     month = month_number(match.group("month"))
     year = match.group("year") or match.group("short")
+    end, rest = match.end(), text[match.end("month") : match.end()]
+    if match["month"].lower() in MONTHS and re.fullmatch(r"\.\s+\d\d", rest):
+        year, end = "", match.end("month")  # the next sentence begins with a number
     read = PartialDate(full_year(year) if year else 0, month, int(match.group("one")))
-    end = match.end()
     if not year and (spelled := _SPELLED_YEAR.match(text, end)):
         end, read = (
             spelled.end(),
