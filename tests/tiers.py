@@ -15,6 +15,7 @@ _FILES = {
     "architecture": "docs duties house licences one_word possessive_groups typed_text",
     "ports": "crash",
     "security": "leak_vectors vault_tamper",
+    "security/sequences": "own_papers",
     "unit": "durable typesetting witness zip_stream",
     "unit/backup": "rows",
     "unit/export": "formats",

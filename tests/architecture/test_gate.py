@@ -29,12 +29,12 @@ def test_make_test_tries_every_service_and_guarantee() -> None:
     assert [one for one in IN_MAKE_TEST if not (PROJECT / one).exists()] == []
     for service in SERVICES:
         assert any(one.startswith(f"tests/unit/{service}/") for one in IN_MAKE_TEST), service
-    rows = re.findall(r"^\| (P\d) \|(.*)", read("SECURITY.md"), re.MULTILINE)
+    rows = re.findall(r"^\| (P\d+) \|(.*)", read("SECURITY.md"), re.MULTILINE)
     cited = {name: tuple(re.findall(r"`(tests/\S+)`", row)) for name, row in rows}
     files = [one for some in cited.values() for one in some if one.startswith(IN_MAKE_TEST)]
     run = list_tests("not (gate or long or skip)", *files)
     tried = [name for name, some in cited.items() if any(one.startswith(some) for one in run)]
-    assert tried == [f"P{number}" for number in range(1, 9)]
+    assert tried == [f"P{number}" for number in range(1, 11)]
 
 
 def list_tests(marked: str, *places: str) -> list[str]:

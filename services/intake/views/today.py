@@ -28,7 +28,7 @@ from services.intake.review.handlers.marks import has_doubts
 from services.intake.review.handlers.panel_cases import panel_cases
 from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.progress import AGENCY, owed_answers
-from services.intake.review.handlers.register_differences import list_differences
+from services.intake.review.handlers.register_differences import find_differences
 from services.intake.review.handlers.report_drafts import latest_report
 from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent_packs
 from services.intake.views.calls import Call, list_calls
@@ -98,7 +98,13 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
     managed = tuple(one for one in roles if Role.MANAGER in roles[one])
     late = _find_late_packs(cases, managed)
     calls = cases.snapshot.load((Call, managed), lambda: list_calls(managed, cases.uow, cases.desk))
-    for row in cases.load_rows(roles):
+    rows = list(cases.load_rows(roles))
+    live = {one.case.id for one in rows if one.now and not (one.now.over or one.now.destroyed)}
+    compared = tuple(one for one in managed if one in live)
+    differences = cases.snapshot.load(
+        (find_differences, compared), lambda: find_differences(compared, cases.uow, cases.desk)
+    )
+    for row in rows:
         if row.now is None:
             continue
         at = Recording(row.case.id, actor(), cases.uow, cases.desk, subject=subject())
@@ -106,6 +112,8 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
         clock = row.nearest_clock if may(Action.CASE_SEE, Target(case=at.case)) else None
         duties = cases.snapshot.load((Duty, at.case, at.subject), read)
         first = [_LATE_PACK] if at.case in late else []
+        page = f"/cases/{at.case}/notification-pack"
+        first += [Duty(one, page, Status.URGENT) for one in differences.get(at.case, ())]
         first += [_describe_call(one) for one in calls if one.guest.case == at.case]
         if first:
             duties = [*first, *(one for one in duties if one.status is not Status.WAITING)]
@@ -136,12 +144,6 @@ def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Rol
         questions = _list_questions_to_pass_on(at)
         has_others = len(questions) < now.unanswered
         found = [*(one for one in found if has_others or one.task != "messages"), *questions]
-    if Role.MANAGER in roles and not (now.destroyed or now.over):
-        page, differences = (
-            f"/cases/{at.case}/notification-pack",
-            list_differences(at.case, at.uow, at.desk),
-        )
-        found += [Duty(one, page, Status.URGENT) for one in differences]
     asked = not now.destroyed and any(
         one.code in INFORMATION_REQUESTS and not one.stopped_on for one in now.clocks
     )

@@ -109,15 +109,19 @@ def read_everything(
         for one in story.players[key].api("GET", "/library/api/v1/releases")
     ]
     cases = {row["case"]["id"] for row in story._board()} | {one["case"] for one in releases}
+    documents = officer.api("GET", story._redaction("documents"))
+    # Of the wrong child's file, only its state is still to be had.
+    wrong = (one["id"] for one in documents if one["state"] == "withdrawn")
+    closed = tuple(f"/redaction/api/v1/documents/{one}/" for one in wrong)
     ids = {
         "case": sorted(cases),
         "release": [one["id"] for one in releases],
         "request_id": [one["id"] for one in story._of_case("manager", "GET", "requests")],
-        "document": [one["id"] for one in officer.api("GET", story._redaction("documents"))],
+        "document": [one["id"] for one in documents],
     }
     found = {}
     for path in list_paths(manager.base, ids):
-        if NEVER_THE_SAME.search(path):
+        if NEVER_THE_SAME.search(path) or path.startswith(closed):
             continue
         for key in (*RECIPIENTS, *STAFF) if PERSONAL.search(path) else STAFF:
             if (answer := read_answer(story.players[key], path)) is not None:

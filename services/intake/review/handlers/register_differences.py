@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import re
+from collections import defaultdict
+from collections.abc import Sequence
 from functools import lru_cache
 
 from services.intake.domain.case_records import CaseRecord
@@ -12,23 +14,35 @@ from services.intake.handlers.desk import Desk, service_actor
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import ObjectContext
+from shared.sealed_text import ignore_destroyed_key
 
 TWO_DATES = "The notification and the register have different days of the incident: correct one"
 CHILD_MISSING = "A child in the notification is not on the register: add them"
 
 
 def list_differences(case: str, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:
-    """Each as a task for the manager. It is remembered by the ids of what was compared."""
-    records = uow.tally(
-        CaseRecord, ("id",), case=case, record_kind=("incident", "child"), holds=True
-    )
-    if not records:
-        return ()
-    note = next(iter(uow.find(RegisterNote, id=case)), None)
-    known = _get_slot(frozenset(records), note.object if note else "")
-    if not known:
-        known.append(_compare(case, note, uow, desk))
-    return known[0]
+    """Each as a task for the manager."""
+    return find_differences([case], uow, desk).get(case, ())
+
+
+def find_differences(
+    cases: Sequence[str], uow: UnitOfWork, desk: Desk
+) -> dict[str, tuple[str, ...]]:
+    """The same by case. Each answer is remembered by the ids of what was compared."""
+    records, found = defaultdict(set), {}
+    kinds = ("incident", "child")
+    for case, key in uow.tally(
+        CaseRecord, ("case", "id"), case=cases, record_kind=kinds, holds=True
+    ):
+        records[case].add(key)
+    notes = {one.id: one for one in uow.find(RegisterNote, id=tuple(records))}
+    for case, keys in records.items():
+        known = _get_slot(frozenset(keys), notes[case].object if case in notes else "")
+        with ignore_destroyed_key():
+            if not known:
+                known.append(_compare(case, notes.get(case), uow, desk))
+            found[case] = known[0]
+    return found
 
 
 @lru_cache(4096)

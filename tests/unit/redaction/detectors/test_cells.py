@@ -158,7 +158,7 @@ def test_a_label_stays_in_its_cell_and_row():
 def test_a_value_in_boxes_is_one_value(label, value, instead):
     """The label beside it stays."""
     got = shown(["Surname", *"THRELFALL"], [label, *(box.strip() for box in value), "", ""])
-    assert [cell for cell in got[1] if cell] == [label, instead.replace("1", "2")]
+    assert [cell for cell in got[1] if cell] == [label, instead.replace("Person 1", "Person 2")]
 
 
 @pytest.mark.parametrize(

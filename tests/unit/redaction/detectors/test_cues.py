@@ -9,10 +9,11 @@ from services.redaction.detectors.tables import cues
 from tests.builders.detectors.case_register import EMPTY
 from tests.builders.detectors.detecting import detect
 
+PLAIN_KIN = {"aunt", "uncle", "grandmother", "grandfather", "grandparent"}  # these stay
 SENTENCES = [
     (cues.KIN, "The {}, 34, was at home.", "34"),
     (cues.KIN, "She said my {} ronke wont mind.", "ronke"),
-    (cues.FAR_KIN, "She stayed with her maternal {} that week.", "maternal"),
+    (cues.FAR_KIN - PLAIN_KIN, "She stayed with her maternal {} that week.", "maternal"),
     (cues.PLAIN_TITLES, "We wrote to {title} and Mrs Okonedo.", "{title}"),
 ]
 
