@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from services.redaction.domain.case_table import Decisions, Row
+from services.redaction.domain.records import ProposalState
 from services.redaction.engine import passage_keys
 from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.approving.recipients import CaseRecipients
@@ -276,13 +277,13 @@ def test_a_planted_fault_is_found(exchange, monkeypatch, lost, steps, leak):
 _derive_key = passage_keys._derive_key
 BROKEN = {
     "a Keep on one reader's word": (
-        (Decisions, "is_agreed_keep", lambda self, term: term.id in self.made),
+        (Decisions, "choose_state", lambda *_, **__: ProposalState.REJECTED),
         f"{_LETTER}; keep-row edith; {share('A')}",
         "not kept",
     ),
     "a Keep that ends and withdraws nothing": (
         (reconciling, "close_copies", lambda *_, **__: None),
-        f"{_KEPT}; undo officer",
+        f"{_LETTER}; keep-row edith; agree edith; {share('A', 'reviewer')}; undo officer",
         "not kept",
     ),
     "the second of two officers wins": (
