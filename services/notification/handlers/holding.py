@@ -30,6 +30,7 @@ _TEXT, _ANNEX, _REGISTER = "decision-blocked", "annex-gone", "register-differs"
 """Why a pack is held back; the e-mail that says so has the same name."""
 _REPLACED = "decision-replaced"
 """Another reason, which nobody is told by e-mail: there is nothing left to do."""
+_UNSENT = (PackState.WAITING, PackState.READY, PackState.HELD)
 _HOLDER = Actor("notification", "hold-pack")
 
 
@@ -43,7 +44,7 @@ def on_text_checked(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock
 
 
 def on_register_compared(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
-    """``register.compared``: the last answer counts, for every pack of the case."""
+    """``register.compared``: the last answer counts, for every unsent pack of the case."""
     reason = _REGISTER if event.body["differs"] else ""
     keep_newest(Obstacle(event.case, event.case, reason, event.sequence), uow)
     settle_packs(event, uow, vault=vault, clock=clock)
@@ -62,8 +63,7 @@ def settle_packs(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -
 
     A pack that was sent or receipted stays as it is.
     """
-    unreceived = (PackState.WAITING, PackState.READY, PackState.HELD)
-    for pack in uow.find(Pack, case=event.case, state=unreceived):
+    for pack in uow.find(Pack, case=event.case, state=_UNSENT):
         reason = obstacle_of(pack, uow, vault)
         if reason and pack.state is not PackState.HELD:
             _hold(replace(pack, state=PackState.HELD, reason=reason), event, uow, clock)
@@ -76,7 +76,9 @@ def obstacle_of(pack: Pack, uow: UnitOfWork, vault: Vault) -> str:
     if is_replaced(pack, uow):
         return _REPLACED
     found = {one.id: one.reason for one in uow.find(Obstacle, case=pack.case) if one.reason}
-    parts = [text_id(pack.decision, pack.version), *pack.annexes, pack.case]
+    parts = [text_id(pack.decision, pack.version), *pack.annexes]
+    if pack.state in _UNSENT:  # a register that differs stops only the sending
+        parts.append(pack.case)
     if _TEXT in found.values():  # it may be the reasons of a dissent
         signed = signature_ids(pack, lambda name, place: vault.open(name, place, _HOLDER))
         parts += [text_id(signature, pack.version) for signature in signed]

@@ -12,7 +12,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.notification.domain.records import DeliveryState, PackState
-from services.notification.handlers import packing, sending
+from services.notification.handlers import holding, packing, sending
 from services.notification.pack.typesetting import decision_pdf, rapid_review_pdf
 from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.domain.errors import Conflict, Corrupt, Refused, Unavailable
@@ -541,3 +541,14 @@ def test_a_register_that_differs_holds_a_pack_until_it_has_left(room: Room):
             room.turn(1)
         states.append(room.pack().state)
     assert (states, room.gateway.calls) == ([PackState.HELD, *[PackState.RECEIVED] * 3], 1)
+
+
+def test_a_pack_that_has_left_still_opens_when_the_register_comes_to_differ(room: Room):
+    """The pack's page, its downloads and the Panel's link all refuse one with an obstacle."""
+    room.complete()
+    for _ in range(2):
+        room.turn(1)
+    room.again(room.happen("register.compared", differs=True))
+    pack = room.pack()
+    with room.units() as uow:
+        assert (pack.state, holding.obstacle_of(pack, uow, room.vault)) == (PackState.RECEIVED, "")
