@@ -15,7 +15,7 @@ from services.intake.people.handlers.sign_in import DIRECTORY
 from shared.domain.document_names import SOURCE_KEYS
 from shared.domain.errors import LockgateError
 from shared.domain.ids import new_id
-from shared.ports.vault import LogEntry, Vault
+from shared.ports.vault import LogEntry, ReservingVault, Vault
 from shared.web.access import ANONYMOUS
 from shared.web.guard import identity
 
@@ -25,6 +25,8 @@ class _WatchedVault:
 
     def __init__(self, vault: Vault) -> None:
         self._vault = vault
+        if isinstance(vault, ReservingVault):  # from Python 3.12, isinstance skips __getattr__
+            self.reserve_references = vault.reserve_references
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._vault, name)

@@ -2,6 +2,7 @@
 
 import io
 from datetime import date, timedelta
+from inspect import getattr_static
 from unittest.mock import Mock
 
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from services.intake.domain.facts import FactKind
 from services.intake.domain.standing import Standing
 from services.intake.handlers import deadlines
+from services.intake.views.read_log import watch_readings
 from shared.domain.calendar import add_working_days
 from shared.domain.document_names import REPORT
 from shared.domain.errors import Unavailable
@@ -209,6 +211,12 @@ def test_every_reading_of_a_form_is_logged(at, monkeypatch):
     monkeypatch.setattr(at.site.vault, "log", Mock(side_effect=Unavailable("log-away", "Away.")))
     refused = at.browser.get(f"/cases/{at.case}/breaches")
     assert (refused.status_code, "astray" in refused.text) == (503, False)
+
+
+def test_the_vault_that_logs_readings_still_reserves_references(at):
+    """From Python 3.12, ``isinstance`` looks for a protocol's methods with ``getattr_static``."""
+    getattr_static(watch_readings(at.site.vault), "reserve_references")(at.case, 200)
+    assert at.site.vault.reserved == {at.case: 200}
 
 
 def test_an_agency_hears_that_its_accepted_file_cannot_be_read(at):
