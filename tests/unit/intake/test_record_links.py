@@ -171,6 +171,7 @@ def test_a_professionals_hidden_name_is_passed_by_a_second_reader(scene, monkeyp
 
     page = f"/cases/{scene.case}/decision/second-reading"
     assert page in reader.get("/today").text
+    assert "For: Independent reviewer" in reader.get(page).text
     first, _ = re.findall(r'value="(ans-[^"]+)"', reader.get(page).text)
     assert reader.send(page, {"words": first}).status_code == 303
     scene.work()

@@ -10,6 +10,7 @@ from services.intake.domain.cases import Case
 from services.intake.front import Front, actor
 from services.intake.pages.review.decision_words import why
 from services.intake.review.handlers import marks
+from shared.domain.audience import name_audiences
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -47,6 +48,7 @@ def _page(front: Front, case: str, form: Form) -> str:
         case=kept,
         doubts=doubts,
         why=why,
+        name_audiences=name_audiences,
         form=form,
         errors=form.errors,
         back="/decisions",

@@ -38,6 +38,7 @@ from services.intake.review.handlers.seats import last_signatures, signatures_on
 from services.intake.review.handlers.signing import reasons_to_check
 from shared.contracts.envelope import Event
 from shared.contracts.marks import Mark
+from shared.domain.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
@@ -54,7 +55,7 @@ class Doubt:
     before: str
     words: str
     after: str
-    audience: str = "panel"
+    audience: str = AudienceKind.PANEL.value
 
     @property
     def id(self) -> str:
