@@ -45,6 +45,11 @@ class Mark:
         """Whether the case hides the words, so that no manager can pass them alone."""
         return self.category == PROFESSIONAL
 
+    @property
+    def passable_by_manager(self) -> bool:
+        """Whether it is only a doubt, which a manager can pass alone."""
+        return self.passable and not self.needs_second_reader
+
     def in_context(self, text: str) -> tuple[str, str, str]:
         """What stands before the marked words in their paragraph, the words, and what follows."""
         before = text[max(0, self.start - _CONTEXT) : self.start].rpartition("\n")[2]

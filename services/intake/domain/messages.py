@@ -73,7 +73,7 @@ class Message:
     @property
     def passable(self) -> bool:
         """Whether the answer is held back, and only by doubts that a manager can pass."""
-        doubts = (one.passable and not one.needs_second_reader for one in self.found)
+        doubts = (one.passable_by_manager for one in self.found)
         return self.state is MessageState.STOPPED and all(doubts)
 
 

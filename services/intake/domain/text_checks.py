@@ -45,7 +45,7 @@ class TextCheck:
     @property
     def passable(self) -> bool:
         """Whether it is held back, and only by doubts that a manager can pass."""
-        doubts = [one.passable and not one.needs_second_reader for one in self.found]
+        doubts = [one.passable_by_manager for one in self.found]
         return not self.waiting and bool(doubts) and all(doubts)
 
 

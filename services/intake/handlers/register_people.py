@@ -28,6 +28,12 @@ def on_people_listed(event: Event, uow: UnitOfWork) -> None:
         uow.save(note)
 
 
+def read_register(note: RegisterNote, actor: Actor, desk: Desk) -> dict[str, Any]:
+    """The sealed register that a note names. The opening is logged for ``actor``."""
+    context = ObjectContext(note.id, "register", note.version, "register")
+    return dict(json.loads(desk.vault.read(note.object, context, actor)))
+
+
 def people_of(
     case: str, actor: Actor, *, uow: UnitOfWork, desk: Desk
 ) -> tuple[RegisteredPerson, ...]:
@@ -36,8 +42,7 @@ def people_of(
     if not notes or not notes[0].labels:
         return ()
     note = notes[0]
-    context = ObjectContext(case, "register", note.version, "register")
-    register = json.loads(desk.vault.read(note.object, context, actor))
+    register = read_register(note, actor, desk)
     entries = {entry["label"]: entry for entry in register["entries"]}
     return tuple(_person(entries[label]) for label in note.labels)
 

@@ -72,8 +72,7 @@ class Decisions:
 
     def is_agreed_keep(self, term: Term) -> bool:
         """Whether both readers want a term kept."""
-        said = self.find_answer_to_keep(term.id)
-        return said is not None and said.agreed and not term.registered
+        return self.is_lifted(term.id) and not term.registered
 
     def find_answer_to_keep(self, term: str) -> TermConfirmation | None:
         """What a second reader said of the Keep that the term with this id has, if it has one."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections import defaultdict
 from collections.abc import Sequence
@@ -11,9 +10,9 @@ from functools import lru_cache
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.desk import Desk, service_actor
+from services.intake.handlers.register_people import read_register
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import ObjectContext
 from shared.sealed_text import ignore_destroyed_key
 
 TWO_DATES = "The notification and the register have different days of the incident: correct one"
@@ -51,10 +50,7 @@ def _get_slot(_records: frozenset[object], _register: str) -> list[tuple[str, ..
 
 
 def _compare(case: str, note: RegisterNote | None, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:
-    register = {}
-    if note:
-        context = ObjectContext(case, "register", note.version, "register")
-        register = json.loads(desk.vault.read(note.object, context, service_actor("list-people")))
+    register = read_register(note, service_actor("list-people"), desk) if note else {}
     days = {answers("incident", case, uow, desk).get("happened_on"), register.get("incident")}
     people = [_split_name(" ".join(one.get("names", ()))) for one in register.get("entries", ())]
     notified = [_split_name(one.get("name", "")) for one in children(case, uow, desk).values()]

@@ -16,7 +16,6 @@ from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.picture_editions import find_holder
 from services.redaction.handlers.documents.decision_hashes import is_for_requester
 from services.redaction.handlers.rules.reconciling import open_rules
-from shared.contracts.marks import PROFESSIONAL
 from shared.domain.audience import AudienceKind
 from shared.domain.calendar import local_date
 from shared.domain.date_names import MONTHS
@@ -108,4 +107,4 @@ def _is_readable(
     marks = open_rules(item.case, units, vault, wanted.register).find_marks(
         "", name, wanted.audience
     )
-    return all(one.passable and one.category != PROFESSIONAL for one in marks)
+    return all(one.passable_by_manager for one in marks)

@@ -24,7 +24,9 @@ def is_paper(review: Review, uow: UnitOfWork) -> bool:
 
 def list_unchosen(review: Review, uow: UnitOfWork) -> list[Proposal]:
     """The dates and ages of a paper that releases before 0.5.0 took out by rule."""
-    items = [one.id for one in current_items(review, uow)] if is_paper(review, uow) else []
+    if not is_paper(review, uow):
+        return []
+    items = [one.id for one in current_items(review, uow)]
     marks = uow.find(Proposal, item=items, state=ProposalState.ACCEPTED, category=tuple(BY_RULES))
     return list(filter(is_unchosen, marks))
 

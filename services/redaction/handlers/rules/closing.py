@@ -90,10 +90,10 @@ def close_copies(
     withdraw_for_approval((), uow, {one.document for one in outdated})
 
 
-def replace_telling_labels(rules: CaseRules, uow: UnitOfWork, vault: Vault) -> bool:
+def replace_telling_labels(rules: CaseRules, uow: UnitOfWork, vault: Vault) -> None:
     """Give a neutral label to whoever has a typed one that holds what is hidden by now.
 
-    The copies that write it are withdrawn. Answers whether there was any.
+    The copies that write it are withdrawn.
     """
     record = uow.get(CaseRegister, rules.case)
     before = open_labels(record, vault)
@@ -107,7 +107,7 @@ def replace_telling_labels(rules: CaseRules, uow: UnitOfWork, vault: Vault) -> b
         one for one in sorted(typed) if rules.is_telling(one) and not rules.register.entry(one)
     ]
     if not telling:
-        return False
+        return
     after = Labeller(before.assigned)
     after.avoid(one.label for one in rules.register.entries)
     for label in telling:
@@ -117,7 +117,6 @@ def replace_telling_labels(rules: CaseRules, uow: UnitOfWork, vault: Vault) -> b
         labelled_otherwise(files, rules.register, before, after, vault, SEARCHER), uow
     )
     uow.save(with_labels(record, after, vault))
-    return True
 
 
 class WouldWithdraw(Conflict):
