@@ -27,6 +27,7 @@ from services.redaction.handlers.approving import (
     role_lists,
     waiting_work,
 )
+from services.redaction.handlers.approving.recipients import on_report_finished
 from services.redaction.handlers.approving.text_checker import Prove
 from services.redaction.handlers.approving.title_checker import TitleChecker
 from services.redaction.handlers.building import case_reading, editions
@@ -262,6 +263,7 @@ def _consumers(
                 verifier=workshop.verifier,
             ),
         ),
+        "report.finished": waiting_work.follow_recipients(on_report_finished),
         "document.translated": titles.on_document_translated,
         "document.named": titles.on_document_named,
         "deadline.changed": waiting_work.follow_recipients(deadlines.on_deadline_changed),

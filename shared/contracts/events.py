@@ -228,6 +228,7 @@ _event(
     document=_id(),
     language=_code(),
 )
+_event("report.finished", "intake", ("redaction.facts",), document=_id())
 _event("register.compared", "intake", ("notification.work",), differs=_flag())
 _event("deletion.agreed", "intake", ("storage.facts",), document=_id(), first=_id(), second=_id())
 _event("document.replaced", "intake", ("redaction.facts", "storage.facts"), document=_id())

@@ -53,10 +53,15 @@ def on_document_named(event: Event, uow: UnitOfWork) -> None:
 
 
 def on_document_translated(event: Event, uow: UnitOfWork) -> None:
-    """Keep its language; raises Unavailable, to be tried again, until its name is known."""
-    if not (known := uow.find(DocumentTitle, id=event.body["document"])):
+    """Keep its language. Raises Unavailable until its name is known."""
+    uow.save(replace(require_title(event.body["document"], uow), language=event.body["language"]))
+
+
+def require_title(document: str, uow: UnitOfWork) -> DocumentTitle:
+    """Raises Unavailable, so that an event is tried again, until the document's name is known."""
+    if not (known := uow.find(DocumentTitle, id=document)):
         raise Unavailable("document-not-yet", "The document's name has not been heard of.")
-    uow.save(replace(known[0], language=event.body["language"]))
+    return known[0]
 
 
 def titles_of(documents: Collection[str], uow: UnitOfWork) -> dict[str, DocumentTitle]:

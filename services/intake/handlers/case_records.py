@@ -163,6 +163,8 @@ class Kind:
     """The text of a second button, which saves and leads to the case's page."""
     preview: str = ""
     """The page of the case through which the form is reached. It names the ``about`` it showed."""
+    sends_paper: bool = False
+    """Whether it lets one of the partnership's own papers leave."""
 
     def __post_init__(self) -> None:
         if self._declared_as != self.name and _KINDS.setdefault(self.name, self) is not self:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.documents import Document, DocumentName, OwnDocument, SkippedReferences
 from services.intake.domain.drafts import SentDraft
 from services.intake.domain.messages import Message
 from services.intake.domain.requests import AgencyRequest
 from services.intake.people.records import Agency
-from shared.domain.document_names import PURPOSES
+from shared.domain.document_names import PURPOSES, REPORT
 from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import ReservingVault, Vault
@@ -69,6 +70,16 @@ def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = Non
         if draft.language not in {None, ENGLISH}:
             body, named = {"document": draft.id, "language": draft.language}, f"{draft.id}.name"
             uow.emit("document.translated", case=draft.case, aggregate=named, body=body)
+    if purpose == REPORT:
+        announce_if_final(document.case, document.id, uow)
+
+
+def announce_if_final(case: str, document: str, uow: UnitOfWork) -> None:
+    """Tell redaction of a final report, once it is both handed in and named."""
+    final = uow.count(CaseRecord, case=case, record_kind="draft", about=document, outcome="final")
+    if final and uow.count(DocumentName, id=document):
+        body = {"document": document}
+        uow.emit("report.finished", case=case, aggregate=f"{document}.name", body=body)
 
 
 def _join_to_question(document: Document, uow: UnitOfWork) -> str:

@@ -165,6 +165,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "services.asked": ("redaction.facts",),
     "document.accepted": ("redaction.work", "notification.work"),
     "reading.requested": ("redaction.work",),
+    "report.finished": ("redaction.facts",),
     "document.translated": ("redaction.facts", "storage.facts"),
     "document.named": ("redaction.facts", "storage.facts"),
     "question.asked": ("storage.facts",),

@@ -10,9 +10,10 @@ import docx
 import pikepdf
 import pytest
 
-from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
+from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
 from services.redaction.editions import paper_content
 from services.redaction.engine import pipeline
+from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.reading.outdated_copies import check_older_cases
 from tests.plain_words import said
 from tests.security.sequences import exchange as services
@@ -165,3 +166,18 @@ def test_an_older_papers_unchosen_changes_are_listed_and_never_made_again(case):
     case.approve(NAME, "mother")
     assert (case.read(NAME, "mother"), len(_list_open(case, STORY))) == ("", 3)
     assert "Concerns" in case.read(NAME)
+
+
+def test_a_final_report_waits_to_be_read_as_the_public(case):
+    """A draft does not."""
+
+    def list_readers():
+        with case.exchange.units() as uow:
+            return list_chosen(uow.get(Review, case.make_id(NAME)), uow)
+
+    case.upload(NAME, STORY)
+    case.share(NAME, "reviewer")
+    assert list_readers() == ("REVIEWER",)
+    case.announce("report.finished", document=case.make_id(NAME))
+    case.settle()
+    assert list_readers() == ("REVIEWER", "PUBLIC")

@@ -96,6 +96,10 @@ def test_the_outline_starts_with_the_child_and_a_final_report_needs_the_required
         "POST", f"{review.top}/draft", json={"stage": "final", "file": paper}
     )
     assert "regulations require" in refused.text
+    assert not review.site.events("report.finished")
+    final = {"stage": "final", "file": paper, "holds": ["improvements", "reasons"]}
+    review.reviewer.api("POST", f"{review.top}/draft", json=final)
+    assert [one.body for one in review.site.events("report.finished")] == [{"document": paper}]
 
 
 def test_an_agency_gets_the_partners_edition_only_while_it_is_asked_and_the_draft_stands(review):

@@ -339,6 +339,7 @@ KINDS = (
         section=_SECTION,
         order=24,
         status=_reasons_status,
+        sends_paper=True,
     ),
     Kind(
         COPIES,
@@ -373,6 +374,7 @@ KINDS = (
         status=_copies_status,
         changeable=True,
         again="Record the copies again",
+        sends_paper=True,
     ),
     Kind(
         "publication",
@@ -401,6 +403,7 @@ KINDS = (
         section=_SECTION,
         order=26,
         status=_explain_publishing,
+        sends_paper=True,
     ),
     Kind(
         TAKEDOWN,

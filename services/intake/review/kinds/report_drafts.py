@@ -16,6 +16,7 @@ from services.intake.domain.next_step import Status
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding, values_of
+from services.intake.handlers.naming import announce_if_final
 from services.intake.notices import send_notice
 from services.intake.review.handlers import fact_checks
 from services.intake.review.handlers.commissioned import not_commissioned
@@ -169,6 +170,7 @@ DRAFT = Kind(
     about=lambda values, _: str(values["file"]),
     barred=not_commissioned,
     check=_check_draft,
+    then=lambda record, _, at: announce_if_final(at.case, record.about, at.uow),
     tells=Notice("draft-handed-in", (Role.MANAGER,)),
     section="drafts",
     order=20,

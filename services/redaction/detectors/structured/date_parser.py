@@ -36,6 +36,7 @@ MONTH_BUT_MAY = (
 """Alternatives for a pattern. May is also a verb, which not every rule has to mind."""
 _MONTH = rf"(?i:{_MAY}|{MONTH_BUT_MAY})(?![A-Za-z])"
 _YEAR = r"(?:1[6-9]|20)[0-9]{2}"
+_MEASURED = r"[.][0-9](?![0-9])|[ ]?(?:[%\u00b0]|(?:(?:minute|hour|day|week|month|year)s|m[glm]|kg|cm)\b)"
 _TH = r"(?:[ ]?(?i:st|nd|rd|th)(?![A-Za-z]))?"
 _END = r"(?!(?!T[0-9]{2}:?[0-9]{2})\w)"
 # One number and what makes a date of it.
@@ -43,7 +44,7 @@ _IN_PARTS = (
     r"(?P<one>[0-9](?<![A-Za-z0-9][0-9])(?<![^a-z]/[0-9])(?<![^a-z][a-z]/[0-9])[0-9]?)"
     r"(?:(?![0-9])(?:"
     rf"{_TH}(?:[ ]?(?:-|/|,|&|and|to|or|until)[ ]?(?:the )?[0-9]{{1,2}}{_TH}){{0,4}}[ \t\n]{{0,3}}[-./]?(?:day[ \n])?(?:of[ \n])?(?P<month>{_MONTH})\.?"
-    rf"(?:(?:,?[ \t\n.\-/]{{1,3}}(?:of )?)(?P<year>{_YEAR}(?![0-9])|'?[0-9]{{2}}(?![0-9:/]|-(?:[0-9]|(?i:{SHORT_MONTH}))|[ ]?(?i:st|nd|rd|th|am|pm|hrs)(?![a-z])|[ ](?:[JFMASOND][a-z]{{2}})))|(?P<short>'[0-9]{{2}}|{_YEAR}(?![0-9])|[0-9]{{2}}(?![0-9A-Za-z:/])))?{_END}"
+    rf"(?:(?:,?[ \t\n.\-/]{{1,3}}(?:of )?)(?P<year>{_YEAR}(?![0-9])|'?[0-9]{{2}}(?![0-9:/]|-(?:[0-9]|(?i:{SHORT_MONTH}))|[ ]?(?i:st|nd|rd|th|am|pm|hrs)(?![a-z])|{_MEASURED}|[ ](?:[JFMASOND][a-z]{{2}})))|(?P<short>'[0-9]{{2}}|{_YEAR}(?![0-9])|[0-9]{{2}}(?![0-9A-Za-z:/])))?{_END}"
     rf"|[ ]?(?P<sep>[-./\\])[ ]?(?P<two>[0-9]{{1,2}})(?:[ ]?(?P=sep)[ ]?(?P<three>{_YEAR}|[0-9]{{2}}){_END}(?![./][0-9])|(?![0-9A-Za-z/%]|[.-][0-9]|[ ]{_MONTH}))"
     rf"|/(?P<whole>(?:19|20)[0-9]{{2}})(?![0-9A-Za-z/.-])"
     rf"|[ \n](?P<alone>[0-9]{{1,2}})[ \n](?P<after>(?:19|20)[0-9]{{2}}|[0-9]{{2}}(?![ ]?[0-9])){_END}"

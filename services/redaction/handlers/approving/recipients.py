@@ -15,12 +15,13 @@ from services.redaction.domain.second_reading import Approval
 from services.redaction.handlers.approving.deadlines import FOI, is_running
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.withdrawals import LIVE
+from shared.contracts.envelope import Event
 from shared.domain import document_names as purposes
 from shared.domain.audience import AudienceKind
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.projection import MembershipFact
-from shared.web.titles import DocumentTitle
+from shared.web.titles import DocumentTitle, require_title
 
 _REVIEWER, _PANEL, _PARTNER, _PUBLIC = "REVIEWER", "PANEL", "PARTNER", "PUBLIC"
 PROFESSIONALS = (_REVIEWER, _PANEL, _PARTNER)
@@ -37,6 +38,11 @@ _WRITTEN_FOR = {
 def list_written_for(title: DocumentTitle) -> tuple[str, ...]:
     """Whom a document was written for; for an agency's, only whoever asked what it answers."""
     return _WRITTEN_FOR.get(title.purpose, (title.audience,) if title.audience else ())
+
+
+def on_report_finished(event: Event, uow: UnitOfWork) -> None:
+    """Note that a report is for the public. Raises Unavailable until its name is known."""
+    uow.save(replace(require_title(event.body["document"], uow), audience=_PUBLIC))
 
 
 def sort_audiences(audiences: Iterable[str]) -> tuple[str, ...]:
@@ -117,7 +123,7 @@ class CaseRecipients:
 
     def _list_defaults(self, review: Review, choice: RecipientChoice) -> Iterable[str]:
         if not choice.takes_defaults:
-            return ()
+            return {_PUBLIC} & {self.get_title(review.id).audience}
         if review.agency == PARTNERSHIP:
             addressee = self._addressees.get(review.id)
             return (addressee,) if addressee else list_written_for(self.get_title(review.id))
