@@ -312,7 +312,7 @@ _INPUTS = {
         redaction/SecretsSchema secrets
         redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
-        redaction/TableChangeSchema change forms into key row version words
+        redaction/TableChangeSchema change forms into key names person row version words
         redaction/TableConfirmationSchema change key reason row sentences version
         redaction/_parts from to words
         redaction/board words

@@ -102,6 +102,15 @@ class Player:
         self.token()
         return self._web
 
+    def open_page(self, page: str) -> str:
+        """The HTML of a page."""
+        self.token()
+        return self._page("GET", page)
+
+    def send_form(self, opened: str, action: str, sent: dict[str, Any]) -> str:
+        """Send a form of a page that was ``opened``; gives the HTML of the page that follows."""
+        return self._page("POST", action, opened, sent)
+
     def submit(self, page: str, action: str, **sent: str) -> None:
         """Open a page and send one of its forms; the caller looks whether it had its effect."""
         self.token()
@@ -140,7 +149,7 @@ class Player:
             raise NotNow  # the answer was lost, or the code had been used; a later one will do
 
     def _page(
-        self, method: str, path: str, last: str = "", sent: dict[str, str] | None = None
+        self, method: str, path: str, last: str = "", sent: dict[str, Any] | None = None
     ) -> str:
         found = _TOKEN.search(last)
         data = {**(sent or {}), **({"csrf_token": found.group(1)} if found else {})}

@@ -100,6 +100,7 @@ class _Part(Story):
         self.read()
         self.sign_nil_return()
         self.decide_redactions()
+        self.decide_paragraphs()
         self.approve()
         self.write_decision()
         return f"/cases/{self.case}/decision"

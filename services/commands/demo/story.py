@@ -14,10 +14,12 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import partial
+from itertools import product
 from typing import Any
 
 from services.commands.demo import cast, files
 from services.commands.demo.client import Player, StoryError, ensure, wait_for
+from services.commands.demo.judgement import decide_page, say_who_is_meant
 from services.commands.demo.people import AGENCIES, PLAYERS
 
 Told = Callable[[str], None]
@@ -99,6 +101,7 @@ class Story:
             self.sign_nil_return,
             self.decide_redactions,
             self.try_own_approval,
+            self.decide_paragraphs,
             self.approve,
             self.read_bundles,
             self.confirm_columns,
@@ -325,6 +328,7 @@ class Story:
 
             def work(place: str = place) -> bool:
                 if state() == "proposed":
+                    say_who_is_meant(officer, place)
                     officer.api("POST", f"{place}/decisions/rest")
                     self._cover_spots(officer, place)
                     self._withhold_unread(officer, place)
@@ -380,6 +384,14 @@ class Story:
         )
         self.early_items = sum(len(self._items(key)) for key in READERS)
         self.told("The redaction officer may not approve, and nobody can read anything yet")
+
+    def decide_paragraphs(self) -> None:
+        """The second reader goes through each relative's copies."""
+        approver = self.players["approver"]
+        for document, whom in product(self.documents, self.audiences):
+            if whom.startswith("FAMILY"):
+                wait_for("a relative's paragraphs", partial(decide_page, approver, document, whom))
+        self.told("The second reader left out of each father's copies what is not his")
 
     def approve(self) -> None:
         """A second person approves every document for every recipient; each edition is proved."""

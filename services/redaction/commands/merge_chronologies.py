@@ -69,7 +69,9 @@ def merge(
             with _name_file(path):
                 file = fetch()
                 file.source.close()
-                file = replace(file, parts=list(map(names.spread_to, file.parts)))
+                file = replace(
+                    file, parts=[names.identify_in(names.spread_to(one), run) for one in file.parts]
+                )
                 sources += _sources(run, number, agency, path, file, told)
     dating = Dating(run.audience, run.register)
     events = merged(sources, dating)

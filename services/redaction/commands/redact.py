@@ -28,6 +28,7 @@ from typing import Any, cast
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.redaction.commands.spool import Spool
+from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
@@ -52,6 +53,7 @@ from services.redaction.engine.case_names import (
     join_mentions,
     locate_names,
 )
+from services.redaction.engine.identifying import identify_names, list_named
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.engine.proved_pictures import ProvedPictures
@@ -244,6 +246,7 @@ class RunNames:
     def __init__(self) -> None:
         self.rules_alone = False
         self._files: Counter[str] = Counter()
+        self._people: set[Person] = set()
         self._lock = threading.Lock()
 
     def add(self, parts: Sequence[Part]) -> None:
@@ -251,6 +254,7 @@ class RunNames:
         with self._lock:
             for part in parts:
                 self._files.update(part.names)
+                self._people.update(one for one, _ in list_named(part.reading.text, part.spans))
                 self.rules_alone |= not part.by_model
 
     def spread_to(self, part: Part) -> Part:
@@ -261,6 +265,12 @@ class RunNames:
         if not (more := join_mentions(text, mentions, part.spans, names.__contains__)):
             return part
         return replace(part, spans=resolve([*part.spans, *more], text, threshold=0.0))
+
+    def identify_in(self, part: Part, run: Run) -> Part:
+        """The part with each name labelled as the person of the run whom it means."""
+        text, people = part.reading.text, sorted(self._people)
+        found = identify_names(text, part.spans, run.register, people, run.labeller)
+        return replace(part, spans=[found[one][0] if one in found else one for one in part.spans])
 
 
 def read_file(
@@ -383,6 +393,8 @@ def _one(run: Run, names: RunNames, job: _Job, read: _Read) -> _Outcome:
             row["found_by"] = "rules and model" if all(p.by_model for p in parts) else "rules alone"
             witnesses = [stack.enter_context(pipeline.Witness()) for _ in parts]
             parts = [_add_missed(run, *one) for one in zip(parts, witnesses, strict=True)]
+            job.after.wait()
+            parts = [names.identify_in(one, run) for one in parts]
             row["warnings"] = [one for part in parts for one in _warnings(part)]
             row["spans"] = [_shown(part, span) for part in parts for span in part.spans]
             row["listed"] = [one for part in parts for one in _show_listed(part)]
@@ -554,7 +566,6 @@ def _made(
 
     A part that has ``pictures`` is built after them. All are proved together, or none is written.
     """
-    job.after.wait()
     labeller = deepcopy(run.labeller)  # builds from where the file before left off
     for part, wanted in zip(parts, wishes, strict=True):
         pipeline.written(part.reading, wanted, run.labeller)

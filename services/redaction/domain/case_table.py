@@ -20,7 +20,8 @@ from services.redaction.domain.records import ProposalState
 from services.redaction.domain.residual import Answer
 from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.domain.term_records import FOR_CASE, TermConfirmation, TermDecision
-from services.redaction.domain.terms import Owner, RowKey, Term, derive_id
+from services.redaction.domain.terms import Marks, Owner, RowKey, Term, derive_id
+from services.redaction.domain.uncertain_labels import is_uncertain
 
 _OPEN, _OUT, _KEPT = ProposalState.OPEN, ProposalState.ACCEPTED, ProposalState.REJECTED
 KEEP_REASONS = {
@@ -240,6 +241,11 @@ class Row:
     def waits_for_second_reader(self) -> bool:
         """Whether it is decided, and no second reader has spoken."""
         return self.state is not RowState.OPEN and self.confirmation is None
+
+    def list_unanswered(self) -> list[Marks]:
+        """Its undecided names that may be more than one person's."""
+        every = (one for term in self.terms for one in term.marks)
+        return [one for one in every if one.state is _OPEN and is_uncertain(one.key.label)]
 
     def describe(self, term: Term) -> str:
         """A hash of what a second reader confirms of one of its terms."""

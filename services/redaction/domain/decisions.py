@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from services.redaction.domain.overlap import DETAILS
+from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.records import (
     Item,
     PageCheck,
@@ -118,7 +118,7 @@ def relabelled(proposal: Proposal, label: str, person: str, at: datetime) -> Pro
 
     A match of the register keeps its confidence: that is how ``_overrules`` knows it.
     """
-    matched = proposal.detector == "register" and (proposal.entry or proposal.candidates)
+    matched = proposal.detector == "register" and (proposal.entry or proposal.category in PEOPLE)
     return replace(
         proposal,
         label=label,
@@ -145,8 +145,28 @@ def matches_register(proposal: Proposal) -> bool:
 def in_doubt(proposal: Proposal) -> bool:
     """Whether a person should look at this mention by itself."""
     if proposal.candidates:
-        return not proposal.entry
+        return not is_identified(proposal)
     return is_unsure(proposal.detector, proposal.confidence)
+
+
+def is_identified(proposal: Proposal) -> bool:
+    """Whether an officer chose one of the people whom a name fits."""
+    return proposal.label in proposal.candidates
+
+
+def reopen_as_doubt(proposal: Proposal, was: str) -> Proposal:
+    """A name that read as ``was``, to be decided again.
+
+    If that person is still a candidate they come first, and it keeps the time of its decision. The
+    same answer is then no new decision, and the copies that have it stay.
+    """
+    if proposal.state is ProposalState.OPEN:
+        return replace(proposal, decided_at=None)
+    first = tuple(sorted(proposal.candidates, key=was.__ne__))
+    since = proposal.decided_at if was in first else None
+    return replace(
+        proposal, candidates=first, state=ProposalState.OPEN, decided_by="", decided_at=since
+    )
 
 
 def is_unsure(detector: str, confidence: float) -> bool:
@@ -247,13 +267,13 @@ def _as_overruled(fresh: Proposal, earlier: Proposal) -> Proposal:
 
 def _carry_choice(fresh: Proposal, same: Sequence[Proposal]) -> Proposal:
     """An ambiguous name keeps what was said of that very mention, unless it fits others by now."""
-    if len({(one.state, one.entry) for one in same}) != 1:
+    if len({(one.state, one.label) for one in same}) != 1:
         return fresh
     earlier = same[0]
     said = ["state", "decided_by", "decided_at"]
-    if earlier.candidates == fresh.candidates:
-        said += ["category", "label", "reason", "entry"] if earlier.entry else []
-    elif earlier.entry or earlier.detector != fresh.detector:
+    if {*earlier.candidates} >= {*fresh.candidates} and earlier.label in fresh.candidates:
+        said += ["category", "label", "reason", "entry"]
+    elif earlier.entry or earlier.label in fresh.candidates or earlier.detector != fresh.detector:
         return fresh
     return replace(fresh, **{name: getattr(earlier, name) for name in said})
 

@@ -44,6 +44,8 @@ class FileFindings:
     waiting: bool = False
     word_index: bytes = b""
     taken: str = ""
+    namesakes: str | None = None
+    """A keyed hash of the people who shared a name with somebody in it, when it was resolved."""
 
     def list_mentions(self) -> list[tuple[int, int, int]]:
         """The key and the range of each mention."""

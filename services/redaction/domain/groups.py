@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 
-from services.redaction.domain.decisions import in_doubt
+from services.redaction.domain.decisions import in_doubt, is_identified
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 
@@ -49,7 +49,8 @@ def grouped(marks: Iterable[tuple[Proposal, str, str]], unsure: Container[str] =
     for proposal, words, label in marks:
         named, doubt = proposal.category in NAMED, in_doubt(proposal) or label in unsure
         owner = label if proposal.entry and proposal.detector == BY_HAND else proposal.entry
-        name = owner or " or ".join(proposal.candidates) or (label if named else "")
+        asked = () if is_identified(proposal) else proposal.candidates
+        name = owner or " or ".join(asked) or (label if named else "")
         name = label.capitalize() if proposal.detector == BY_SENDER else name
         key = (name or f":{proposal.category}", doubt)
         if key not in groups:

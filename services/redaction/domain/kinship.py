@@ -11,3 +11,19 @@ def select_kin(*tags: str) -> frozenset[str]:
     return frozenset(
         term for own, terms in _ROWS if set(tags) <= set(own.split()) for term in terms.split()
     )
+
+
+_SAME = {
+    "mother": select_kin("parent", "female"),
+    "father": select_kin("parent", "male"),
+    "grandmother": {"nan", "nana", "nanna", "gran", "granny", "grandma"},
+    "grandfather": {"grandad", "granddad", "grandpa"},
+    "aunt": {"auntie", "aunty"},
+    "sibling": {"brother", "sister"},
+}
+_FORMAL = {word: formal for formal, words in _SAME.items() for word in words}
+
+
+def name_kin(word: str) -> str:
+    """The word that a label would have for a kinship term: "mother" for "mum"."""
+    return _FORMAL.get(word, word)

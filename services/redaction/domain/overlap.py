@@ -75,7 +75,16 @@ def adopt(spans: Iterable[Span]) -> list[Span]:
         if span.end in ends and span.category in PEOPLE
         else span
         for span in every
+        if not _is_guessed_owner(span, starts.get(span.start))
     ]
+
+
+def _is_guessed_owner(span: Span, person: Span | None) -> bool:
+    """Whether a weak guess at a place is a registered name with its "'s"."""
+    is_guess = span.category is Category.PLACE and span.confidence < SURE
+    return (
+        is_guess and person is not None and person.confidence >= SURE and span.end == person.end + 2
+    )
 
 
 def _adopted(span: Span, first: Span | None, last: Span) -> Span:

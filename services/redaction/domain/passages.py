@@ -20,6 +20,8 @@ from services.redaction.domain.secret_records import Secret
 from services.redaction.domain.spans import Replacement
 from shared.domain.audience import ALSO_READ_BY, Audience, AudienceKind
 
+LEFT_OUT = "not-theirs"
+"""The reason for what is no secret: a report may still tell it, if its second reader says why."""
 REASONS = {
     "third-party": "Third-party information",
     "disclosure": "A child's disclosure",
@@ -27,6 +29,7 @@ REASONS = {
     "privilege": "Legal privilege",
     "proceedings": "Proceedings",
     "harm": "Serious harm",
+    LEFT_OUT: "Not about them",
 }
 EVERY_RELATIVE = str(AudienceKind.FAMILY)
 """Among a passage's audiences: all relatives, those who are added later too."""

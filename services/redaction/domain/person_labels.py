@@ -25,7 +25,8 @@ from services.redaction.domain.labels import Labeller, normal, without_number
 from services.redaction.domain.name_forms import NameForm, name_form, owners, shortens
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.register import Entry, Register
-from services.redaction.domain.spans import BY_HAND, Span
+from services.redaction.domain.roles import is_professional
+from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Span
 
 _BEFORE = 16
 _VAGUE = {"Name": 3, "Person": 2, "Professional": 1, "Author": 1, "Officer": 1}
@@ -48,6 +49,11 @@ def forms_in(text: str, places: Sequence[tuple[int, int]]) -> list[NameForm]:
         if words in whole and text[places[at - 1][1] : places[at][0]] in {" ", "\n"}:
             forms[at - 1] = forms[at] = NameForm(words, forms[at - 1].sex)
     return forms
+
+
+def is_resolved(category: str, entry: str, detector: str) -> bool:
+    """Whether a name's label is whole, or uncertain, and the register does not give it."""
+    return category in PEOPLE and not entry and detector in {"register", BY_RESOLVER}
 
 
 def split_words(text: str) -> list[str]:
@@ -235,3 +241,12 @@ def owned(spans: Iterable[Span], matches: Sequence[Span]) -> list[Span]:
 def _names(entry: Entry, value: str) -> bool:
     form = NameForm(tuple(value.split(" ")))
     return any(normal(name) == value or shortens(form, name_form(name)) for name in entry.names)
+
+
+def list_labelled(labeller: Labeller) -> dict[str, str]:
+    """By label, whether each unregistered person of a case is staff or a private person."""
+    return {
+        label: str(Category.STAFF if is_professional(label) else Category.PERSON)
+        for key, label in labeller.assigned.items()
+        if key.startswith(("@|", "?|", "=")) and not is_dismissed(labeller, label)
+    }

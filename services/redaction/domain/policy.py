@@ -27,9 +27,16 @@ from services.redaction.domain.date_labels import DateLabels, month_and_year
 from services.redaction.domain.date_ranges import SEASONS, read_dates
 from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE, resolve
-from services.redaction.domain.person_labels import Mention, forms_in, in_use, label_people
+from services.redaction.domain.person_labels import (
+    Mention,
+    forms_in,
+    in_use,
+    is_resolved,
+    label_people,
+)
 from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
-from services.redaction.domain.spans import BY_HAND, Category, Replacement, Span
+from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Replacement, Span
+from services.redaction.domain.uncertain_labels import UNCERTAIN, is_uncertain, rename_within
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.date_names import MONTHS
 
@@ -87,7 +94,7 @@ _COARSER = tuple(DateStyle)
 _NUMBERED = frozenset(
     {_C.PERSON, _C.STAFF, _C.SCHOOL, _C.HEALTH_PROVIDER, _C.PLACEMENT, _C.PLACE, _C.ORGANISATION}
 )
-_LABELLED = frozenset(["register", BY_HAND])
+_LABELLED = frozenset(["register", BY_HAND, BY_RESOLVER])
 """Who gives whole labels; those of rules are numbered."""
 _ADULTS = frozenset(["parent", "carer", "mother", "father", "partner", "adoptive", "foster"])
 _OUTWARD = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?) ?\d[A-Z]{2}\b", re.IGNORECASE)
@@ -214,6 +221,8 @@ def replacements(
         written = _written(span, how)
         if how is Treatment.GENERALISE:
             written = f"[{_broader(text, span, audience, register, dates)}]"
+        if is_uncertain(span.label):
+            written = f"[{UNCERTAIN if audience.kind in {_A.FAMILY, _A.PUBLIC} else span.label}]"
         last = made[-1] if made else None
         if last and last.text == written and _goes_on(text[last.end : span.start], span, written):
             made[-1] = Replacement(last.start, span.end, written)
@@ -231,6 +240,10 @@ def labelled(
     """
     labeller.avoid(entry.label for entry in register.entries)
     labeller.avoid(span.label for span in spans if span.detector == BY_HAND)
+
+    def rename(label: str) -> str:
+        return label if register.entry(label) else in_use(labeller, label)
+
     made = list(spans)
     people = []
     for at, span in enumerate(spans):
@@ -240,6 +253,8 @@ def labelled(
             made[at] = span._replace(label=labeller.label(span.label, text[span.start : span.end]))
         elif span.detector == BY_HAND and register.entry(span.label) is None:
             made[at] = span._replace(label=in_use(labeller, span.label))
+        elif is_resolved(span.category, span.entry, span.detector):
+            made[at] = span._replace(label=rename_within(span.label, rename))
     forms = forms_in(text, [spans[at][:2] for at in people])
     mentions = [
         Mention(form, without_number(spans[at].label))
@@ -247,6 +262,11 @@ def labelled(
     ]
     labels = dict(zip(people, label_people(mentions, labeller), strict=True))
     staff = {label for at, label in labels.items() if spans[at].category is Category.STAFF}
+    labels |= {
+        at: one.label
+        for at, one in enumerate(made)
+        if one.label in staff and is_resolved(one.category, one.entry, one.detector)
+    }
     for at, label in labels.items():
         category = Category.STAFF if label in staff else Category.PERSON
         made[at] = spans[at]._replace(label=label, category=category)
@@ -265,6 +285,8 @@ def _goes_on(between: str, span: Span, written: str) -> bool:
     a number or a date that begins a line: that may be the next row of a table.
     """
     if not _GAP.fullmatch(between) or "\t" in between:
+        return False
+    if is_uncertain(span.label) and "," in between:
         return False
     if "\n" in between:
         return span.category in _IN_LINES

@@ -57,6 +57,17 @@ class RiskKind(StrEnum):
     ABOUT_BOTH = "about-both"
     PROFESSIONAL = "professional-named"
     NAME_FOUND_LATER = "name-found-later"
+    OTHER_PERSON = "other-person"
+    GUARDED = "sensitive-matter"
+    SUBJECT_UNKNOWN = "subject-unknown"
+    CHILD = "about-a-child"
+
+
+BY_PARAGRAPH = frozenset({
+    RiskKind.REPORTED, RiskKind.OTHER_PERSON, RiskKind.GUARDED, RiskKind.SUBJECT_UNKNOWN,
+    RiskKind.CHILD, RiskKind.ABOUT_ANOTHER, RiskKind.ABOUT_BOTH,
+})  # fmt: skip
+"""In an agency's record, the questions about a whole paragraph or table row."""
 
 
 class Answer(StrEnum):
@@ -222,6 +233,8 @@ def residual_risks(
     style = date_style(audience, register)
     find = partial((wordings or Wordings()).find_places, shown=shown)
     siblings = find(_SIBLINGS) if wanted & {RiskKind.SIBLINGS, RiskKind.COMBINATION} else []
+    if (reader := register.entry(audience.label)) and reader.role == "parent":
+        siblings = []
     press = find(_PRESS) if RiskKind.QUOTE in wanted else []
     apart = Covered([*registered, *own])
     unasked = [one for one in visible if not apart.touches(one.start, one.end)]

@@ -60,6 +60,7 @@ class Why(StrEnum):
     REPEATED_PAGE = "repeated-page"
     NEAR_COPY = "near-copy"
     CASE = "case"
+    NAMESAKE = "namesake"
 
 
 @dataclass(frozen=True, slots=True)

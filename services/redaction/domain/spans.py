@@ -74,6 +74,8 @@ BY_TAKEN = "taken-out-elsewhere"
 """The detector of words that a person took out in another place of the case."""
 BY_EVERYDAY = "everyday-words-taken-out-elsewhere"
 """The same where they may be everyday words here."""
+BY_RESOLVER = "resolver"
+"""The detector of an unregistered name that has a whole label, since it fits several people."""
 SPREAD = (BY_TAKEN, BY_EVERYDAY)
 
 

@@ -18,6 +18,7 @@ from services.redaction.domain.person_labels import Mention, is_dismissed, label
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
+from services.redaction.domain.uncertain_labels import is_uncertain
 
 _PEOPLE = frozenset({Category.PERSON, Category.STAFF})
 _WORDS = re.compile(r"[^\W\d_]+")
@@ -63,6 +64,7 @@ def is_stranger(proposal: Proposal) -> bool:
     return (
         not proposal.entry
         and proposal.detector != "register"
+        and not is_uncertain(proposal.label)
         and Category(proposal.category) in _PEOPLE
         and proposal.state is not ProposalState.REJECTED
     )

@@ -12,19 +12,26 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import lru_cache
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.redaction.domain.decisions import BY_RULES, is_given, is_unsure
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller, normal, without_number
 from services.redaction.domain.name_forms import NameForm, owners
 from services.redaction.domain.overlap import DETAILS, PEOPLE
-from services.redaction.domain.person_labels import Mention, forms_in, in_use, label_people
+from services.redaction.domain.person_labels import (
+    Mention,
+    forms_in,
+    in_use,
+    is_resolved,
+    label_people,
+)
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.spans import (
     BY_EVERYDAY,
     BY_HAND,
+    BY_RESOLVER,
     BY_SENDER,
     BY_VERIFIER,
     SPREAD,
@@ -40,6 +47,7 @@ KEPT_BY_SENTENCE = NAMED | {Category.ADDRESS, Category.POSTCODE, Category.TRAIT}
 """The kinds of which a relative reads a Keep only in the sentences that a reader was shown."""
 IN_PLACE = frozenset({BY_SENDER, BY_VERIFIER})
 _BY_VALUE = DETAILS | {Category.OTHER}
+_LABELLED = frozenset({"register", BY_HAND, BY_EVERYDAY, BY_RESOLVER})
 _LONGEST = 200
 _KEY = 24  # characters of a fingerprint
 _read_form = lru_cache(8192)(NameForm.from_key)
@@ -103,6 +111,8 @@ class FileWords(NamedTuple):
     words: dict[str, str]
     forms: dict[str, str]
     sentences: dict[str, list[tuple[int, int, str]]] | None = None
+    people: Sequence[Any] | None = None
+    """The unregistered people who are named in full, each with the starts of those names."""
 
     def list_sentences(self, key: MarkKey) -> list[tuple[int, int, str]]:
         """Those of the marks with this key."""
@@ -137,7 +147,7 @@ class Term:
 
 def is_stranger(category: str, entry: str, detector: str) -> bool:
     """Whether a mark names a person whose label follows from the other names of its file."""
-    return category in PEOPLE and not entry and detector not in {"register", BY_HAND, BY_EVERYDAY}
+    return category in PEOPLE and not entry and detector not in _LABELLED
 
 
 def is_settled_alone(marks: Marks) -> bool:
@@ -236,10 +246,13 @@ class Terms:
     def meet_value(self, key: MarkKey, words: str) -> Term:
         """The term of a mark whose label does not follow from the other names of its file."""
         matched, by_hand = key.detector == "register", is_given(key.detector, key.entry)
-        doubt = is_unsure(key.detector, key.confidence) or (matched and not key.entry)
+        resolved = is_resolved(key.category, key.entry, key.detector)
+        is_known = resolved and key.label in self.labeller.assigned.values()
+        doubt = is_unsure(key.detector, key.confidence)
+        doubt |= (resolved or (matched and not key.entry)) and not is_known
         registered = matched or (key.entry in self._entries if by_hand else bool(key.entry))
         kind = key.category if key.category not in NAMED else ""
-        whose = key.label * (not kind) if by_hand else key.entry * registered
+        whose = key.label * (not kind) if by_hand or is_known else key.entry * registered
         everyday = key.detector == BY_EVERYDAY
         known = (key.fingerprint, kind, whose, registered and not by_hand, doubt, everyday)
         if known in self._terms:
@@ -249,7 +262,9 @@ class Terms:
             row, registered = RowKey(Owner.VALUE, name, doubt), False
         elif registered and key.entry:
             row = RowKey(Owner.ENTRY, key.entry, doubt)
-        elif registered or key.category in {*_BY_VALUE, PICTURE}:
+        elif is_known:
+            row = RowKey(Owner.LABEL, in_use(self.labeller, key.label), doubt)
+        elif registered or resolved or key.category in {*_BY_VALUE, PICTURE}:
             row = RowKey(Owner.VALUE, name, doubt)
         elif key.category not in NAMED:
             row = RowKey(Owner.KIND, str(key.category), doubt)

@@ -18,7 +18,7 @@ _NAMED = frozenset(
     Category[name]
     for name in "PERSON STAFF SCHOOL HEALTH_PROVIDER PLACEMENT PLACE ORGANISATION ADDRESS".split()
 )
-_SAYS_MISSING = re.compile(r"redact|removed|withheld|hidden", re.IGNORECASE)
+_SAYS_MISSING = re.compile(r"redact|removed|withheld|hidden|\?", re.IGNORECASE)
 _BARE_APOSTROPHE = re.compile(r"['\u2019](?= \w)")
 _OPEN_QUOTE = re.compile(r"(?:\u2018|(?<!\w)')(?:[^'\u2019]|(?<=\w)['\u2019](?=\w))*\Z")
 _REACH = 400  # characters before a label that are looked at

@@ -18,7 +18,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.register import Register
 from services.redaction.domain.senders_words import SendersWords
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, Findings, Span, made_by
+from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, BY_SENDER, Findings, Span, made_by
 from services.redaction.engine.guessed_words import allow_for_misreading
 from services.redaction.engine.past_notes import restore_spans
 
@@ -105,7 +105,11 @@ def join_mentions(
 
 
 def _is_stranger(span: Span) -> bool:
-    return span.category in PEOPLE and not span.entry and span.detector not in {"register", BY_HAND}
+    return (
+        span.category in PEOPLE
+        and not span.entry
+        and span.detector not in {"register", BY_HAND, BY_RESOLVER}
+    )
 
 
 def _add_pairs(words: Sequence[str]) -> list[str]:

@@ -17,13 +17,12 @@ from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal
-from services.redaction.domain.residual import Risk, RiskKind
+from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.engine.reported_speech import Range, split_sentences
 
 _JOINT = frozenset({RiskKind.COMBINATION, RiskKind.BIRTH_DATE})
 """Their places identify only together, so they have one key."""
-_ABOUT_SOMEBODY = frozenset({RiskKind.ABOUT_ANOTHER, RiskKind.ABOUT_BOTH})
 _PRONOUN = re.compile(r"(?i)\b(?:he|him|his|she|her|hers|they|them|their|theirs)\b")
 _FEWEST_WORDS = 4  # a shorter passage says too little without the sentence before it
 
@@ -83,5 +82,5 @@ class FilePassages:
         pronoun = _PRONOUN.search(self._text, first, last)
         before = bisect_left(self._people, (first,))
         named = bisect_left(self._people, (pronoun.start() if pronoun else last,)) > before
-        unnamed = not named and (pronoun or kind in _ABOUT_SOMEBODY)
+        unnamed = not named and (pronoun or kind in BY_PARAGRAPH)
         return self._people[before - 1][1] if unnamed and before else ""

@@ -22,6 +22,8 @@ from services.redaction.detectors.ner.words import (
     is_town,
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
+from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
+from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.dictionary import load_words
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reader_notes import list_notes
@@ -49,6 +51,8 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
         if not low or mask[start] or _is_piece(text, start, end, low):
             continue
         doubted = listed.touches(start, end)
+        if text[start].islower() and not low[2:] and not is_given_name(low):
+            continue
         capital = (
             text[start].isupper()
             and not opens_sentence(*before(text, start))
@@ -67,7 +71,13 @@ def _judge_word(written: str) -> tuple[str, bool, bool, int]:
     The word is empty if it is never a name.
     """
     low = fold_word(written)
-    if not low[1:] or is_function_word(low) or (is_role(low) and not is_listed_name(low)):
+    is_grammar = written.islower() and (low in FUNCTION_WORDS or low in cues.SPEECH)
+    if (
+        not low[1:]
+        or is_grammar
+        or is_function_word(low)
+        or (is_role(low) and not is_listed_name(low))
+    ):
         return "", False, False, 0
     unusual, given = not is_everyday(low), is_given_name(low)
     named, unknown = is_listed_name(low) or is_town(low), unusual and low not in load_words()

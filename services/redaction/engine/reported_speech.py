@@ -3,6 +3,7 @@
 A verb of speech counts when somebody who is no professional, and not the recipient, stands before
 it in its sentence or after it with "by"; "he" and "she" are whoever was last named in the
 paragraph. So does an attribution without a verb: "according to", "call from", "his drawing".
+Agencies' records are judged in ``paragraphs``; this serves own papers and subject access.
 This helps a person to look: other wording is not found.
 """
 
@@ -22,10 +23,10 @@ from services.redaction.domain.spans import Category
 
 Range = tuple[int, int]
 
-_SPEECH = re.compile(rf"(?i)\b{cues.any_of(cues.SPEECH)}\b(?P<by>(?:\s+\S+){{0,3}}?\s+by\b)?")
+SPEECH = re.compile(rf"(?i)\b{cues.any_of(cues.SPEECH)}\b(?P<by>(?:\s+\S+){{0,3}}?\s+by\b)?")
 _SPEAKS = re.compile(rf"(?:\s+\w+)?\s+{cues.any_of(cues.SPEECH)}\b")
 _ACCOUNT = rf"{cues.any_of(cues.ACCOUNTS)}s?"
-_ATTRIBUTED = re.compile(
+ATTRIBUTED = re.compile(
     rf"(?i)\b(?P<after>according\s+to|{_ACCOUNT}\s+(?:\w+ed\s+)?(?:from|by))\b"
     rf"|(?:\b(?P<pronoun>his|her|their)|['\u2019]s)\s+(?:own\s+)?{cues.any_of(cues.OWN_ACCOUNTS)}s?\b"
 )
@@ -51,11 +52,11 @@ def reported(
         return [who for _, who in people[bisect_left(starts, first) : bisect_left(starts, last)]]
 
     found = {}
-    signs = (_SPEECH, _ATTRIBUTED)
+    signs = (SPEECH, ATTRIBUTED)
     for block in (b for b in reading.blocks if any(c.search(text, b.start, b.end) for c in signs)):
         for start, end in split_sentences(text, block.start, block.end):
             speakers: list[str | None] = []
-            for verb in _SPEECH.finditer(text, start, end):
+            for verb in SPEECH.finditer(text, start, end):
                 naming = _NAMING.search(text, start, verb.end())
                 if _NO_SPEECH.match(text, verb.start(), end) or (
                     naming and not between(*naming.span())
@@ -68,7 +69,7 @@ def reported(
                     before = between(verb.end(), end)[:1]
                 agent = between(verb.end(), min(end, verb.end() + _AGENT)) if verb["by"] else []
                 speakers += before + agent
-            for cue in _ATTRIBUTED.finditer(text, start, end):
+            for cue in ATTRIBUTED.finditer(text, start, end):
                 since = block.start if cue["pronoun"] else max(start, cue.start() - _AGENT)
                 after = between(cue.end(), min(end, cue.end() + _AGENT))[:1]
                 speakers += after if cue["after"] else between(since, cue.start())[-2:]

@@ -209,6 +209,11 @@ class SecretMatcher:
                 continue
             sure = whole or chain.covered >= min(rule.same, max(_SHORT, size * 0.7))
             first, last = whole or (chain.first, chain.last)
+            # A neighbour that begins with the same name is no part of an exact copy.
+            at = within.letters.find(
+                self._letters, max(0, chain.last - size), chain.last + rule.seed
+            )
+            first, last = (at, at + size) if at >= 0 else (first, last)
             place = _widen_to_words(within.text, *within.locate_letters(first, last))
             if sure and within.letters[first:last] != self._letters:
                 # A label or a misread word at either end belongs to the copy too.

@@ -24,6 +24,7 @@ from services.redaction.domain.residual import Risk, RiskKind, make_risk
 from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Span
 from services.redaction.engine.kept_values import select_hidden
+from services.redaction.engine.paragraphs import has_readable
 from services.redaction.engine.reported_speech import SOMEBODY, Range, split_sentences
 from shared.domain.audience import Audience
 
@@ -75,14 +76,10 @@ class RequestersCopy:
         asked += [(RiskKind.PROFESSIONAL, places) for places in named.values()]
         gone = Covered(withheld)
         for kind, places in asked:
-            if left := tuple(place for place in places if _is_readable(text, place, gone)):
+            if left := tuple(place for place in places if has_readable(text, place, gone)):
                 # The id is hers alone, and outlasts the withholding of some of the places.
                 risk = make_risk(f"{item} {self.audience}", kind, places)
                 yield replace(risk, item=item, places=left)
-
-
-def _is_readable(text: str, place: Range, gone: Covered) -> bool:
-    return any(text[at].isalnum() and not gone.touches(at, at + 1) for at in range(*place))
 
 
 def plan_requesters_copy(

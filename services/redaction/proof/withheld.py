@@ -6,6 +6,7 @@ looked for. The words of labels are passed over on both sides, since labels stan
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
@@ -14,6 +15,7 @@ from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.search import View
 
 RUN = 4
+_PAGE = re.compile(r"\d{1,3}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +42,10 @@ class Runs:
         self._length = max(1, min(RUN, len(self._words(withheld.source))))
         self._runs = set(self._of(withheld.source))
         self._runs.difference_update(self._of(withheld.shown), self._of(withheld.notices))
+        # The number of a page comes to stand after the last words that are shown on it.
+        shown = self._words(withheld.shown)
+        ends = set(zip(*(shown[at:] for at in range(RUN - 1)), strict=False))
+        self._runs -= {one for one in self._runs if one[:-1] in ends and _PAGE.fullmatch(one[-1])}
 
     def stand_in(self, view: View) -> bool:
         """Whether the view holds one; a file format's own numbers and keywords are not read."""

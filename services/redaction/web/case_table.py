@@ -12,11 +12,13 @@ from typing import Any
 from PIL import Image
 
 from services.redaction.detectors.tables.nicknames import NICKNAMES
-from services.redaction.domain.case_table import Row, Section
+from services.redaction.domain.case_table import Row, RowState, Section
+from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.person_labels import suggest_people
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
+from services.redaction.domain.register import EntryKind
 from services.redaction.domain.terms import Owner
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import table_changes
@@ -67,6 +69,24 @@ class Table:
     def find(self, key: str) -> Row | None:
         """The row with this id, if it is still there."""
         return next((one for one in self.rows if one.id == key), None)
+
+    def name_everybody(self) -> dict[str, str]:
+        """By label, each person of the case as a list offers them: the registered ones first."""
+        entries = self.rules.register.entries if self.rules else ()
+        names = {one.label: list(one.names[:1]) for one in entries if one.kind is EntryKind.PERSON}
+        for row in sorted(self.rows, key=lambda one: one.label):
+            if (
+                row.key.owner is Owner.LABEL
+                and row.category in PEOPLE
+                and row.state is not RowState.KEPT
+            ):
+                names.setdefault(row.label, []).extend(
+                    text for one in row.terms for text in one.written
+                )
+        return {
+            label: f"{label} ({max(its, key=len)})" if its else label
+            for label, its in names.items()
+        }
 
     def describe(self, row: Row) -> Json:
         """A row without its role and sentences, which are sealed."""

@@ -49,6 +49,7 @@ class TableChangeSchema(_RowChangeSchema):
 
     ``keep`` may name ``forms``, and ``split`` must. ``label`` takes a ``label`` and a ``role``,
     ``merge`` the row ``into``. With ``ask_first``, one that would withdraw copies is refused.
+    ``identify`` gives the forms ``names`` to the ``person`` with that label, wherever they stand.
     ``hide`` takes a row out even for those who would read its kind.
     ``take-out-word`` and ``pass-words`` take the ids of ``words`` on the last list, and no row.
     """
@@ -57,6 +58,8 @@ class TableChangeSchema(_RowChangeSchema):
     forms = fields.List(fields.String(), load_default=[])
     label = fields.String(load_default="", validate=_LABEL)
     role = fields.String(load_default="", validate=_ROLE)
+    person = fields.String(load_default="")
+    names = fields.List(fields.String(), load_default=[])
     into = fields.String(load_default="")
     words = fields.List(fields.String(), load_default=[], validate=validate.Length(max=MOST_WORDS))
 

@@ -225,6 +225,7 @@ class WorkbenchSchema(Schema):
     recipients = _shape("Recipient", "audience name")
     labels = _TEXTS
     people = _TEXTS
+    strangers = _TEXTS
     categories = _shape("Category", "value name")
     readers = _shape("Readers", "category", exact=_TEXTS, broad=_TEXTS)
     withhold_reasons = _shape("Reason", "value name")

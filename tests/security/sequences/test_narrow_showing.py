@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.records import ItemPrint
+from services.redaction.domain.residual import BY_PARAGRAPH
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]
@@ -19,7 +20,8 @@ def _keep(case, words):
 
 def _is_asked(case, name, words, whom="father"):
     at = case.locate(name, words)
-    places = (place for one in case.list_questions(name, whom) for place in one["places"])
+    asked = (one for one in case.list_questions(name, whom) if one["kind"] not in BY_PARAGRAPH)
+    places = (place for one in asked for place in one["places"])
     return any(start < at["end"] and at["start"] < end for start, end in places)
 
 

@@ -599,6 +599,8 @@ class PersonRules(BodyRules):
 
     def _guess(self, at: int, prior: str, *, acts: bool) -> tuple[float, Category, str]:
         """Confidence, category and label for a word that only its place speaks for."""
+        if len(self.tokens[at].low) == 1 and self.text.startswith("'s", self.tokens[at].end):
+            return 0.5, Category.PERSON, "Person"  # "a mark on B's leg"
         if prior in PLACE_BEFORE:
             self.memory.places.add(self.tokens[at].low)
             return 0.55, Category.PLACE, "Place"

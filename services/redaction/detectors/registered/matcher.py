@@ -515,6 +515,11 @@ class RegisterDetector:
         roster, text = self._roster(register), fold(" ".join(name.split())).text
         return roster.naming.find_candidates(text, roster.find_mentions(text))
 
+    def list_bearers(self, name: str, register: Register) -> set[str]:
+        """The labels of all entries of which a name is a form, or a misspelling."""
+        hits = self._roster(register).find_mentions(fold(" ".join(name.split())).text)
+        return {register.entries[number].label for hit in hits for number in hit.entries}
+
     def describe_people(
         self, labels: Sequence[str], register: Register
     ) -> tuple[Category, str, Reason, str]:

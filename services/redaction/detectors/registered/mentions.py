@@ -95,6 +95,8 @@ def merge(text: str, low: str, hits: list[Hit]) -> list[Hit]:
     """Hits in order, overlaps resolved, touching mentions of one person joined into one."""
     merged: list[Hit] = []
     for _, _, _, hit in sorted(((h.start, -h.end, h.kind, h) for h in hits), key=_ORDER):
+        if merged and _is_verb_after(text, merged[-1], hit):
+            continue
         joined = _join(low, merged[-1], hit) if merged else None
         if joined:
             merged[-1] = joined
@@ -102,6 +104,12 @@ def merge(text: str, low: str, hits: list[Hit]) -> list[Hit]:
             merged.append(hit)
     ends = (0, *(hit.end for hit in merged))
     return [_with_lead(text, low, hit, free) for hit, free in zip(merged, ends, strict=False)]
+
+
+def _is_verb_after(text: str, last: Hit, hit: Hit) -> bool:
+    """Whether a whole name goes on with a word that is also a nickname: "Liam Doyle will"."""
+    is_whole = last.kind in _WHOLE and text[last.start].isupper() and hit.start <= last.end + 1
+    return is_whole and text[last.end : hit.end] in {" will", " may"}
 
 
 def _join(low: str, last: Hit, hit: Hit) -> Hit | None:

@@ -6,9 +6,9 @@ import re
 from collections.abc import Sequence
 
 from services.redaction.detectors.registered.mentions import PERSONAL, Hit
+from services.redaction.detectors.registered.name_fit import describe_entry, split_name
 from services.redaction.detectors.registered.variants import FormKind
 from services.redaction.detectors.tables import cues
-from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Entry, EntryKind
 from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import Category, Reason, Span
@@ -38,17 +38,7 @@ _SHARED = {
 }  # fmt: skip
 _RELATIVE, _ANYBODY = "Family member", "Person"
 _THIRD = frozenset(("other", "third party", "witness", "neighbour", "friend"))
-_MEN = frozenset(("mr", "master", "sir", "lord"))
-_WOMEN = words("mrs ms lady madam dame")
-_TITLES = _MEN | _WOMEN
-_GROWN = words("mr mrs")
-_TITLE_ALONE = re.compile(r"(?i)[a-z]+\.?\s+(?![a-z][. ])")
-"""No initial follows, which would say who is meant whatever the title."""
-_WHOSE = re.compile(r"[a-z]+(?: [a-z0-9])?['\u2019]s\b|\b(?:of|to|for)\b[^;]*")
-_YOUNG = words("child baby")
-_NOBODY: frozenset[int] = frozenset()
-_MALE = cues.MALE_KIN | {"male"}
-_FEMALE = cues.FEMALE_KIN | {"female"}
+_TITLED = re.compile(rf"(?i){cues.any_of(cues.FORMAL_TITLES)}\b")
 
 
 class Naming:
@@ -56,20 +46,13 @@ class Naming:
 
     def __init__(self, entries: Sequence[Entry]) -> None:
         self.entries = entries
-        self.sexed = {
-            man: _with_role(entries, roles) for man, roles in ((True, _MALE), (False, _FEMALE))
-        }
-        self.young = frozenset(n for n, entry in enumerate(entries) if entry.role.lower() in _YOUNG)
         self.known: dict[tuple[frozenset[int], FormKind], tuple[Category, str, Reason, str]] = {}
 
     def span(self, text: str, hit: Hit) -> Span:
         """The span of one mention in ``text``."""
-        owners = hit.entries
-        if len(owners) > 1:
-            owners = self._by_title(text, hit) or owners
-        sure = round(hit.confidence, 2)
-        if hit.kind is FormKind.SURNAME and self._is_somebody_else(text, hit, owners):
-            label = _shared_label(Category.PERSON, [self.entries[n] for n in owners])
+        owners, sure = self._select_by_title(text, hit), round(hit.confidence, 2)
+        if not owners:
+            label = _shared_label(Category.PERSON, [self.entries[n] for n in hit.entries])
             return Span(hit.start, hit.end, Category.PERSON, label, Reason.DIRECT_ID, NAME, sure)
         key = owners, hit.kind
         named = self.known.get(key)
@@ -83,12 +66,8 @@ class Naming:
 
         A name that was recognised only by its surroundings has no ``hits``, and may be anybody's.
         """
-        if any(
-            hit.kind is FormKind.SURNAME and self._is_somebody_else(text, hit, hit.entries)
-            for hit in hits
-        ):
-            return ()
-        fitting = [self.entries[n] for hit in hits for n in hit.entries] or self.entries
+        fitting = [self.entries[n] for hit in hits for n in self._select_by_title(text, hit)]
+        fitting = fitting if hits else list(self.entries)
         labels = sorted({one.label for one in fitting if one.kind is EntryKind.PERSON})
         return tuple(labels) if len(labels) > 1 else ()
 
@@ -96,6 +75,15 @@ class Naming:
         """Category, label, reason and entry of a name that belongs to one of these people."""
         numbers = frozenset(n for n, entry in enumerate(self.entries) if entry.label in labels)
         return self._named(numbers, FormKind.FULL)
+
+    def _select_by_title(self, text: str, hit: Hit) -> frozenset[int]:
+        """Those whom the title of a surname fits best. All other evidence is the resolver's."""
+        if hit.kind not in PERSONAL or not _TITLED.match(text, hit.start, hit.end):
+            return hit.entries
+        title, said = split_name(text[hit.start : hit.end])
+        fits = {n: describe_entry(self.entries[n]).judge_title(title) for n in hit.entries}
+        best = frozenset(n for n, fit in fits.items() if fit and fit == max(fits.values()))
+        return best if best or (hit.kind is FormKind.SURNAME and not said[1:]) else hit.entries
 
     def _named(self, numbers: frozenset[int], kind: FormKind) -> tuple[Category, str, Reason, str]:
         first = self.entries[min(numbers)]
@@ -105,40 +93,11 @@ class Naming:
             label, owner = _shared_label(category, [self.entries[n] for n in numbers]), ""
         return category, label, _reason(first, category), owner
 
-    def _by_title(self, text: str, hit: Hit) -> frozenset[int]:
-        """The one owner that a title points to, or none."""
-        start = hit.start
-        inside = text[start : min(start + 8, hit.end)].lower().replace(".", " ").split(None, 1)
-        before = text[max(0, start - 8) : start].lower().replace(".", " ").split()
-        said = _TITLES.intersection((*before[-1:], *inside[:1]))
-        if not said:
-            return _NOBODY
-        fits = hit.entries & self.sexed[not said.isdisjoint(_MEN)]
-        return fits if len(fits) == 1 else _NOBODY
-
-    def _is_somebody_else(self, text: str, hit: Hit, owners: frozenset[int]) -> bool:
-        """Whether a title fits nobody of that surname: "Mr Okafor" is not the child or her mother.
-
-        Under their label, what a relative did would be read as done by them.
-        """
-        titled = _TITLE_ALONE.match(text, hit.start, hit.end)
-        title = titled.group().rstrip(". \t\n").lower() if titled else ""
-        if title not in _TITLES:
-            return False
-        unfit = self.sexed[title not in _MEN] - self.sexed[title in _MEN]
-        return owners <= (unfit | self.young if title in _GROWN else unfit)
-
 
 def is_shared_name(span: Span) -> bool:
     """Whether the register matched a person's name without telling whose it is."""
     shared = span.label in {_RELATIVE, _ANYBODY, _SHARED[Category.STAFF]}
     return shared and span.detector == NAME and not span.entry
-
-
-def _with_role(entries: Sequence[Entry], roles: frozenset[str]) -> frozenset[int]:
-    """The entries that are one of these by label or role: "Father's partner" is no father."""
-    said = (_WHOSE.sub(" ", f"{entry.label}; {entry.role}".lower()) for entry in entries)
-    return frozenset(n for n, own in enumerate(said) if roles & {*re.findall(r"[a-z]+", own)})
 
 
 def _category(entry: Entry, kind: FormKind) -> Category:

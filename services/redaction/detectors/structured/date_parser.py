@@ -36,7 +36,9 @@ MONTH_BUT_MAY = (
 """Alternatives for a pattern. May is also a verb, which not every rule has to mind."""
 _MONTH = rf"(?i:{_MAY}|{MONTH_BUT_MAY})(?![A-Za-z])"
 _YEAR = r"(?:1[6-9]|20)[0-9]{2}"
-_MEASURED = r"[.][0-9](?![0-9])|[ ]?(?:[%\u00b0]|(?:(?:minute|hour|day|week|month|year)s|m[glm]|kg|cm)\b)"
+_MEASURED = (
+    r"[.][0-9](?![0-9])|[ ]?(?:[%\u00b0]|(?:(?:minute|hour|day|week|month|year)s|m[glm]|kg|cm)\b)"
+)
 _TH = r"(?:[ ]?(?i:st|nd|rd|th)(?![A-Za-z]))?"
 _END = r"(?!(?!T[0-9]{2}:?[0-9]{2})\w)"
 # One number and what makes a date of it.

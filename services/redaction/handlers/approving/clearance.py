@@ -73,6 +73,7 @@ from services.redaction.handlers.approving.subject_access import load_requesters
 from services.redaction.handlers.documents.by_document import derive_from_documents, find_proposals
 from services.redaction.handlers.documents.case_files import list_files_with_reviews
 from services.redaction.handlers.documents.labels import reserving
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.requesters import list_requesters
 from services.redaction.handlers.documents.reviews import (
@@ -294,8 +295,10 @@ def _risks(
             )
             for one in audiences
         )
+        with units() as uow:
+            is_record = file.item.path != "0" or not is_paper(file.review, uow)
         own_late = tuple(one for one in late if one.item == item)
-        state = FileState(item, file.proposals, register, frozenset(agreed), own_late)
+        state = FileState(item, file.proposals, register, frozenset(agreed), own_late, is_record)
         questions = compute_once(list_questions, reading, state, recipients)
         theirs = [one for one in zip(recipients, questions, strict=True) if one[1]]
         every = _list_keys(file, theirs, salt, shelf, units) if theirs else ()

@@ -10,6 +10,7 @@ from services.redaction.domain.decisions import BY_RULES, Covered, accepted_span
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.passages import (
+    LEFT_OUT,
     TO_THE_END,
     LiftedPassage,
     Passage,
@@ -135,7 +136,7 @@ class FileSecrets:
         shown = [one for one in places if self._is_shown(one.start, one.end, withheld)]
         yield from (make_risk(item, _KINDS[one.match], [one[:2]]) for one in shown)
         copies = [one[:2] for one in places if one.certain and one not in shown]
-        if copies and secret.document != self.item.document:
+        if copies and secret.document != self.item.document and secret.reason != LEFT_OUT:
             yield make_risk(item, RiskKind.WITHHELD_ELSEWHERE, copies)
         for label in set(wording.entries if secret.case == self.item.case else ()) - {
             audience.label

@@ -24,6 +24,7 @@ from services.redaction.domain.decisions import (
 )
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.passages import TO_THE_END, Passage
+from services.redaction.domain.person_labels import list_labelled
 from services.redaction.domain.pictures import make_mark
 from services.redaction.domain.records import (
     CaseRegister,
@@ -186,7 +187,11 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> None:
         marks = {
             now: was.state for was, now in log.list_changed(Proposal) if now.state is not was.state
         }
-    if not marks or change["op"] == "undo" or (change.get("scope") == "here" and not for_case):
+    if (
+        not marks
+        or change["op"] in {"undo", "identify"}
+        or (change.get("scope") == "here" and not for_case)
+    ):
         return
     deciding = Deciding(f"{review.id}.{change['key']}", by.person, by.clock.now(), work.uow)
     from_all = for_case and bool(change.get("everywhere"))
@@ -327,9 +332,13 @@ def _describe(work: _Work, change: Change) -> int:
 
 
 def _identify(work: _Work, change: Change) -> int:
+    marks, entry = work.marks(list(change["marks"])), change["entry"]
+    known = labels.open_labels(work.uow.get(CaseRegister, work.review.case), work.by.vault)
+    register = work.open_register()
     changed, conflicts = ambiguous_names.identify_marks(
-        work.marks(list(change["marks"])), change["marks"], change["entry"], work.open_register(),
-        person=work.by.person, uow=work.uow, clock=work.by.clock,
+        [labels.rename_candidates(one, register, known) for one in marks], change["marks"], entry,
+        register, person=work.by.person, uow=work.uow, clock=work.by.clock,
+        strangers=list_labelled(known),
     )  # fmt: skip
     work.conflicts += conflicts
     return changed

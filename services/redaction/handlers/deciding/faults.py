@@ -46,6 +46,7 @@ STOPPED_BECAUSE = {
 }
 REOPENED_BECAUSE = {
     Why.SECOND_READER: "The second reader sent it back.",
+    Why.NAMESAKE: "Another person in the case has a name that is in it.",
     Why.REGISTER: "The register changed after it was sent on.",
     Why.REPEATED_PAGE: "It repeats a page of another document, and that page has changed.",
     Why.NEAR_COPY: "It was decided like a copy of the same text in another document.",
@@ -53,6 +54,7 @@ REOPENED_BECAUSE = {
 }
 _ADVICE = {
     Why.SECOND_READER: "Change what they ask for.",
+    Why.NAMESAKE: "Say who is meant in each marked place.",
     Why.REGISTER: "Decide what is newly marked.",
     Why.REPEATED_PAGE: "Read this page, and hide what is hidden there.",
     Why.NEAR_COPY: "Check that this is right here too.",

@@ -16,16 +16,17 @@ from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import in_doubt
 from services.redaction.domain.groups import NAMED, Group, grouped
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.person_labels import in_use, suggest_people
+from services.redaction.domain.person_labels import in_use, list_labelled, suggest_people
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import BY_HAND, BY_SENDER
+from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, BY_SENDER
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.documents.labels import (
     has_case_label,
     open_labels,
     proposal_labels,
+    rename_candidates,
     reserving,
 )
 from services.redaction.handlers.documents.reviews import name_documents
@@ -48,6 +49,7 @@ class _Layout:
     marks: list[Json]
     groups: list[Json]
     labels: list[str]
+    strangers: list[str]
     record: CaseRegister
     inputs: Hashable
 
@@ -88,7 +90,8 @@ class Marks:
         for key in waiting:
             states[key] = states.get(key, undecided) | {"keep_waits": True}
         marks = [mark | states.get(mark["id"], undecided) for mark in layout.marks]
-        return {"marks": marks, "groups": layout.groups, "labels": layout.labels}, layout.record
+        known_as = {"labels": layout.labels, "strangers": layout.strangers}
+        return {"marks": marks, "groups": layout.groups, **known_as}, layout.record
 
     def _lay_out(
         self,
@@ -122,6 +125,8 @@ class Marks:
         may_be = suggest_people(labeller, NICKNAMES)
         may_be = {label: may_be[label] for label in may_be.keys() - registered}
         marks = {one.id: _mark(one, labels[one.id], file, register, may_be) for one, file in every}
+        for one in (one for one, _ in every if one.candidates):
+            marks[one.id]["candidates"] = rename_candidates(one, register, labeller).candidates
         for key, origin in origins.items():
             marks[key]["found_in"] = origin
         for item, file in files.items():
@@ -131,6 +136,7 @@ class Marks:
             marks=list(marks.values()),
             groups=[_group(one) for one in grouped(worded, may_be)],
             labels=sorted(registered | {in_use(labeller, label) for label in known}),
+            strangers=sorted(list_labelled(labeller).keys() - registered),
             record=now if same and now.version == record.version else record,
             inputs=inputs,
         )
@@ -142,7 +148,7 @@ def _inputs(review: Review, items: tuple[str, ...], uow: UnitOfWork) -> Hashable
     kept = uow.tally(
         Proposal, ("id",), item=items, state=ProposalState.REJECTED, entry="", category=tuple(NAMED)
     )
-    whose = uow.tally(Proposal, ("id", "entry"), item=items, detector="register")
+    whose = uow.tally(Proposal, ("id", "label"), item=items, detector=("register", BY_RESOLVER))
     return review.id, review.revision, frozenset(chosen), frozenset(kept), frozenset(whose)
 
 
@@ -180,8 +186,6 @@ def _mark(
         mark["added_by"] = proposal.detector
     if is_handwritten(proposal, file.reading):
         mark["handwritten"] = True
-    if proposal.candidates:
-        mark["candidates"] = proposal.candidates
     if label in may_be:
         mark["may_be"] = [{"label": other, "name": name} for other, name in may_be[label].items()]
     return mark

@@ -13,24 +13,32 @@ from typing import cast
 from services.redaction.domain import person_labels
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.case_table import KEEP_REASONS, Row, RowState
-from services.redaction.domain.decisions import BY_RULES, follows_rules, require_other_person
+from services.redaction.domain.decisions import (
+    BY_RULES,
+    follows_rules,
+    relabelled,
+    require_other_person,
+)
 from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
-from services.redaction.domain.register import Register
+from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.term_records import TermConfirmation
 from services.redaction.domain.terms import Owner, derive_id
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import renaming, word_list
 from services.redaction.handlers.deciding.changes import Change, Officer
 from services.redaction.handlers.deciding.finishing import finish_change
+from services.redaction.handlers.deciding.proposals import set_state
 from services.redaction.handlers.deciding.term_decisions import Deciding, is_news, withdraw_unasked
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
 from services.redaction.handlers.documents import labels
+from services.redaction.handlers.reading.ambiguous_names import identify_marks
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.closing import Closings
 from services.redaction.handlers.rules.confirmations import confirm_row
+from services.redaction.handlers.rules.following import find_marks
 from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
@@ -46,6 +54,7 @@ OFFICERS = (
     "label",
     "merge",
     "split",
+    "identify",
     "take-out-word",
     "pass-words",
     "undo",
@@ -147,6 +156,30 @@ def _take_out(work: _Work, change: Change) -> None:
     is_new = any(is_news(one, take_out=True) for one in made if one or row.key.owner is Owner.KIND)
     if row.waits_for_officer or is_new or not row.takes_new:
         work.take_out(row)
+    doubts = [one for _, one in find_marks(row.list_unanswered(), work.deciding.uow)]
+    set_state(doubts, ProposalState.ACCEPTED, work.by.person, work.deciding.uow, work.by.clock)
+
+
+def _identify(work: _Work, change: Change) -> None:
+    """Say whose some forms of a name are, in all the places that they have now."""
+    row, label = work.open_row(change, RowState.TAKEN_OUT), change["person"]
+    uow, by, labeller = work.deciding.uow, work.by, work.case.terms.labeller
+    known = {one.label for one in work.case.rows if one.category in PEOPLE}
+    known |= {one.label for one in work.register.entries if one.kind is EntryKind.PERSON}
+    if not label or label not in known:
+        raise Invalid("candidate-unknown", "Choose who this is")
+    names = [one for one in row.terms if one.category in PEOPLE]
+    if not (terms := [one for one in names if one.id in change["names"] or not names[1:]]):
+        raise Invalid("person-forms", "Choose the forms that are theirs")
+    out = [one for term in terms for one in term.marks if one.state is not ProposalState.REJECTED]
+    marks = [labels.rename_candidates(p, work.register, labeller) for _, p in find_marks(out, uow)]
+    identify_marks(
+        [one for one in marks if label in one.candidates], {one.id: one.state for one in marks},
+        label, work.register, person=by.person, uow=uow, clock=by.clock,
+        strangers=person_labels.list_labelled(labeller),
+    )  # fmt: skip
+    for one in (one for one in marks if label not in one.candidates):
+        uow.save(relabelled(one, label, by.person, by.clock.now()))
 
 
 def _hide(work: _Work, change: Change) -> None:
@@ -317,6 +350,7 @@ _OPERATIONS: Mapping[str, Callable[[_Work, Change], None]] = {
     "label": _label,
     "merge": _merge,
     "split": _split,
+    "identify": _identify,
     "take-out-word": _take_out_word,
     "pass-words": _pass_words,
     "agree": _confirm,

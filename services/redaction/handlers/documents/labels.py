@@ -17,9 +17,11 @@ from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.decisions import span_of
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.person_labels import in_use
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_RESOLVER
 from services.redaction.engine.verifier_matches import with_disputed
 from shared.domain.errors import Invalid
 from shared.ports.retry import COMMIT_RACES, is_write_conflict, retry_transaction
@@ -49,9 +51,15 @@ def has_case_label(mark: Proposal, register: Register) -> bool:
     return (
         mark.category in NAMED
         and mark.label != REMOVED
-        and mark.detector != REGISTERED.name
+        and mark.detector not in {REGISTERED.name, BY_RESOLVER}
         and not register.entry(mark.entry)
     )
+
+
+def rename_candidates(mark: Proposal, register: Register, labeller: Labeller) -> Proposal:
+    """A mark whose candidates have the labels that they were given since."""
+    now = (one if register.entry(one) else in_use(labeller, one) for one in mark.candidates)
+    return replace(mark, candidates=tuple(dict.fromkeys(now)))
 
 
 def open_labels(record: CaseRegister, vault: Vault) -> Labeller:

@@ -1,16 +1,19 @@
-"""Names that fit several registered people: whom they fit, and an officer's choice among them."""
+"""Names that fit several people: whom they fit, and an officer's choice among them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import cache, partial
+from types import MappingProxyType
 
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import is_shared_name
 from services.redaction.domain.decisions import is_colleagues, span_of
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
+from services.redaction.domain.uncertain_labels import write_uncertain
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
@@ -36,9 +39,11 @@ def identify_marks(
     person: str,
     uow: UnitOfWork,
     clock: Clock,
+    strangers: Mapping[str, str] = MappingProxyType({}),
 ) -> tuple[int, list[str]]:
     """Take out ambiguous names as the person ``entry``, or without one as nobody in particular.
 
+    ``strangers`` are the kinds of the unregistered people, by label.
     Returns how many changed, and those that a colleague decided otherwise since they were seen.
     Raises Invalid ``candidate-unknown`` and Conflict ``register-changed``.
     """
@@ -46,20 +51,33 @@ def identify_marks(
     for mark in marks:
         if not mark.candidates or entry not in {"", *mark.candidates}:
             raise Invalid("candidate-unknown", "Choose one of the people whom this name fits.")
-        owners = (entry,) if entry else mark.candidates
-        if not all(map(register.entry, owners)):
+        label = entry or write_uncertain(mark.candidates)
+        if entry and not register.entry(entry) and entry not in strangers:
             raise Conflict("register-changed", "The register has changed. Look again in a moment.")
-        if (mark.state, mark.entry) == (ProposalState.ACCEPTED, entry):
+        if (mark.state, mark.label) == (ProposalState.ACCEPTED, label):
             continue
         if is_colleagues(mark, person) and mark.state != seen[mark.id]:
             conflicts.append(mark.id)
             continue
-        category, label, reason, _ = REGISTERED.describe_people(owners, register)
-        uow.save(
-            replace(
-                mark, category=str(category), label=label, reason=str(reason), entry=entry,
-                state=ProposalState.ACCEPTED, decided_by=person, decided_at=clock.now(),
-            )
-        )  # fmt: skip
+        uow.save(_identify(mark, label, register, strangers, person, clock.now()))
         changed += 1
     return changed, conflicts
+
+
+def _identify(
+    mark: Proposal,
+    label: str,
+    register: Register,
+    strangers: Mapping[str, str],
+    person: str,
+    at: datetime,
+) -> Proposal:
+    if mark.state is ProposalState.OPEN and mark.decided_at and label == mark.candidates[0]:
+        at = mark.decided_at  # see ``reopen_as_doubt``
+    mark = replace(
+        mark, label=label, state=ProposalState.ACCEPTED, decided_by=person, decided_at=at
+    )
+    if not register.entry(label):
+        return replace(mark, entry="", category=strangers.get(label, mark.category))
+    category, _, reason, entry = REGISTERED.describe_people((label,), register)
+    return replace(mark, category=str(category), reason=str(reason), entry=entry)

@@ -77,6 +77,7 @@ from services.redaction.handlers.reading.verifier_readings import VerifierReadin
 from services.redaction.handlers.rules.case_terms import store_words
 from services.redaction.handlers.rules.following import end_outdated_keeps
 from services.redaction.handlers.rules.name_search import search_new_files
+from services.redaction.handlers.rules.namesakes import identify_proposals
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.secret_search import search_files
@@ -222,7 +223,10 @@ def on_document_accepted(
     )
 
     def start(decided: Sequence[Proposal]) -> list[Proposal]:
-        carried = carry_forward(list({p.id: p for p in fresh}.values()), decided)
+        by_id = {item.id: text for item, text in texts}
+        carried = carry_forward(
+            identify_proposals(fresh, by_id, secrets.register, uow, vault), decided
+        )
         marks = [taken_out_if_certain(p, certain, event.occurred_at) for p in carried]
         return _start_paper(marks, found, review, purpose, secrets.register) if is_own else marks
 

@@ -58,6 +58,7 @@ from services.redaction.handlers.reading.verifier_readings import (
     propose_missed,
 )
 from services.redaction.handlers.rules.name_search import describe_findings, renew_findings
+from services.redaction.handlers.rules.namesakes import identify_proposals
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.taken_words import open_index_key
 from services.redaction.ner.processes import FAILED as MODEL_FAILED
@@ -213,7 +214,9 @@ def _propose_again(
     for item in changed:
         uow.save(item)
     known = current_proposals(review, uow)
-    merged = _merged(found.proposals, known)
+    merged = _merged(
+        identify_proposals(found.proposals, found.texts, found.register, uow, vault), known
+    )
     spotted = {one.item for one in add_new_spots(found.spots, uow)}
     new = _swap(known, merged, uow) or bool(changed or spotted)
     open_again = bool(changed or spotted) or any(

@@ -12,7 +12,7 @@ from services.redaction.domain.case_table import Row
 from services.redaction.domain.decisions import BY_RULES, is_given
 from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.overlap import DETAILS
-from services.redaction.domain.passages import concerns
+from services.redaction.domain.passages import LEFT_OUT, concerns
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.policy import PARTLY_READ, Treatment, is_own, treatment
 from services.redaction.domain.records import CaseRegister, Proposal, Review
@@ -118,7 +118,8 @@ class CaseRules:
         is_agency = audience.kind is AudienceKind.OWN
         marks = {
             Mark(field, one.start, one.end, WITHHELD if one.certain else LIKE_WITHHELD)
-            for _, one in self.find_passages(text, _PUBLIC if is_agency else audience)
+            for secret, one in self.find_passages(text, _PUBLIC if is_agency else audience)
+            if not (is_agency and secret.reason == LEFT_OUT)
         }
         for taken, span, certain in self.find_words(
             text, _REVIEWER if is_agency else audience, detected

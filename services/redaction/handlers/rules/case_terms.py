@@ -10,7 +10,7 @@ from itertools import chain, filterfalse
 from typing import Any, NamedTuple
 
 from services.redaction.domain.case_table import Decisions, Row, RowState, list_rows
-from services.redaction.domain.decisions import fingerprint
+from services.redaction.domain.decisions import fingerprint, span_of
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.pictures import MARK_STATES, PICTURE
 from services.redaction.domain.records import (
@@ -37,6 +37,7 @@ from services.redaction.domain.terms import (
     is_stranger,
     note_words,
 )
+from services.redaction.engine.identifying import list_named
 from services.redaction.engine.secret_matching import join_wrapped_lines, widen_to_sentence
 from services.redaction.handlers.documents.by_document import (
     derive_from_documents,
@@ -62,7 +63,7 @@ _SPOT_COLUMNS = ("item", "picture", "kind", "state", "decided_by")
 ReadText = Callable[[Item], str]
 
 
-class _File(NamedTuple):
+class NotedFile(NamedTuple):
     """A file's marks; their ``words`` are None if it has none, or was destroyed."""
 
     review: Review
@@ -121,15 +122,7 @@ def load_terms(
     """
     record = uow.get(CaseRegister, case)
     some = ({document} if document else None) if isinstance(document, str) else set(document)
-    load = partial(_load_files, case, uow, vault, read_text)
-    # Words in memory are found by the index key, so not once the sources are destroyed.
-    index_key = find_index_key(case, uow, vault, make=False)
-    if not index_key:
-        loaded = _join_files(load(list_documents(case, uow) if some is None else sorted(some)))
-    elif some is None:
-        loaded = derive_from_documents(case, uow, ("terms", index_key), load, _join_files)
-    else:
-        loaded = _join_files(derive_from_some(case, some, uow, ("terms", index_key), load))
+    loaded = load_files(case, some, uow, vault, read_text)
     files = {one.item.id: (one.review, one.item) for one in loaded}
     marks = {one.item.id: one.marks for one in loaded if one.marks}
     if to_follow:
@@ -145,6 +138,26 @@ def load_terms(
     if some is None and not to_follow:
         _add_lasting_terms(terms, load_word_rules(case, uow, vault), uow)
     return CaseTerms(record, files, terms, load_decisions(case, uow), noted)
+
+
+def load_files(
+    case: str,
+    some: set[str] | None,
+    uow: UnitOfWork,
+    vault: Vault,
+    read_text: ReadText | None = None,
+) -> list[NotedFile]:
+    """The files of some documents or of all, in order. One that is unchanged is the same object."""
+    load = partial(_load_files, case, uow, vault, read_text)
+    # Words in memory are found by the index key, so not once the sources are destroyed.
+    index_key = find_index_key(case, uow, vault, make=False)
+    if not index_key:
+        loaded = _join_files(load(list_documents(case, uow) if some is None else sorted(some)))
+    elif some is None:
+        loaded = derive_from_documents(case, uow, ("terms", index_key), load, _join_files)
+    else:
+        loaded = _join_files(derive_from_some(case, some, uow, ("terms", index_key), load))
+    return loaded
 
 
 def _add_lasting_terms(terms: Terms, rules: WordRules, uow: UnitOfWork) -> None:
@@ -173,7 +186,7 @@ def _add_lasting_terms(terms: Terms, rules: WordRules, uow: UnitOfWork) -> None:
 
 def _load_files(
     case: str, uow: UnitOfWork, vault: Vault, read_text: ReadText | None, documents: Sequence[str]
-) -> dict[str, list[_File]]:
+) -> dict[str, list[NotedFile]]:
     found = find_files(documents, uow)
     items = {item.id: item for its in found.values() for _, item in its if item.case == case}
     marks = _count_marks(items, tuple(found), uow)
@@ -182,11 +195,13 @@ def _load_files(
     files = defaultdict(list)
     for review, item in chain.from_iterable(found.values()):
         if item.id in items:
-            files[review.id].append(_File(review, item, marks.get(item.id, ()), noted.get(item.id)))
+            files[review.id].append(
+                NotedFile(review, item, marks.get(item.id, ()), noted.get(item.id))
+            )
     return files
 
 
-def _join_files(by_document: Mapping[str, list[_File]]) -> list[_File]:
+def _join_files(by_document: Mapping[str, list[NotedFile]]) -> list[NotedFile]:
     files = chain.from_iterable(by_document.values())
     return sorted(files, key=lambda one: (one.review.number, one.item.path, one.item.id))
 
@@ -215,7 +230,9 @@ def store_words(item: Item, text: str, uow: UnitOfWork, vault: Vault) -> FileWor
     def hash_sentence(start: int, end: int) -> str:
         return fingerprint(salt, text[slice(*widen_to_quotation(text, start, end))])[:_SENTENCE_KEY]
 
-    noted = note_words(text, uow.find(Proposal, item=item.id), hash_sentence)
+    marks = uow.find(Proposal, item=item.id)
+    people = list_named(text, map(span_of, marks))
+    noted = note_words(text, marks, hash_sentence)._replace(people=people)
     for (key,) in uow.tally(FileTerms, ("id",), item=item.id):
         uow.remove(FileTerms, key)
     for at, sealed in enumerate(seal_pieces(keys, _PURPOSE, noted, vault)):
@@ -270,4 +287,4 @@ def _open_noted(
                 keys, _PURPOSE, [r for r in rows if key_sets[r.item] == keys], vault
             )
     noted = {item: FileWords(*its) for item, its in found.items()}
-    return {item: its for item, its in noted.items() if its.sentences is not None}
+    return {item: its for item, its in noted.items() if its.people is not None}

@@ -26,6 +26,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import BY_HAND, SPREAD
 from services.redaction.domain.term_records import FOR_CASE, SealedWords, TermDecision
 from services.redaction.domain.terms import MarkKey, Marks, Owner, Term
+from services.redaction.domain.uncertain_labels import is_uncertain
 from services.redaction.handlers.documents.case_files import SEARCHER, is_source
 from services.redaction.handlers.documents.labels import open_assigned, with_labels
 from services.redaction.handlers.documents.spots import set_spot
@@ -144,6 +145,8 @@ def _choose_state(marks: Marks, term: Term, rules: WordRules) -> ProposalState:
     """Words that bind are out under whatever term, unless that was kept since."""
     decisions = rules.decisions
     state = decisions.choose_state(term, marks.state, with_row=term.row[1:] in rules.rows)
+    if is_uncertain(marks.key.label) and marks.state is _OPEN:
+        return _OPEN if state is _OUT else state  # each place has its own answer
     if state is _OUT or not (found := rules.find_for_mark(marks.key, term)):
         return state
     assert found.binds_since is not None

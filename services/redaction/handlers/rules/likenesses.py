@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 from PIL import Image
 
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Spot
 from services.redaction.domain.secret_records import Likeness, Secret, SecretHit, SecretKind
@@ -82,7 +83,7 @@ def compare_files(case: str, units: UnitOfWorkFactory, vault: Vault, sandbox: Sa
 def _compare(case: str, units: UnitOfWorkFactory, vault: Vault, sandbox: Sandbox) -> None:
     with units() as uow:
         secrets, known = (
-            list_withheld(case, uow),
+            [one for one in list_withheld(case, uow) if one.reason != LEFT_OUT],
             {one.secret: one for one in uow.find(Likeness, case=case)},
         )
         if not secrets and not known:

@@ -53,6 +53,7 @@ from services.redaction.handlers.rules.due_files import list_due_files
 from services.redaction.handlers.rules.following import follow_rules
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
 from services.redaction.handlers.rules.name_search import index_file, pass_over, search_file
+from services.redaction.handlers.rules.namesakes import follow_namesakes
 from services.redaction.handlers.rules.older_decisions import (
     adopt_older_decisions,
     has_older_decisions,
@@ -99,6 +100,8 @@ def reconcile_case(
     if vault and at:
         with ignore_destroyed_key():
             changed = _apply_rules(case, touched, at, uow, vault)
+            if documents is None:
+                follow_namesakes(case, uow, vault)
             note_role_changes(case, uow, vault)
     else:
         _announce_if_changed(case, None, uow)
@@ -221,6 +224,14 @@ def catch_up(
                 stuck.add(item.document)
                 with pass_over(item, document):
                     open_reading(item, vault, SEARCHER)
+        changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
+    return changed
+
+
+def _catch_up_namesakes(case: str, units: UnitOfWorkFactory, vault: Vault) -> bool:
+    with units() as uow:
+        changed = bool(uow.count(CaseRegister, id=case)) and follow_namesakes(case, uow, vault)
+        uow.commit()
     return changed
 
 

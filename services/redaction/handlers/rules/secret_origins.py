@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.linked import LinkedRegister
-from services.redaction.domain.passages import LiftedPassage, Passage
+from services.redaction.domain.passages import LEFT_OUT, LiftedPassage, Passage
 from services.redaction.domain.records import Item, Review, ReviewState
 from services.redaction.domain.secret_records import Secret, SecretKind, SecretsVersion
 from services.redaction.domain.workbench_records import CaseDecision
@@ -14,6 +14,7 @@ from services.redaction.handlers.rules.role_changes import announce_roles
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 _LONGEST_PASSAGE = 10_000
+_SHORTEST_LEFT_OUT = 20  # characters: "Yours sincerely" is left out only where it stands
 
 
 def list_withheld(case: str, uow: UnitOfWork) -> list[Secret]:
@@ -47,6 +48,8 @@ def _list_passages(case: str, uow: UnitOfWork) -> Iterator[Secret]:
         if key in versions
     }
     for one in passages:
+        if one.reason == LEFT_OUT and 0 < one.end - one.start < _SHORTEST_LEFT_OUT:
+            continue
         is_newest = one.version == versions[one.document] and one.document not in replaced
         if is_newest or isinstance(one, LiftedPassage):
             chosen = (

@@ -14,6 +14,7 @@ from functools import partial
 from typing import Any
 
 from services.redaction.domain.passages import (
+    LEFT_OUT,
     Passage,
     concerns,
     is_repeated_exactly,
@@ -48,9 +49,11 @@ from services.redaction.handlers.rules import case_secrets
 from services.redaction.handlers.rules.secret_files import WHOLE_FILE, SecretFiles
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from shared.domain.audience import Audience
+from shared.domain.document_names import IMPROVEMENTS, REPORT
 from shared.domain.errors import Corrupt
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.web.titles import titles_of
 
 _MOST_ASKED = 50  # files, beyond which the whole case is asked for
 
@@ -170,6 +173,8 @@ def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
     if not new:
         return False
     copies = [one for one in new if one.certain]
+    if secret.reason == LEFT_OUT and _is_report(item, uow):
+        copies = []  # its second reader is asked instead
     _withhold_copies(found, copies, uow)
     outdated = [
         one
@@ -187,6 +192,10 @@ def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
         )
     )
     return True
+
+
+def _is_report(item: Item, uow: UnitOfWork) -> bool:
+    return titles_of([item.document], uow)[item.document].purpose in {REPORT, IMPROVEMENTS}
 
 
 def _remove_hit(hit: SecretHit, uow: UnitOfWork) -> None:

@@ -8,6 +8,7 @@ from services.redaction.web.desk import Desk
 from services.redaction.web.pages import (
     board,
     papers,
+    paragraphs,
     people,
     queue,
     read,
@@ -16,6 +17,7 @@ from services.redaction.web.pages import (
     release,
     review,
     schedule,
+    who,
     words,
 )
 from shared.ports.queue_names import QueueNames, find_no_names
@@ -33,6 +35,8 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     release.add(pages, desk)
     read.add(pages, desk)
     papers.add(pages, desk)
+    paragraphs.add(pages, desk)
+    who.add(pages, desk)
     read_again.add(pages, desk)
     schedule.add(pages, desk)
     return pages

@@ -256,6 +256,8 @@ def _ticked(desk: Desk, review: Review) -> list[str]:
     """As sent with the form; else those for whom the document is chosen."""
     if request.method == "POST":
         return request.form.getlist("audience")
+    if "ticked" in request.args:
+        return request.args.getlist("ticked")
     with desk.units() as uow:
         return list(list_chosen(review, uow))
 

@@ -20,10 +20,11 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.passages import REASONS, TO_THE_END
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import ReviewState, RiskAnswer
-from services.redaction.domain.residual import Answer, RiskKind
+from services.redaction.domain.records import Review, ReviewState, RiskAnswer
+from services.redaction.domain.residual import BY_PARAGRAPH, Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import withhold
@@ -69,14 +70,18 @@ RISKS = {
     RiskKind.ABOUT_BOTH: "This may be about the requester and somebody else",
     RiskKind.PROFESSIONAL: "A professional is named",
     RiskKind.NAME_FOUND_LATER: "This may be a name, and no officer was asked about it",
+    RiskKind.OTHER_PERSON: "This mentions another private person",
+    RiskKind.GUARDED: "This may tell of parentage, a placement, the police or who reported",
+    RiskKind.SUBJECT_UNKNOWN: "It is not clear whom this is about",
+    RiskKind.CHILD: "This may be more than a child's ordinary care",
 }
 _WHOLE_FILE = {
     RiskKind.WITHHELD_ELSEWHERE: "A withheld file is repeated",
     RiskKind.SECRET_SHOWN: "A file that is withheld can be seen here",
 }
 _GROUPS = {
-    RiskKind.ABOUT_ANOTHER: "Sentences about other people",
-    RiskKind.ABOUT_BOTH: "Sentences that may be about the requester and somebody else",
+    RiskKind.ABOUT_ANOTHER: "Paragraphs about other people",
+    RiskKind.ABOUT_BOTH: "Paragraphs that may be about the requester and somebody else",
     RiskKind.PROFESSIONAL: "Professionals who are named",
 }
 """A requester's questions that can be answered together, with their heading."""
@@ -314,6 +319,7 @@ def questions(
         "risks": [one for one in single if not is_passage(one)],
         "groups": [_show_group(key, risks, shown) for key, risks in group_risks(looked).items()],
         "disclosures": (*DISCLOSURES, (_WITHHOLD, "Withhold it")),
+        "by_paragraph": list_by_paragraph(desk, looked),
         "hidden": len(listed) - len(shown),
         "unanswered": sum(1 for one in looked.risks if one.open_for and not one.same_as),
         "withheld": shown_passages(desk, looked.document),
@@ -324,6 +330,16 @@ def questions(
         "typed": form.typed or _given(shown),
         "errors": form.errors,
     }
+
+
+def list_by_paragraph(desk: Desk, looked: Clearance) -> dict[str, int]:
+    """The relatives whose copy of a record is decided by the paragraph, and how many wait."""
+    with desk.units() as uow:
+        if is_paper(uow.get(Review, looked.document), uow):
+            return {}
+    asked = [one for one in looked.risks if one.risk.kind in BY_PARAGRAPH]
+    relatives = (one for one in looked.audiences if Audience.parse(one).label)
+    return {whom: sum(whom in one.open_for for one in asked) for whom in relatives}
 
 
 def _show_group(key: str, risks: Sequence[AskedRisk], shown: Sequence[ShownRisk]) -> ShownGroup:
@@ -340,7 +356,7 @@ def _show_group(key: str, risks: Sequence[AskedRisk], shown: Sequence[ShownRisk]
 
 def is_passage(one: ShownRisk) -> bool:
     """Whether a question is about a passage that can be withheld in place of an answer."""
-    return bool(one.asked.risk.source) or one.asked.risk.kind is RiskKind.REPORTED
+    return bool(one.asked.risk.source) or one.asked.risk.kind in BY_PARAGRAPH
 
 
 def _page(desk: Desk, document: str, form: Form) -> str:

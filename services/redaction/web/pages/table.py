@@ -28,7 +28,7 @@ from services.redaction.web.case_table import (
     show_places,
 )
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages.named import KINDS_OF_FINDING
+from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema, TableConfirmationSchema
 from shared.domain.errors import Conflict, Invalid, Refused
@@ -52,6 +52,7 @@ _DONE = {
     "keep": "The last row will be kept once the second reader agrees.",
     "label": "The last row is taken out in the whole case, with its label and role.",
     "merge": "The two rows are one now.",
+    "identify": "Those places have that person's label now.",
     "split": "They have a row each now.",
     "agree": "The last row is confirmed.",
     "disagree": "The last row is out, and goes back to the officer.",
@@ -61,6 +62,7 @@ _STAYS = frozenset({"split", "undo"})
 _FIELDS = {
     "label-identifies": "role", "label-given-up": "label", "label-fixed": "label",
     "labels-into": "into", "labels-names": "forms", "row-forms": "forms",
+    "candidate-unknown": "person", "person-forms": "names",
 }  # fmt: skip
 Answer = Redirect | tuple[str, int]
 
@@ -172,11 +174,21 @@ def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str
         "own_label": own_label,
         "is_kind": row.key.owner is Owner.KIND,
         "is_person": row.category in PEOPLE,
-        "can_split": own_label and len({one.form for one in row.terms}) > 1,
+        "everybody": list(table.name_everybody().items()),
+        "asked_in": _list_asking(desk, table, row),
+        "names": [(one.id, "; ".join(one.written)) for one in row.terms if one.category in PEOPLE],
+        "can_split": own_label and len({one.form for one in row.terms if not one.registered}) > 1,
         "terms": [(key, "; ".join(texts)) for key, texts in forms.items()],
         "others": sorted(others.values(), key=lambda one: one[1]),
         "may_be": [others[one] for one in table.may_be.get(row.label, ()) if one in others],
     }
+
+
+def _list_asking(desk: Desk, table: Table, row: Row) -> dict[str, str]:
+    """By id, what the documents are called in which nobody has said whom a row means."""
+    asking = sorted({table.case.files[one.key.item][0].id for one in row.list_unanswered()})
+    called = documents_named(desk, table.case.record.id) if asking else {}
+    return {one: called[one] for one in asking}
 
 
 def _describe_entry_role(desk: Desk, table: Table, row: Row) -> str:

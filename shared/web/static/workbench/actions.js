@@ -1,8 +1,8 @@
 // What can be done with the thing that is chosen. The card's buttons and the keys are this one table:
 // for each type, what it is called and a list of [key, words, what to do], the first being the usual one.
 
-import { askKeeping, askKind, askLabel, askWithholding } from "./dialogs.js";
-import { counted } from "./dom.js";
+import { askKeeping, askKind, askLabel, askWho, askWithholding } from "./dialogs.js";
+import { counted, part } from "./dom.js";
 import { alike, decision, marksOf, REMOVED, UNREAD } from "./model.js";
 
 export const STATES = {
@@ -27,7 +27,7 @@ export async function withhold(bench, range) {
   bench.perform("Withheld.", { op: "withhold", ...what, ...answer, ask_first: true });
 }
 
-// The answers for a name that fits several registered people: for this place, or for all with the same words.
+// The answers for a name that fits several people: for this place, or for all with the same words.
 function offerCandidates(bench, thing, all) {
   const identify = (marks, entry) => () =>
     bench.decide(`Taken out${entry && ` as ${entry}`}: ${counted(marks.length, "place")}.`, { op: "identify", marks: decision(marks).marks, entry });
@@ -79,6 +79,12 @@ function mark(bench, thing) {
     const answer = await askLabel(view, bench.textOf(thing), thing);
     if (answer && answer.label !== thing.label) bench.perform(`The label is now ${answer.label}.`, labelling(answer));
   };
+  const sayWho = async () => {
+    const answer = await askWho(view, bench.textOf(thing), same.length > 1);
+    const marks = (answer?.all ? same : [thing]).map((one) => one.id);
+    if (answer) bench.decide(`Taken out as ${answer.label}.`, { op: "label", marks, label: answer.label, everywhere: false, ask_first: true });
+  };
+  const thisIs = ["person", "staff"].includes(thing.category) && ["i", "This is…", sayWho];
   const confirmKeeping = (marks, reach) => async () => {
     if (marks.some((one) => one.registered) && !(await askKeeping(bench.textOf(thing)))) return bench.say("Not kept.");
     decide(marks, "rejected", reach)();
@@ -100,8 +106,8 @@ function mark(bench, thing) {
     return {
       title: bench.textOf(thing),
       asks: true,
-      facts: [`${thing.candidates.join(" or ")}?`, thing.state === "accepted" ? `Written as [${thing.label}].` : "The name fits more than one person.", guess],
-      actions: [...offerCandidates(bench, thing, all), keep, ["l", "Change label", relabel], move],
+      facts: [`Who is this: ${thing.candidates.join(" or ")}?`, thing.state === "accepted" ? `Written as [${thing.label}].` : "The name fits more than one person.", guess],
+      actions: [...offerCandidates(bench, thing, all), all.length > 1 && ["I", `List all ${all.length}`, () => part("who-list").click()], thisIs, keep, ["l", "Change label", relabel], move],
       also: all.length === 1 && { a: "t" },
     };
   }
@@ -147,6 +153,7 @@ function mark(bench, thing) {
       keptForCase && ["K", "Keep here only", keep[2]],
       more && ["a", `Take out all ${all.length}`, decide(all, "accepted", outForCase ? FOR_CASE : undefined)],
       !outForCase && (thing.added_by || (!thing.registered && spreads(view, thing, "accepted"))) && ["e", "Take out in the whole case", decide(same, "accepted", { ...FOR_CASE, everywhere: Boolean(thing.added_by) })],
+      thisIs,
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
       readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
       move,

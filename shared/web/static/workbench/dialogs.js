@@ -63,6 +63,20 @@ export async function askLabel(view, text, { label, case_label }) {
   return data && { label: data.get("label").trim(), everywhere: data.has("everywhere") };
 }
 
+export async function askWho(view, text, several) {
+  const field = part("who-person");
+  const describe = (value) => {
+    const names = view.groups.filter((group) => group.label === value && !view.people.includes(value)).flatMap((group) => group.values.map((one) => one.text));
+    return { value, name: names.length ? `${value} (${names.sort((a, b) => b.length - a.length)[0]})` : value };
+  };
+  field.value = "";
+  options(field, [{ value: "", name: "Choose a person" }, ...[...view.people, ...view.strangers].map(describe)]);
+  part("who-reach").hidden = !several;
+  part("who-all").checked = false;
+  const data = await ask(part("who"), text, () => !field.value && [field, "Choose who this is"]);
+  return data && { label: data.get("person"), all: data.has("all") };
+}
+
 export async function askKind(view, text) {
   const field = part("kind-label");
   offerLabels(view);

@@ -16,11 +16,14 @@ function placed(element, page, [x0, y0, x1, y1]) {
   return element;
 }
 
+const NAMED = /^(?!Day 0|Year \d|Removed)\p{Lu}(?!.* number$)|^not sure/u; // the label of a person, a place or a body
+
 const about = (thing, current) => ({
   [`data-${thing.type}`]: thing.id ?? true,
   "data-thing": thing.id,
   "data-state": thing.state,
   "data-doubt": thing.doubt,
+  "data-named": thing.type === "mark" && thing.state !== "rejected" && NAMED.test(thing.label ?? ""),
   "data-inside": thing.inside,
   "data-differs": thing.differs,
   "data-current": thing.id && thing.id === current?.id,

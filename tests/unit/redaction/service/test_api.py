@@ -42,6 +42,7 @@ def test_a_document_goes_its_whole_way_by_api(site: Site):
     ask(site, OFFICER, "POST", f"{path}/submission", 204)
     wanted = {"audiences": ["REVIEWER", "FAMILY:Mother"]}
     ask(site, OFFICER, "POST", f"{path}/approvals", 404, wanted)
+    site.answer("doc-1", "FAMILY:Mother")
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, wanted)["editions"]) == 2
     ask(site, APPROVER, "POST", f"{path}/approvals", 422, {"audiences": ["FAMILY:Nobody"]})
     ask(site, APPROVER, "POST", f"{path}/approvals", 422, {"audiences": ["EVERYBODY"]})

@@ -137,8 +137,10 @@ def test_control_a_wrong_key_is_seen(table, monkeypatch, fault):
 
 def test_showing_answering_and_approving_compute_once_and_are_each_logged(site, monkeypatch):
     """The reading and the register are opened on the log each time."""
-    computed, reported = [], file_questions.reported
-    monkeypatch.setattr(file_questions, "reported", lambda *a: computed.append(1) or reported(*a))
+    computed, judge = [], file_questions.judge_paragraphs
+    monkeypatch.setattr(
+        file_questions, "judge_paragraphs", lambda *a: computed.append(1) or judge(*a)
+    )
     for step in (site.look, site.answer, site.approve):
         before = len(site.vault.entries)
         step("asked", MOTHER)

@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from services.commands.demo.cast import REGISTER
+from services.commands.demo import cast
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.records import EditionState
@@ -21,6 +21,13 @@ from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import OFFICER, make_site
 from tests.builders.redaction.workbench import COLLEAGUE, Bench
 
+REGISTER = cast.REGISTER | {
+    "entries": [
+        one | {"names": [*one["names"], "Daniel Mensah"]} if one["label"] == "Sibling 1" else one
+        for one in cast.REGISTER["entries"]
+    ]
+}
+"""The son also goes by his father's name."""
 SHARED = "Daniel Mensah came. A letter was sent to Ms Ashworth."
 DOG = "The dog is called Biscuit."
 PATH = "/documents/doc-1"
@@ -82,7 +89,7 @@ def test_the_forms_ask_too_and_the_officer_may_not_know(case):
     """An answer can be taken back."""
     bench, officer = case.another("doc-1", SHARED), case.site.browser(OFFICER)
     assert "Father A or Sibling 1?" in officer.get(PATH)
-    for entry, label in (("Sibling 1", "Sibling 1"), ("", "Family member")):
+    for entry, label in (("Sibling 1", "Sibling 1"), ("", "Father A or Sibling 1?")):
         officer.post(PATH, f"{PATH}/decide", proposal=list_ids(bench, "Daniel Mensah"), entry=entry)
         assert (list_labels(bench)[0], bench.states("Daniel Mensah")) == (label, ["accepted"])
 
@@ -94,7 +101,7 @@ def test_a_choice_holds_until_the_name_fits_somebody_new(case):
     identify(bench, "Daniel Mensah", "Father A")
     identify(bench, "Ms Ashworth", "Mother")
     case.site.accept("doc-1", f"{text} Daniel Mensah left.".encode(), version=2)
-    assert list_labels(bench) == ["Father A", "Mother", "Family member"]
+    assert list_labels(bench) == ["Father A", "Mother", "Father A or Sibling 1?"]
     aunt = {"label": "Aunt", "kind": "person", "names": ["Susan Ashworth"]}
     case.site.register(REGISTER | {"case": CASE, "entries": [*REGISTER["entries"], aunt]})
     case.site.work()

@@ -9,7 +9,7 @@ from functools import partial
 import pytest
 
 from services.redaction.domain.records import Edition, EditionState, ProposalState, RiskAnswer
-from services.redaction.domain.residual import RiskKind, make_risk
+from services.redaction.domain.residual import BY_PARAGRAPH, RiskKind, make_risk
 from services.redaction.handlers.documents.kept_values import shows_unexplained_value
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
@@ -70,7 +70,8 @@ def release(site: Site, audience: str) -> Edition:
 def test_a_kept_name_needs_a_reason_for_every_recipient(site: Site, audience: str):
     """It is one question, and approval waits for its answer."""
     keep(site, "Tilly Doyle")
-    assert [one.risk.kind for one in site.look("doc-1", audience).risks] == [KIND]
+    kinds = [one.risk.kind for one in site.look("doc-1", audience).risks]
+    assert [one for one in kinds if one not in BY_PARAGRAPH] == [KIND]
     with pytest.raises(Conflict) as refusal:
         site.approve("doc-1", audience)
     assert refusal.value.code == "risks-unanswered"
@@ -168,7 +169,7 @@ def test_an_approved_copy_is_told_by_its_answers(site: Site):
     with site.units() as uow:
         check = partial(shows_unexplained_value, edition, uow, site.vault, Actor(APPROVER, "look"))
         assert not check()
-        [answer] = uow.find(RiskAnswer)
+        [answer] = (one for one in uow.find(RiskAnswer) if one.kind == KIND)
         uow.remove(RiskAnswer, answer.id)
         assert check()
         earlier = make_risk(edition.item, RiskKind.NAME_KEPT, [(0, 11)])

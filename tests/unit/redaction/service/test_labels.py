@@ -221,6 +221,7 @@ def test_a_change_says_first_what_it_withdraws_and_only_that_is_built_again(shar
     shared.work()
     assert proved(shared) == {key: one for key, one in before.items() if key[0] == "doc-1"}
     assert shared.approve("doc-1", *BOTH) == []
+    shared.answer("doc-2", *BOTH)
     assert len(shared.approve("doc-2", *BOTH)) == 2
     shared.work()
     assert "[Clerk] took the minutes" in read(shared, "doc-2")

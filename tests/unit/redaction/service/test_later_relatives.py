@@ -2,6 +2,7 @@
 
 import pytest
 
+from services.redaction.domain.residual import BY_PARAGRAPH
 from services.redaction.handlers.released import find_in_typed_text
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Refused
@@ -76,6 +77,8 @@ def test_two_people_lift_it_for_one_relative(site):
         with pytest.raises(Refused, match="own-work"):
             site.answer(document, AUNT, person=OFFICER)
     site.answer("doc-1", AUNT)
+    assert {one.risk.kind for one in site.look("doc-2", AUNT).risks if one.open_for} <= BY_PARAGRAPH
+    site.answer("doc-2", AUNT)
     for document in ("doc-1", "doc-2"):
         site.approve(document, AUNT)
         site.work()

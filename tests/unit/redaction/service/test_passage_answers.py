@@ -57,8 +57,8 @@ def list_rows(site: Site, document: str) -> list[RiskAnswer]:
 
 def test_an_answer_carries_to_another_document_and_is_stored_there_at_approval(site: Site):
     """It keeps its author and note, is in the certificate's hash, and can be changed."""
-    submitted(site, "doc-1", f"A visit. {TOLD}".encode())
-    submitted(site, "doc-2", f"Minutes of a meeting\n{TOLD} Nothing else was noted.".encode())
+    submitted(site, "doc-1", f"Becky came.\n{TOLD}".encode())
+    submitted(site, "doc-2", f"Becky attended.\n{TOLD}\nBecky left.".encode())
     give(site, "doc-1", MOTHER, KNOWN, OTHER)
     assert (list_open(site, "doc-2", MOTHER), list_rows(site, "doc-2")) == ([], [])
     page = site.browser(APPROVER).get(f"/documents/doc-2/release?audience={MOTHER}")
@@ -78,7 +78,7 @@ def test_an_answer_carries_to_another_document_and_is_stored_there_at_approval(s
 
 def test_repeats_in_a_document_and_its_next_version_are_asked_once(site: Site):
     """The list names the question whose answer the repeat will take."""
-    submitted(site, "doc-1", f"{TOLD}\nLater on.\n{TOLD}".encode())
+    submitted(site, "doc-1", f"{TOLD}\nBecky came.\n{TOLD}".encode())
     looked = site.look("doc-1", MOTHER)
     first, second = looked.risks
     assert (first.same_as, second.same_as) == ("", first.risk.id)
@@ -87,7 +87,7 @@ def test_repeats_in_a_document_and_its_next_version_are_asked_once(site: Site):
         vault=site.vault, clock=site.clock,
     )  # fmt: skip
     assert site.approve("doc-1", MOTHER)
-    site.accept("doc-1", f"Corrected.\n{TOLD}\nAmelia said that it was damp.".encode(), version=2)
+    site.accept("doc-1", f"Becky left.\n{TOLD}\nAmelia said that it was damp.".encode(), version=2)
     assert len(site.look("doc-1", MOTHER).risks) == 2
     assert len(list_open(site, "doc-1", MOTHER)) == 1
 
@@ -148,11 +148,11 @@ def test_a_line_of_many_places_is_new_only_for_those_that_nobody_answered(site: 
     youngest, twins = "Amelia is the youngest of four.", "The family next door has twins."
     for number, text in enumerate((youngest, f"{youngest} {twins}", f"{twins}\n{youngest}"), 1):
         submitted(site, f"doc-{number}", text.encode())
-    give(site, "doc-1", MOTHER, KNOWN)
-    [line] = list_open(site, "doc-2", MOTHER)
+    give(site, "doc-1", "PUBLIC", KNOWN)
+    [line] = list_open(site, "doc-2", "PUBLIC")
     assert (len(line.risk.places), line.new_places) == (2, line.risk.places[1:])
-    give(site, "doc-2", MOTHER, KNOWN)
-    assert list_open(site, "doc-3", MOTHER) == []
+    give(site, "doc-2", "PUBLIC", KNOWN)
+    assert list_open(site, "doc-3", "PUBLIC") == []
 
 
 def test_nothing_carries_into_own_work_or_out_of_a_withdrawn_document(site: Site):
@@ -187,7 +187,7 @@ def test_a_carried_reason_for_a_kept_name_lets_the_copy_be_built(site: Site):
 
 def test_withholding_that_leaves_a_question_open_is_one_notice(site: Site):
     """The page never says that there is a problem and a success."""
-    path = submitted(site, "doc-1", f"{TOLD} Noah said that he was hungry.".encode())
+    path = submitted(site, "doc-1", f"{TOLD}\nNoah said that he was hungry.".encode())
     key = site.look("doc-1", MOTHER).risks[0].risk.id
     form = {f"withhold-{key}": MOTHER, f"why-{key}": "disclosure"}
     page = said(send(site.browser(APPROVER), path, "approve", 409, audience=MOTHER, **form))

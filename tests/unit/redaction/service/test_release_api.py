@@ -36,23 +36,23 @@ def site(make_database, clock) -> Site:
 
 # --- residual risks -------------------------------------------------------------------------------
 def test_approval_for_a_family_waits_for_an_answer_to_every_residual_risk_by_api(site: Site):
-    """Two lines to answer, for the family and not for the Panel; then it goes."""
+    """Three lines to answer, for the family and not for the Panel; then it goes."""
     path = submitted(site, "doc-1", TELLING)
     body = {"audiences": WANTED}
     problem = ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
     assert problem["code"] == "risks-unanswered"
     query = f"{path}/risks?audience=FAMILY:Mother&audience=PANEL"
     seen = ask(site, OFFICER, "GET", query, 200)
-    assert [one["kind"] for one in seen["risks"]] == ["siblings", "quote"]
+    assert [one["kind"] for one in seen["risks"]] == ["quote", "subject-unknown", "about-a-child"]
     assert seen["risks"][0]["open_for"] == ["FAMILY:Mother"]
     assert "Examiner" not in str(seen)
-    first, second = (one["id"] for one in seen["risks"])
+    first, *rest = (one["id"] for one in seen["risks"])
     given = [{"risk": first, "reason": "needed-for-learning", "note": "Said by Becky herself"}]
     ask(site, OFFICER, "POST", f"{path}/risks", 404, {**body, "answers": given})
     answered = ask(site, APPROVER, "POST", f"{path}/risks", 200, {**body, "answers": given})
     assert answered == {"changed": 1}
     ask(site, APPROVER, "POST", f"{path}/approvals", 409, body)
-    given = [{"risk": second, "reason": "already-public"}]
+    given = [{"risk": one, "reason": "already-public"} for one in rest]
     ask(site, APPROVER, "POST", f"{path}/risks", 200, {**body, "answers": given})
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, body)["editions"]) == 2
 
@@ -105,7 +105,10 @@ def test_answers_are_asked_again_when_what_is_visible_changes(site: Site):
     ask(site, OFFICER, "POST", "/documents/doc-1/decisions", 200, keep)
     site.submit("doc-1")
     seen = ask(site, APPROVER, "GET", "/documents/doc-1/risks?audience=FAMILY:Mother", 200)
-    assert [one["kind"] for one in seen["risks"] if one["open_for"]] == ["name-kept"]
+    assert [one["kind"] for one in seen["risks"] if one["open_for"]] == [
+        "name-kept",
+        "other-person",
+    ]
 
 
 def test_whoever_decided_may_not_answer(site: Site):
@@ -389,6 +392,7 @@ def test_a_child_is_a_recipient_only_when_one_was_named(site: Site):
         audience="FAMILY:Sibling 1",
     )  # fmt: skip
     body = {"audiences": ["FAMILY:Sibling 1"]}
+    site.answer("doc-1", "FAMILY:Sibling 1")
     assert len(ask(site, APPROVER, "POST", f"{path}/approvals", 202, body)["editions"]) == 1
     site.work()
     assert [one.state for one in site.editions("doc-1")] == [EditionState.PROVED]

@@ -56,12 +56,12 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     there = f"{PATH}/release?audience=FAMILY:Mother&audience=PANEL"
     names = ANSWER.findall(text)
     wrong = approver.post(there, there, 422, **dict.fromkeys(names, ""))
-    assert wrong.count("Choose a reason: ") == 4, "on top and at each field"
+    assert wrong.count("Choose a reason: ") == 6, "on top and at each field"
     notes = {name.replace("reason", "note"): "Said by Becky" for name in names}
     given = dict.fromkeys(names, "already-public")
     text = approver.post(there, there, **given, **notes)
     assert "Your answers are on the record" in text
-    assert text.count("It is public already</strong>. Said by Becky") == 2
+    assert text.count("It is public already</strong>. Said by Becky") == 3
     site.see_pages("doc-1")
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "2 copies are being built" in done

@@ -56,6 +56,7 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     submitted(site, "doc-1", PLAIN)
     approver = site.browser(APPROVER)
     assert "Waits for approval" in queue(approver)[0]
+    site.answer("doc-1", *BOTH)
     send(approver, PATH, "approve", audience=BOTH)
     assert "Released to 0 of 2" in queue(approver)[0]
     site.work()
@@ -154,6 +155,7 @@ def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site:
     assert "Document 1 was approved. 2 copies are being built" in page
     assert "Second reading of Document 2" in page
     assert ticked(page) == ["REVIEWER"]
+    site.answer("doc-2", *BOTH)
     assert "<title>Documents" in send(approver, second, "approve", audience=BOTH)
 
 

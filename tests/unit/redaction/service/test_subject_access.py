@@ -123,17 +123,17 @@ def test_a_foster_carer_is_not_named(site: Site):
 @pytest.mark.parametrize(
     ("text", "another", "both"),
     [
-        (RECORD, HIS.replace(". He", ".|He").split("|"), []),
+        (RECORD, [HIS], []),
         ("Rebecca Ashworth came. She was well. Blood was taken.", [], []),
         ("Liam Quarrie\n\nDiagnosis: psychosis", ["Liam Quarrie", "Diagnosis: psychosis"], []),
         ("Father A takes methadone.", ["Father A takes methadone."], []),
-        ("Liam Quarrie came. Mother has cancer.", ["Liam Quarrie came.", "Mother has cancer."], []),
-        ("Rebecca Ashworth came. Her partner has HIV.", [], ["Her partner has HIV."]),
+        ("Liam Quarrie came. Mother has cancer.", ["Liam Quarrie came. Mother has cancer."], []),
+        ("Rebecca Ashworth came. Her partner has HIV.", [], ["Rebecca Ashworth came. Her partner has HIV."]),
         ("Liam Quarrie hid it from Rebecca Ashworth.", [], ["Liam Quarrie hid it from Rebecca Ashworth."]),
-        ("Liam Quarrie left.\n\nRebecca Ashworth came. He has HIV.", ["Liam Quarrie left."], ["He has HIV."]),
+        ("Liam Quarrie left.\n\nRebecca Ashworth came. He has HIV.", ["Liam Quarrie left."], ["Rebecca Ashworth came. He has HIV."]),
     ],
 )  # fmt: skip
-def test_sentences_about_other_people_are_questions(site: Site, text, another, both):
+def test_paragraphs_about_other_people_are_questions(site: Site, text, another, both):
     """So are those that may be about her and another adult, and a pronoun after another's name."""
     submitted(site, "doc-1", text.encode())
     assert list_asked(site, text, "about-another") == another
@@ -181,7 +181,7 @@ def test_all_of_them_are_withheld_from_her_at_once(site: Site):
 @pytest.mark.usefixtures("without_ocr")
 def test_an_answer_of_its_own_comes_before_the_answer_for_all(site: Site):
     """Without either, nothing is approved."""
-    submitted(site, "doc-1", HIS.encode())
+    submitted(site, "doc-1", HIS.replace(". He", ".\n\nHe").encode())
     assert "Choose a reason" in answer_on_page(site, 422)
     _, second = (one.risk.id for one in site.look("doc-1", HER).risks)
     answer_on_page(site, about_another="withhold", **{second: "known-to-recipient"})
@@ -190,8 +190,8 @@ def test_an_answer_of_its_own_comes_before_the_answer_for_all(site: Site):
 
 
 def test_all_of_them_are_disclosed_with_one_reason(site: Site):
-    """More than a page lists; each sentence has the reason on the record."""
-    submitted(site, "doc-1", ("Liam Quarrie came." + " He left." * 120).encode())
+    """More than a page lists; each paragraph has the reason on the record."""
+    submitted(site, "doc-1", ("Liam Quarrie came." + "\n\nHe left." * 120).encode())
     answer_on_page(site, about_another="consent-given")
     risks = site.look("doc-1", HER).risks
     assert [one.answers[HER].answer for one in risks] == ["consent-given"] * 121

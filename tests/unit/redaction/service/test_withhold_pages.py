@@ -15,7 +15,7 @@ RELEASE = f"/documents/doc-1/release?audience={FATHER}&audience={MOTHER}"
 @pytest.fixture
 def site(make_database, clock):
     """A document with a disclosure and a neighbour's report."""
-    return opened(make_database, clock, TEXT + b" A neighbour rang about <b>noise</b>.")
+    return opened(make_database, clock, TEXT + b"\n\nA neighbour rang about <b>noise</b>.")
 
 
 def passages(site):

@@ -1,12 +1,14 @@
 """Passages withheld from chosen recipients, with real readers, editions and verifier."""
 
 import shutil
+from dataclasses import replace
 from io import BytesIO
 
 import pytest
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.passages import EVERY_RELATIVE, TO_THE_END
-from services.redaction.domain.records import EditionState, SpotState
+from services.redaction.domain.records import EditionState, Review, SpotState
 from services.redaction.domain.residual import RiskKind
 from services.redaction.engine import pipeline
 from services.redaction.handlers.deciding import withholding
@@ -116,6 +118,7 @@ def test_a_change_after_approval_voids_it_for_those_it_concerns(make_database, c
     assert [one["audience"] for one in site.sent("edition.withdrawn")] == [FATHER]
     assert "bedroom door" in words_of(*proved(site, "REVIEWER"))
 
+    site.answer("doc-1", FATHER)  # the rest of its paragraph reads otherwise now
     site.approve("doc-1", FATHER)
     with pytest.raises(Conflict, match="review-not-open"):
         site.do(withholding.unwithhold, "doc-1", key, person="per-other", at_approval=True)
@@ -179,6 +182,10 @@ SAID = {
 def test_each_relative_is_asked_about_what_others_said(make_database, clock):
     """Not about their own words, a professional's, or what is withheld from them."""
     site = opened(make_database, clock, " ".join(SAID).encode())
+    with site.units() as uow:  # in an own paper, which is asked about by the sentence
+        uow.save(replace(uow.get(Review, "doc-1"), agency=PARTNERSHIP))
+        uow.commit()
+    site.hear("document.written", document="doc-1", people=["per-author"], audience="")
     (item,) = site.items("doc-1")
     text = text_of(site, item)
 

@@ -1,0 +1,1 @@
+"""Who is meant by each name in a text, of all the people in its case."""

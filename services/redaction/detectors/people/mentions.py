@@ -1,0 +1,142 @@
+"""The names of one text, each with what the words beside it say of its person."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from services.redaction.detectors.entities.posts import find_role
+from services.redaction.detectors.ner.words import is_given_name, is_listed_name
+from services.redaction.detectors.registered.name_fit import split_name
+from services.redaction.detectors.tables import cues, heads
+from services.redaction.domain.kinship import name_kin
+from services.redaction.domain.name_forms import NameForm
+from services.redaction.domain.person_labels import forms_in
+from services.redaction.domain.spans import Span
+
+_REACH = 32
+_RELATION = cues.any_of(cues.RELATIONS)
+_WORD_BEFORE = re.compile(r"(?<![\w-])([A-Za-z-]+)(\.?[ \n]|[,:] | \()\Z")
+_KIN_AFTER = re.compile(
+    rf"(?i)(?: \(|, (?=his |her |the|an? ))(?:[\w'\u2019]+ ){{0,2}}({_RELATION})[),.]"
+)
+_CLOSED = re.compile(r"[,.;)\n]| \(|\Z")
+_STOP = re.compile(r"[.!?][\"'\u201d\u2019)]*\s+(?![a-z])|\n(?![a-z])")
+_BREAK = re.compile(r"\n\s*\n|[.!?][\"'\u201d\u2019)]*\n|\t[^\t\n]*\n")
+_LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
+_SURNAMES = re.compile(r"(?i)\b(?:sur|last ?|family )name\b")
+_ENDS_CELL = re.compile(r"[\t\n]|\Z")
+_ENDS_ENTRY = re.compile(r"[;.\t\n]|,? [(\d-]|\Z")
+
+
+class Mention(NamedTuple):
+    """A name in a text. ``words`` are its given, middle and last names, as far as it has them.
+
+    ``kin`` and ``post`` stand right beside it. Sentences and paragraphs are counted from the start.
+    Each half of a ``joined`` name has the words of both.
+    """
+
+    span: Span
+    words: tuple[str, ...]
+    form: NameForm
+    title: str
+    kin: str
+    post: str
+    sentence: int
+    paragraph: int
+    joined: bool = False
+
+    @property
+    def is_full(self) -> bool:
+        """Whether it has a first and a last name, and neither is an initial."""
+        return len(self.words) > 1 and len(self.words[0]) > 1 and len(self.words[-1]) > 1
+
+
+def read_mentions(text: str, spans: Sequence[Span]) -> list[Mention]:
+    """One for each of these spans, which are names and in order."""
+    found, sentence, paragraph, done = [], 0, 0, 0
+    for span, form in zip(spans, forms_in(text, [one[:2] for one in spans]), strict=True):
+        sentence += len(_STOP.findall(text, done, span.start))
+        paragraph += bool(_BREAK.search(text, done, span.start))
+        title, words = split_name(text[span.start : span.end])
+        found.append(
+            Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
+        )
+        done = span.end
+    return _join_halves(text, found)
+
+
+def _read_cues(text: str, span: Span, title: str) -> tuple[str, str, str]:
+    """Title, kinship and post. In "With her aunt, Jo left", Jo is no aunt."""
+    before = _WORD_BEFORE.search(text, max(0, span.start - _REACH), span.start)
+    word, gap = (before[1].lower(), before[2]) if before else ("", "")
+    if before and before[1][0].isupper() and word in cues.PLAIN_TITLES and gap[0] in ". \n":
+        title = title or word
+    is_owner = text.startswith(("'s", "\u2019s"), span.end)
+    if is_owner or gap[:1] in ".\n" or (gap != " " and not _CLOSED.match(text, span.end)):
+        word = ""
+    after = _KIN_AFTER.match(text, span.end)
+    lead = text[span.start : span.end].lower().split()[:-1]
+    kin = _find_first((*lead[:1], after[1].lower() if after else "", word), cues.RELATIONS)
+    has_post = word in heads.ROLE_NOUNS or title in heads.STAFF_TITLES
+    post = find_role(text, *span[:2]) if has_post or text.startswith(" (", span.end) else ""
+    if before and gap == " " and before[1].isupper():
+        post = post or heads.STAFF_TITLES.get(word, "")
+    return title, name_kin(kin), "" if kin else post
+
+
+def _find_first(words: Iterable[str], among: frozenset[str]) -> str:
+    return next(filter(among.__contains__, words), "")
+
+
+def _join_halves(text: str, found: list[Mention]) -> list[Mention]:
+    whole = {(one.words[0], one.words[-1]) for one in found if one.is_full}
+    whole |= {half for first, last in whole for half in ((first, ""), ("", last))}
+    heading = _SURNAMES.search(text) if "\t" in text else None
+    headed = heading.end() if heading else len(text)
+    for at in range(1, len(found)):
+        one, two = found[at - 1 : at + 1]
+        in_list = at > 1 and text[found[at - 2].span.end : one.span.start] == ", "
+        if not in_list and (halves := _order_halves(text, one, two, whole, headed)):
+            given, last = halves
+            words, form = given.words + last.words, NameForm(given.form.words + last.form.words)
+            found[at - 1 : at + 1] = (
+                half._replace(words=words, form=form, joined=True) for half in (one, two)
+            )
+    return found
+
+
+def _order_halves(
+    text: str, one: Mention, two: Mention, whole: set[tuple[str, str]], headed: int
+) -> tuple[Mention, Mention] | None:
+    """First name and surname, if two neighbours are those of one person.
+
+    ``whole`` are the text's full names, and their halves. Below ``headed``, a table has a column
+    of surnames.
+    """
+    gap = text[one.span.end : min(two.span.start, one.span.end + 3)]
+    if gap not in {", ", "\t", " ", "\n"} or {len(one.words), len(two.words)} != {1}:
+        return None
+    if two.title or (gap == ", " and (one.title or _LIST_GOES_ON.match(text, two.span.end))):
+        return None
+    orders = [(two, one)] if gap == ", " else [(one, two), (two, one)][: 1 + (gap == "\t")]
+    ends = {", ": _ENDS_ENTRY, "\t": _ENDS_CELL if headed <= one.span.start else None}.get(gap)
+    for given, last in orders:
+        if given.words + last.words in whole:
+            return given, last
+    if one.title or not ends or not ends.match(text, two.span.end):
+        return None
+    is_entry = gap == ", " and text.endswith("; ", 0, one.span.start)
+    for given, last in orders:
+        [first], [surname] = given.words, last.words
+        may_lead = (surname, "") in whole or (is_given_name(surname) and not is_entry)
+        is_surname = ("", surname) in whole or (not may_lead and surname[1:])
+        is_first = (
+            is_entry
+            or is_given_name(first)
+            or (("", surname) in whole and not is_listed_name(first))
+        )
+        if is_surname and is_first and first != surname:
+            return given, last
+    return None

@@ -1,0 +1,133 @@
+"""Which of a case's people each name in a text can mean.
+
+A name is one person's only where the evidence leaves nobody else. In its order, that is: a title,
+a kinship word or post beside the name, who was just named in full, whose typed name it is, and who
+else appears in the text. Evidence that disagrees leaves a doubt.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Sequence
+from typing import NamedTuple
+
+from services.redaction.detectors.ner.words import is_given_name
+from services.redaction.detectors.people.everybody import Everybody
+from services.redaction.detectors.people.mentions import Mention
+from services.redaction.detectors.registered.name_fit import Fit, Person
+from services.redaction.detectors.tables import cues
+
+_RECENT = 3  # sentences
+_MOST_SLIPS = 2  # a spelling that comes more often is a name of its own
+_OUTSIDE = cues.FAR_KIN.difference({"boyfriend", "girlfriend", "fiance", "fiancee"}).difference(
+    {"grandson", "granddaughter", "grandchild", "niece", "nephew"}
+) | {"lodger", "neighbour", "landlord", "babysitter"}
+"""What the household's own people are seldom called."""
+_Fits = dict[Person, Fit]
+
+
+class Candidates(NamedTuple):
+    """The ``people`` whom a name may mean, and whether it may be ``another`` who is on no list."""
+
+    people: tuple[Person, ...]
+    another: bool = False
+
+
+def resolve_mentions(
+    mentions: Sequence[Mention], everybody: Everybody, match: Callable[[Mention], Collection[str]]
+) -> Iterator[Candidates]:
+    """The candidates of each mention of one text, in order.
+
+    ``match`` gives the labels of the entries that the register's matcher finds in a mention.
+    """
+    spellings = Counter(one.words for one in mentions)
+    fits = [_list_fits(one, everybody, match(one), spellings[one.words]) for one in mentions]
+    sure = [_find_only(its) for its in fits]
+    present = set(filter(None, sure))
+    beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
+    last: dict[Person, Mention] = {}
+    for mention, its, only in zip(mentions, fits, sure, strict=True):
+        recent = {
+            one
+            for one in its.keys() & last.keys()
+            if last[one].paragraph == mention.paragraph
+            and mention.sentence - last[one].sentence <= _RECENT
+        }
+        if only:
+            left = [only]
+        elif len(told := _select_by_cue(mention, its)) == 1 and (not recent or told[0] in recent):
+            left = told
+        elif told or any((mention.sentence, one) in beside for one in its):
+            # "Leanne Pugh visited Leanne" speaks of two.
+            left = sorted({*_select_best(its), *told, *recent})
+        else:
+            left = _weigh(its, recent, present)
+        if only and mention.is_full:
+            last[only] = mention
+        yield Candidates(tuple(left), all(_is_unlikely(mention, one, its[one]) for one in left))
+
+
+def _list_fits(
+    mention: Mention, everybody: Everybody, matched: Collection[str], count: int
+) -> _Fits:
+    words, title = mention.words, mention.title
+    fits = {one: one.judge_name(words, title) for one in everybody.list_bearers(words)}
+    if not (mention.is_full and (mention.joined or any(fits.values()))):
+        for one in filter(None, map(everybody.registered.get, matched)):
+            fits[one] = fits.get(one) or _judge_match(words, one)
+    if len(words) == 1 and not any(fits.values()) and not title and count <= _MOST_SLIPS:
+        fits = dict.fromkeys(everybody.list_near(words[0]), Fit.POSSIBLE)
+    titled = {one: min(fit, one.judge_title(title)) for one, fit in fits.items()}
+    # A first name or an initial says more than a title, unless it leaves several.
+    if len(words) == 1 or (any(titled.values()) and sum(map(bool, fits.values())) > 1):
+        fits = titled
+    return {one: fit for one, fit in fits.items() if fit}
+
+
+def _judge_match(words: tuple[str, ...], person: Person) -> Fit:
+    """Of what only the matcher gives to a person: "Bryan" may be Brian, or a Bryan."""
+    is_other = (
+        words and is_given_name(words[0]) and person.judge_name(words[:1], "") < Fit.GENERATED
+    )
+    return Fit.POSSIBLE if is_other else Fit.GENERATED
+
+
+def _find_only(fits: _Fits) -> Person | None:
+    return next(iter(fits)) if len(fits) == 1 else None
+
+
+def _select_best(fits: _Fits) -> list[Person]:
+    return [one for one, fit in fits.items() if fit == max(fits.values())]
+
+
+def _select_by_cue(mention: Mention, fits: _Fits) -> list[Person]:
+    """Those who are known to be what the words beside a name say."""
+    if mention.post:
+        staff = [one for one in fits if one.post or mention.title in one.cues]
+        return [one for one in staff if one.post == mention.post] or staff
+    return [one for one in fits if mention.kin in one.cues]
+
+
+def _weigh(fits: _Fits, recent: set[Person], present: set[Person]) -> list[Person]:
+    best = _select_best(fits)
+    if recent:
+        return [one for one in best if one in recent] or sorted({*best, *recent})
+    likely = {one for one in fits if one in present or one.is_household}
+    if len(best) == 1 and best[0].entry and all(one.entry for one in fits):
+        return best
+    if not present.isdisjoint(best):
+        return [one for one in best if one in likely]
+    if likely.isdisjoint(best):  # only other records have whoever fits best
+        return sorted({*best, *likely})
+    return sorted({*best, *(one for one in likely & present if fits[one] > Fit.POSSIBLE)})
+
+
+def _is_unlikely(mention: Mention, person: Person, fit: Fit) -> bool:
+    """Whether a name, or the words beside it, suggest somebody else."""
+    if mention.kin in person.cues:
+        return False
+    has_post = mention.post and not person.post and mention.title not in person.cues
+    is_outsider = mention.kin in _OUTSIDE and person.is_household
+    return fit is Fit.POSSIBLE or (
+        not mention.is_full and bool((person.entry and has_post) or is_outsider)
+    )

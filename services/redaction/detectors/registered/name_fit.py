@@ -1,0 +1,120 @@
+"""What is known of a person, and how well a name or a title fits them."""
+
+from __future__ import annotations
+
+import re
+from enum import IntEnum
+from functools import lru_cache
+from typing import NamedTuple
+
+from services.redaction.detectors.scoring.names import parse_name, parts
+from services.redaction.detectors.tables import cues, heads
+from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.domain.kinship import name_kin
+from services.redaction.domain.labels import without_number
+from services.redaction.domain.name_forms import NameForm, shortens
+from services.redaction.domain.register import Entry
+from services.redaction.domain.roles import is_professional
+
+_SEXES = {
+    **dict.fromkeys((*cues.MALE_KIN, "male", "mr", "master", "sir", "lord"), "m"),
+    **dict.fromkeys(
+        (*cues.FEMALE_KIN, "female", "mrs", "ms", "miss", "lady", "madam", "dame"), "f"
+    ),
+}
+_GROWN = frozenset({"mr", "mrs"})
+_WHOSE = re.compile(r"[a-z]+(?: [a-z0-9])?['\u2019]s\b|\b(?:of|to|for)\b[^;]*")
+_HOUSEHOLD = frozenset({"child", "baby", "sibling", "parent", "mother", "father", "carer"})
+
+_POSSESSIVE = re.compile(r"['\u2019][sS]?\Z")
+_INITIAL = re.compile(r"(?<=\b[A-Z])\.(?=[A-Z])")
+
+
+@lru_cache(8192)
+def split_name(written: str) -> tuple[str, tuple[str, ...]]:
+    """The title and the words of a name, folded, with the surname last."""
+    if re.fullmatch("[A-Z]{2}", written):
+        return "", tuple(written.lower())
+    name = parse_name(_INITIAL.sub(" ", _POSSESSIVE.sub("", " ".join(written.split()))))
+    return name.title, tuple(filter(None, (name.given, *name.middle, name.surname)))
+
+
+class Fit(IntEnum):
+    """How well a name fits a person."""
+
+    NONE = 0
+    POSSIBLE = 1  # a middle name, or another name that is spelt nearly like theirs
+    GENERATED = 2  # a nickname or a misspelling
+    TYPED = 3
+
+
+class Person(NamedTuple):
+    """Somebody with the register's label ``entry``, or else whose label the case keeps by ``form``.
+
+    ``cues`` are their titles, and the words that say what they are: "mother", "lodger".
+    """
+
+    entry: str
+    form: str
+    names: tuple[tuple[str, ...], ...]
+    cues: tuple[str, ...]
+    post: str
+
+    @property
+    def sex(self) -> str:
+        """As far as their cues agree on it: "m", "f" or nothing."""
+        told = {_SEXES[one] for one in self.cues if one in _SEXES}
+        return told.pop() if len(told) == 1 else ""
+
+    @property
+    def is_household(self) -> bool:
+        """Whether any record of the case may speak of them without naming them in full."""
+        return bool(self.entry) and not _HOUSEHOLD.isdisjoint(self.cues)
+
+    def list_words(self) -> set[str]:
+        """Every single word by which they may be meant, and their initials."""
+        found = {part for name in self.names for word in name for part in (word, *parts(word))}
+        found.update(*(NICKNAMES.get(name[0], ()) for name in self.names))
+        return found | {name[0][0] + name[-1][0] for name in self.names if name[1:]}
+
+    def judge_name(self, words: tuple[str, ...], title: str) -> Fit:
+        """How well some words fit their names."""
+        return max((_judge(words, title, name) for name in self.names), default=Fit.NONE)
+
+    def judge_title(self, title: str) -> Fit:
+        """The best that a surname with this title can fit: "Mr Okafor" is no mother or child."""
+        if title in self.cues or title not in _SEXES:
+            return Fit.TYPED
+        is_young = title in _GROWN and self.entry and not {"child", "baby"}.isdisjoint(self.cues)
+        if is_young or self.sex not in {"", _SEXES[title]}:
+            return Fit.NONE
+        if self.entry and title not in {"miss", "master"} and {"sibling", "child"} & {*self.cues}:
+            return Fit.POSSIBLE
+        has_another = any(
+            one in cues.PLAIN_TITLES or one in heads.STAFF_TITLES for one in self.cues
+        )
+        return Fit.GENERATED if has_another else Fit.TYPED
+
+
+def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:
+    said = " ".join(words)
+    if said == name[-1] or said in parts(name[-1]):
+        return Fit.TYPED
+    if words[1:]:
+        turned = [(*words[1:], words[0])] if words[0][1:] else []
+        fits = any(shortens(NameForm(one), NameForm(name)) for one in (words, *turned))
+        return Fit.TYPED if fits or words == name[: len(words)] else Fit.NONE
+    if said == name[0]:
+        return Fit.POSSIBLE if title in cues.PLAIN_TITLES else Fit.TYPED
+    if said in parts(name[0]) or said in NICKNAMES.get(name[0], ()):
+        return Fit.GENERATED
+    return Fit.POSSIBLE if said in name else Fit.NONE
+
+
+def describe_entry(entry: Entry) -> Person:
+    """A registered person. By its label, "Father's partner" is no father."""
+    names = [split_name(one) for one in entry.names]
+    said = re.findall("[a-z]+", _WHOSE.sub(" ", f"{entry.label}; {entry.role}".lower()))
+    told = {*said, *map(name_kin, said), *(title for title, _ in names)} - {""}
+    post = without_number(entry.label) if is_professional(entry.role) else ""
+    return Person(entry.label, "", tuple(its for _, its in names if its), tuple(sorted(told)), post)

@@ -1,0 +1,207 @@
+"""Gives each name in a file the label of the person whom it means, or an uncertain one.
+
+What comes out follows from the words and the case's people, so it can be worked out again from its
+own result. A name that only one unregistered person can bear is left for ``policy.labelled``.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Sequence
+from functools import cache, partial
+
+from services.redaction.detectors.entities.posts import find_role
+from services.redaction.detectors.people.everybody import (
+    Everybody,
+    describe_stranger,
+    list_strangers,
+)
+from services.redaction.detectors.people.mentions import Mention, read_mentions
+from services.redaction.detectors.people.resolver import Candidates, resolve_mentions
+from services.redaction.detectors.registered.matcher import REGISTERED
+from services.redaction.detectors.registered.name_fit import Person
+from services.redaction.detectors.registered.naming import is_shared_name
+from services.redaction.domain import person_labels
+from services.redaction.domain.labels import Labeller, without_number
+from services.redaction.domain.name_forms import NameForm, owners
+from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.policy import is_numbered
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import (
+    BY_HAND,
+    BY_RESOLVER,
+    BY_SENDER,
+    BY_VERIFIER,
+    SPREAD,
+    Category,
+    Reason,
+    Span,
+)
+from services.redaction.domain.uncertain_labels import SURNAME, write_uncertain
+
+Identified = tuple[Span, tuple[str, ...]]
+"""A name's span and, if it is in doubt, the labels of those whom it may mean."""
+_LEFT_ALONE = frozenset({BY_HAND, BY_SENDER, BY_VERIFIER, *SPREAD})
+_OF_FAMILY = re.compile(r"(?i) (?:family|household|children|siblings|twins)\b")
+_RUNS_ON = re.compile(r" ?/|, (?:[a-z]+ ){1,3}to [a-z]")
+_DOUBTED = 0.55
+
+
+def list_named(text: str, spans: Iterable[Span]) -> list[tuple[Person, list[int]]]:
+    """The unregistered people whom a file names in full, each with the starts of those names."""
+    return list_strangers(read_mentions(text, [*_doubt_posts(text, spans).values()]))
+
+
+def identify_names(
+    text: str,
+    spans: Iterable[Span],
+    register: Register,
+    others: Iterable[Person],
+    labeller: Labeller,
+) -> dict[Span, Identified]:
+    """What each of a file's names is to be; ``others`` are the people of the case's other files."""
+    names = _doubt_posts(text, spans)
+    mentions = read_mentions(text, [*names.values()])
+    own = [one for one, _ in list_strangers(mentions)]
+    everybody = Everybody(register.entries, (*own, *others))
+    list_bearers = cache(partial(REGISTERED.list_bearers, register=register))
+
+    def match(one: Mention) -> Collection[str]:
+        if one.span.detector != REGISTERED.name:
+            return ()
+        return list_bearers(text[one.span.start : one.span.end]) or (one.span.entry,)
+
+    found = dict(zip(mentions, resolve_mentions(mentions, everybody, match), strict=True))
+    homes = owners(one.form for one in mentions if is_numbered(one.span) and not one.joined)
+    here = {one.form for one in own}
+    changing = {
+        one: its
+        for one, its in found.items()
+        if one.span.detector not in _LEFT_ALONE
+        and one.words
+        and not _stands(one, its, homes.get(one.form), here)
+    }
+    label = _prepare_labels(mentions, changing, register, labeller)
+    return {
+        span: _describe(text, one, changing[one], register, label)
+        if one in changing
+        else (one.span, ())
+        for span, one in zip(names, mentions, strict=True)
+    }
+
+
+def _doubt_posts(text: str, spans: Iterable[Span]) -> dict[Span, Span]:
+    """The names in order, each as it is or without a post that only one loose phrase gives it.
+
+    Neither "Imogen, support worker to visit" nor "Imogen/Clerk" says what Imogen is.
+    """
+    names = sorted(one for one in spans if one.category in PEOPLE)
+    staff = {one for one in names if one.category is Category.STAFF and is_numbered(one)}
+    given = Counter(text[one.start : one.end] for one in staff if not _RUNS_ON.match(text, one.end))
+
+    def doubt(one: Span) -> Span:
+        if one not in staff or given[text[one.start : one.end]]:
+            return one
+        if find_role(text[: one.end], *one[:2]) or not find_role(text, *one[:2]):
+            return one
+        sure = min(one.confidence, _DOUBTED)
+        return one._replace(
+            category=Category.PERSON, label="Person", reason=Reason.THIRD_PARTY, confidence=sure
+        )
+
+    return {one: doubt(one) for one in names}
+
+
+def _stands(mention: Mention, found: Candidates, home: NameForm | None, here: set[str]) -> bool:
+    """Whether a span says what the resolver found already, or the resolver knows no better."""
+    span, people = mention.span, found.people
+    if span.detector == REGISTERED.name:
+        if not people:
+            return not (mention.title or mention.joined or is_shared_name(span))
+        is_theirs = [one.entry for one in people] == [span.label] and not span.entry
+        return is_theirs and mention.is_full  # see ``person_labels.owned``
+    if not is_numbered(span) or mention.joined or people[1:] or any(one.entry for one in people):
+        return False
+    if not people or found.another or people[0].form not in here:
+        return home is not None
+    return home is not None and (home.key == people[0].form or home == mention.form)
+
+
+def _prepare_labels(
+    mentions: Sequence[Mention],
+    changing: dict[Mention, Candidates],
+    register: Register,
+    labeller: Labeller,
+) -> Callable[[Person], str]:
+    """What labels a person. The file's unregistered people are numbered in its order."""
+
+    def describe(person: Person) -> person_labels.Mention:
+        return person_labels.Mention(NameForm.from_key(person.form), person.post or "Person")
+
+    @cache
+    def label_in_order() -> None:
+        labeller.avoid(one.label for one in register.entries)
+        labeller.avoid(one.span.label for one in mentions if one.span.detector == BY_HAND)
+        met = []
+        for one in mentions:
+            if one in changing and one.joined:
+                met += [describe(who) for who in changing[one].people if not who.entry]
+            elif one not in changing and is_numbered(one.span):
+                met.append(person_labels.Mention(one.form, without_number(one.span.label)))
+        person_labels.label_people(met, labeller)
+
+    def label(person: Person) -> str:
+        if person.entry:
+            return person.entry
+        label_in_order()
+        if len(person.names[0]) == 1:  # whoever it is, it is none of their namesakes
+            key = f"?|{person.form}"
+            if key not in labeller.assigned:
+                labeller.keep(key, labeller.unused(person.post or "Person"))
+            return labeller.assigned[key]
+        return person_labels.label_people([describe(person)], labeller)[0]
+
+    return cache(label)
+
+
+def _describe(
+    text: str,
+    mention: Mention,
+    found: Candidates,
+    register: Register,
+    label: Callable[[Person], str],
+) -> Identified:
+    span, people = mention.span, list(found.people)
+    is_match = span.detector == REGISTERED.name
+    span = span._replace(entry="", detector=span.detector if is_match else BY_RESOLVER)
+    if _is_family(text, mention, people):
+        return span._replace(label=SURNAME), ()
+    if is_match and not (people or mention.title or mention.joined):  # known by its surroundings
+        return span._replace(label=write_uncertain(())), REGISTERED.find_candidates("", register)
+    # Only the register's matcher lets a relative read a name as their own.
+    is_unmatched = not is_match and any(one.entry for one in people)
+    if not people or found.another or (is_unmatched and not people[1:]):
+        people.append(describe_stranger(mention.form, [mention]))
+    labels = tuple(dict.fromkeys(map(label, people)))
+    if not labels[1:] and people[0].entry:
+        category, name, reason, entry = REGISTERED.describe_people(labels, register)
+        return span._replace(category=category, label=name, reason=reason, entry=entry), ()
+    span = span._replace(
+        category=Category.STAFF if all(p.post for p in people) else Category.PERSON
+    )
+    if labels[1:]:
+        return span._replace(label=write_uncertain(labels)), tuple(sorted(labels))
+    return span._replace(label=labels[0]), ()
+
+
+def _is_family(text: str, mention: Mention, people: Sequence[Person]) -> bool:
+    """Whether a surname stands for all who bear it: "the Wardles", "the Wardle family"."""
+    start, end = mention.span[:2]
+    if mention.words[1:] or mention.title or not people:
+        return False
+    surnames = {
+        name[-1] + plural for p in people for name in p.names if name[1:] for plural in ("", "s")
+    }
+    is_led = text[max(0, start - 4) : start].lower() == "the "
+    return mention.words[0] in surnames and (is_led or bool(_OF_FAMILY.match(text, end)))

@@ -1,0 +1,72 @@
+"""Saying who is meant, and deciding a relative's paragraphs, in a browser."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import expect
+
+from services.redaction.domain.passages import Passage
+from tests.browser import approval_steps
+from tests.builders.browser.redaction import served
+from tests.builders.redaction.site import APPROVER, OFFICER, submitted
+
+pytestmark = [pytest.mark.server, pytest.mark.slow]
+__all__ = ["served"]
+
+PARAGRAPHS = (
+    "Liam Doyle said that he had lost his job.",
+    "Rebecca Ashworth has been drinking since the spring. She missed two reviews.",
+    "The core group will meet every four weeks.",
+    "A neighbour rang about the noise.",
+)
+_READ_LABEL = "one => getComputedStyle(one, '::before').content"
+
+
+def test_an_officer_says_who_is_meant_in_each_place(served):
+    """In a list, on the page and in the table; the label stands beside the name."""
+    text = "Liam Holt (school nurse) came.\n\nLiam saw the bruise.\n\nLiam did not report it."
+    served.site.accept("doc-1", text.encode())
+    officer = served.visit(OFFICER, "/documents/doc-1")
+    page, marks = officer.page, officer.page.locator("[data-mark]")
+    marks.nth(1).click()
+    officer.reads("Who is this: Father B or School Nurse 1?")
+    officer.look("a doubtful name")
+    page.keyboard.press("Shift+I")
+    page.get_by_role("radio", name="Father B").check()
+    page.locator("select").last.select_option("School Nurse 1")
+    officer.look("who is this")
+    page.get_by_role("button", name="Save the answers").click()
+    assert marks.nth(2).evaluate(_READ_LABEL) == '"School Nurse 1"'
+    marks.nth(1).click()
+    page.keyboard.press("i")
+    page.get_by_label("This is", exact=True).select_option("Father A")
+    officer.look("this is")
+    with page.expect_response("**/changes"):
+        page.keyboard.press("Enter")
+    expect(marks.nth(1)).to_have_attribute("data-label", "Father A")
+    page.goto("/cases/case-1/people")
+    page.get_by_role("link", name="School Nurse 1").first.click()
+    page.get_by_text("This is\u2026").click()
+    officer.look("this is in the table")
+    assert served.faults == []
+
+
+def test_one_key_changes_a_paragraph_and_another_answers_the_page(served):
+    """The second reader comes back to the recipients whom she had ticked."""
+    submitted(served.site, "doc-1", "\n\n".join(PARAGRAPHS).encode())
+    reader = served.visit(APPROVER, "/documents/doc-1/approval")
+    page = reader.page
+    approval_steps.tick(page, ["FAMILY:Father B"])
+    approval_steps.go_to_question(page)
+    reader.look("a question about a paragraph")
+    page.keyboard.press("e")
+    page.wait_for_url("**/paragraphs?*")
+    reader.look("paragraphs")
+    page.locator("#paragraphs").focus()
+    approval_steps.press_keys(page, "3", "End", "Enter")
+    reader.reads("Every paragraph is decided for Father B")
+    assert approval_steps.answer_and_approve(page, keyboard=True) == 0
+    with served.site.units() as uow:
+        out = sorted(one.end - one.start for one in uow.find(Passage))
+    assert out == sorted(map(len, PARAGRAPHS[1::2]))
+    assert served.faults == []
