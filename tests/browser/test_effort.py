@@ -14,6 +14,8 @@ import pytest
 from docx import Document
 
 from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.domain.residual import BY_PARAGRAPH
+from services.redaction.handlers.approving.clearance import Answered, answer_risks
 from services.redaction.handlers.deciding.page_views import unseen
 from tests.browser import approval_steps
 from tests.browser.review_steps import give_all
@@ -43,9 +45,19 @@ def another_report(number: int) -> bytes:
         if paragraph.text.startswith(("The ", "Staff ")):
             words = paragraph.text.lower().replace(".", "").split()
             paragraph.text = " ".join(order.sample(words, len(words))) + "."
-    word.paragraphs[-1].add_run(" " + " ".join(TELLING))
+    word.add_paragraph(" ".join(TELLING))
     word.save(out)
     return out.getvalue()
+
+
+def _pass_paragraphs(site, document):
+    """Those without speech. They are decided on a page of their own, which is not counted here."""
+    looked = site.look(document, *RECIPIENTS)
+    quiet = (
+        one.risk for one in looked.risks if one.risk.kind in BY_PARAGRAPH - {"reported-speech"}
+    )
+    given = [Answered(one.id, "reasonable-to-disclose") for one in quiet]
+    site.do(answer_risks, looked, given, person=APPROVER, vault=site.vault, clock=site.clock)
 
 
 @pytest.mark.long
@@ -73,6 +85,7 @@ def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
         submitted(served.site, document, another_report(number))
+        _pass_paragraphs(served.site, document)
     give_all(served.visit(OFFICER, BOARD), RECIPIENTS)
     approver = served.visit(APPROVER, BOARD)
     page, questions = approver.page, []

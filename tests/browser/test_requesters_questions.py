@@ -50,7 +50,7 @@ def test_one_key_answers_for_a_whole_document(site, opened):
     site.work()
     assert "[Withheld] He saw" in read_copy(site)
     answers = sorted(one.answer for one in rows(site, RiskAnswer))
-    assert answers == ["known-to-recipient", *["reasonable-to-disclose"] * 2]
+    assert answers == ["known-to-recipient", *["reasonable-to-disclose"] * 3]
     page.goto(locate_page(HER))
     reader.reads("Passages withheld; names or other details replaced by labels; dates or ages")
     reader.look("schedule")

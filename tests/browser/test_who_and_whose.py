@@ -44,8 +44,7 @@ def test_an_officer_says_who_is_meant_in_each_place(served):
     with page.expect_response("**/changes"):
         page.keyboard.press("Enter")
     expect(marks.nth(1)).to_have_attribute("data-label", "Father A")
-    page.goto("/cases/case-1/people")
-    page.get_by_role("link", name="School Nurse 1").first.click()
+    page.get_by_role("link", name="People in this case").click()
     page.get_by_text("This is\u2026").click()
     officer.look("this is in the table")
     assert served.faults == []

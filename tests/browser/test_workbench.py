@@ -223,7 +223,7 @@ def test_the_card_asks_who_is_meant_and_before_copies_are_withdrawn(site, opened
     """Next leads to both questions, and a digit answers each."""
     site.accept("doc-0", b"Mrs Edith Crabtree rang.")
     site.through("doc-0", "REVIEWER")
-    officer = opened(b"Daniel Mensah came. Then Daniel Mensah spoke to Edith next door.")
+    officer = opened(b"Mensah came. Then Mensah spoke to Edith next door.")
     page = officer.page
     officer.reads("Father A or Sibling 1?")
     officer.look("who is meant")

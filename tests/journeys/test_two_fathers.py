@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
 from services.commands.demo import cast
@@ -14,7 +12,7 @@ from services.redaction.engine import pipeline
 from tests.builders import files
 from tests.builders.journeys.fathers import DISCLOSURE, OWN, B, read_by
 from tests.builders.redaction.site import make_site
-from tests.builders.redaction.withholding import found, proved, withhold, words_of
+from tests.builders.redaction.withholding import found, proved, text_of, withhold, words_of
 from tests.installations import Lockgate, fresh_settings
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
@@ -57,12 +55,11 @@ def test_a_disclosure_and_an_informant_are_withheld_from_one_father(tmp_path, mo
         place = f"/redaction/api/v1/documents/{story.documents[0]}"
         early = approver.attempt("POST", f"{place}/approvals", json={"audiences": [B]})
         assert early.json()["code"] == "risks-unanswered"
-        asking = f"/redaction/documents/{story.documents[0]}/release?audience={B}"
-        page = approver.browser().get(approver.base + asking, timeout=60).text
-        told, rang = re.findall(r'name="reported" value="(\w+)"', page)
-        chosen = {f"withhold-{told}": B, f"withhold-{rang}": B}
-        reasons = {f"why-{told}": "disclosure", f"why-{rang}": "informant"}
-        approver.submit(asking, asking, **chosen, **reasons)
+        asking = f"/redaction/documents/{story.documents[0]}/withhold"
+        for said, why in ((DISCLOSURE, "disclosure"), (INFORMANT, "informant")):
+            approver.submit(
+                asking, f"{asking}/at-approval", what="words", first=said, audience=B, reason=why
+            )
         story.approve()
 
         manager = story.players["manager"]
@@ -98,10 +95,9 @@ def test_four_bundles_differ_by_their_own_and_a_broken_withholding_fails_the_pro
     site.open_case({**cast.REGISTER, "entries": [*cast.REGISTER["entries"], ADOPTER]})
     site.accept("doc-1", REPORT)
     site.decide_all("doc-1")
-    for one in site.look("doc-1", B).risks:
-        if one.risk.kind == "reported-speech":
-            ((start, end),) = one.risk.places
-            withhold(site, B, start=start, end=end)
+    text = text_of(site, site.items("doc-1")[0])
+    for said in (DISCLOSURE, INFORMANT):
+        withhold(site, B, start=text.index(said), end=text.index(said) + len(said))
     with monkeypatch.context() as broken:
         broken.setattr(pipeline, "with_withheld", lambda _text, labels, _withheld: labels)
         broken.setattr(pipeline, "with_covers", lambda _reading, _withheld, boxes: boxes)

@@ -10,9 +10,10 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cache, partial
 from itertools import accumulate
 
 from services.redaction.domain.register import Register
@@ -152,6 +153,7 @@ def withheld_in(
     ``texts`` has the text of that file and of every file that a passage was chosen in.
     """
     text, found = texts[item], []
+    prepare = cache(partial(_prepare_search, text))
     for passage in passages:
         mark = _mark(passage, audience)
         if passage.whole or (passage.item == item and passage.takes_file):
@@ -160,7 +162,7 @@ def withheld_in(
             found.append(Replacement(passage.start, min(passage.end, len(text)), mark))
         words = texts[passage.item][passage.start : passage.end]
         if not passage.repeat and len(_WORD.findall(words)) >= _REPEATED_FROM:
-            found += [Replacement(start, end, mark) for start, end in repeats(words, text)]
+            found += [Replacement(start, end, mark) for start, end in prepare()(words)]
     return _joined(text, [one for one in found if one.start < one.end])
 
 
@@ -171,18 +173,24 @@ def is_everything(withheld: Sequence[Replacement]) -> bool:
 
 def repeats(words: str, text: str) -> list[tuple[int, int]]:
     """Where the words stand in a text, whatever the case and the signs between them."""
-    wanted = [word.casefold() for word in _WORD.findall(words)]
+    return list(_prepare_search(text)(words))
+
+
+def _prepare_search(text: str) -> Callable[[str], Iterator[tuple[int, int]]]:
     found = list(_WORD.finditer(text))
     folded = [word[0].casefold() for word in found]
-    starts = [0, *accumulate(len(word) + 1 for word in folded)]
-    within, sought = f" {' '.join(folded)} ", f" {' '.join(wanted)} "
-    places = []
-    at = within.find(sought) if wanted else -1
-    while at >= 0:
-        first = bisect_left(starts, at)
-        places.append((found[first].start(), found[first + len(wanted) - 1].end()))
-        at = within.find(sought, at + len(sought) - 1)
-    return places
+    starts, within = [0, *accumulate(len(word) + 1 for word in folded)], f" {' '.join(folded)} "
+
+    def search(words: str) -> Iterator[tuple[int, int]]:
+        wanted = [word.casefold() for word in _WORD.findall(words)]
+        sought = f" {' '.join(wanted)} "
+        at = within.find(sought) if wanted else -1
+        while at >= 0:
+            first = bisect_left(starts, at)
+            yield found[first].start(), found[first + len(wanted) - 1].end()
+            at = within.find(sought, at + len(sought) - 1)
+
+    return search
 
 
 def with_withheld(

@@ -263,7 +263,7 @@ class Story:
             self.arguments.append({"case": case.id, "row": row["id"]})
             return {"key": key, "row": row["id"], "version": row["version"], "change": None}
 
-        unused = dict.fromkeys(("forms", "into", "label", "words"))
+        unused = dict.fromkeys(("forms", "into", "label", "names", "person", "words"))
         self.fill(case.officer, f"{table}/changes", op="label", **name_row("role-given"), **unused)
         agreed = {"op": "agree", "reason": None, "sentences": None, **name_row("role-agreed")}
         self.fill(case.approver, f"{table}/confirmations", **agreed)

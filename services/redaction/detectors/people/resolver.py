@@ -7,7 +7,7 @@ else appears in the text. Evidence that disagrees leaves a doubt.
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import NamedTuple
 
@@ -42,6 +42,7 @@ def resolve_mentions(
     """
     spellings = Counter(one.words for one in mentions)
     fits = [_list_fits(one, everybody, match(one), spellings[one.words]) for one in mentions]
+    _demote_by_title(mentions, fits)
     sure = [_find_only(its) for its in fits]
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
@@ -82,6 +83,19 @@ def _list_fits(
     if len(words) == 1 or (any(titled.values()) and sum(map(bool, fits.values())) > 1):
         fits = titled
     return {one: fit for one, fit in fits.items() if fit}
+
+
+def _demote_by_title(mentions: Sequence[Mention], fits: Sequence[_Fits]) -> None:
+    """Where a text has "Mrs Jean Hartley", its "Ms Hartley" is likelier to be somebody else."""
+    titles = defaultdict(set)
+    for mention, its in zip(mentions, fits, strict=True):
+        if mention.title and mention.is_full and (only := _find_only(its)):
+            titles[only].add(mention.title)
+    for mention, its in zip(mentions, fits, strict=True):
+        has_bearer = any(mention.title in titles.get(one, ()) for one in its)
+        for one in its.keys() & titles.keys() if mention.title else ():
+            if mention.title not in titles[one] and (has_bearer or not one.is_household):
+                its[one] = min(its[one], Fit.GENERATED)
 
 
 def _judge_match(words: tuple[str, ...], person: Person) -> Fit:

@@ -93,7 +93,7 @@ class Person(NamedTuple):
         has_another = any(
             one in cues.PLAIN_TITLES or one in heads.STAFF_TITLES for one in self.cues
         )
-        return Fit.GENERATED if has_another else Fit.TYPED
+        return Fit.GENERATED if has_another and not self.is_household else Fit.TYPED
 
 
 def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:

@@ -71,7 +71,8 @@ class _Copy:
     """One relative's copy of a document, as pages of paragraphs."""
 
     def __init__(self, desk: Desk, document: str) -> None:
-        self.reader = Audience.parse(request.args.get("audience", ""))
+        family = desk.family(desk.document_target(document).case)
+        self.reader = Audience.parse(request.args.get("audience") or str(next(iter(family), "")))
         self._desk, self.looked = desk, desk.look(document, [self.reader])
         require_other_person(desk.authors(document), identity().actor)
         with desk.units() as uow:
@@ -79,7 +80,7 @@ class _Copy:
             self._passages = passages_of(self.review, uow)
             self.seen = second_reading.digest_of(second_reading.decisions_of(self.review, uow))
             files = [one for one in current_items(self.review, uow) if one.state == "read"]
-        if not list_by_paragraph(desk, self.looked):
+        if self.reader not in family or not list_by_paragraph(desk, self.looked):
             raise Invalid("audience-unknown", "Choose a relative, and a record of an agency.")
         self.questions = {
             (one.risk.item, one.risk.places[0]): one

@@ -111,6 +111,10 @@ def test_colliding_names_are_never_confused(seed):
         ("Leanne Pugh (nurse) came.\n\nHis mum Leanne was out.", "Nurse 1,Mother"),
         ("Dr Corbett doubled the dose.", "Doctor 1 or Mother?"),
         ("Mr Corbett rang. The Wardle family had left.", "Person 1,surname"),
+        (
+            "Ms Leanne Corbett and Mrs Jean Corbett came.\n\nMrs Corbett left.",
+            "Mother,Person 1,Person 1",
+        ),
         ("Katie Wardle rang Catherine Wardle.", "Sibling,Aunt"),
         ("They went to Leanne CORBETT's house.", "Mother"),
         ("Invited: Platt, Joy; Rahman, Tariq; Long, Peter", "Person 1,Person 2,Person 3"),

@@ -108,7 +108,9 @@ def test_exact_dates_that_were_kept_are_listed_and_generalised_ones_are_not():
 )  # fmt: skip
 def test_sibling_counts_and_birth_order_are_pointed_out(words: str):
     """How many there are, and who came first, is told by words no detector takes out."""
-    assert kinds(f"He is {words} and shy.") == [RiskKind.SIBLINGS]
+    for whom, wanted in (("PUBLIC", [RiskKind.SIBLINGS]), ("FAMILY:Father B", [])):
+        found = residual_risks("item", f"He is {words} and shy.", (), Audience.parse(whom), CASE)
+        assert [one.kind for one in found] == wanted
 
 
 @pytest.mark.parametrize(
