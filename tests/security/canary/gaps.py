@@ -69,6 +69,7 @@ UNMARKED = {
         seats.body-icb,body-la,body-police library/bundles/read/pages/note.text
         library/bundles/read/pages/passages.quotation,text
         redaction/chronology/row.note redaction/documents/words.words
+        redaction/documents/release.note
         redaction/documents/approval.note redaction/documents/second-reading.answers
         redaction/people.names,role,stranger redaction/register/forecast.register
         redaction/register/import.register redaction/register/table.addresses,dob,names,nhs
