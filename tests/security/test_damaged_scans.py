@@ -49,6 +49,14 @@ SENTENCES = (
     "Her weight has fallen sharply since the last review",
     f"Please ring {NUMBER} before the end of the day",
 )
+CHART = (
+    "Medicines and weights on the ward for {0}",
+    "Give {1} ml of the solution every four hours",
+    "The change in her weight was -{1} kg this week",
+    "The evening dose was reduced to {1} mg today",
+    "The nurse gave {1} ml to {0} before bed",
+    "No bruises were seen when she was changed",
+)
 VALUE = re.compile(f"({'|'.join([*PEOPLE, NUMBER])})")
 SIZE, FINE = (432, 252), 300  # points, and the resolution that it is drawn at
 INK, CHANGED = 140, 60  # shades
@@ -80,6 +88,34 @@ def make_page(seed: int) -> tuple[Image.Image, Image.Image, int]:
     page = np.asarray(known).min(axis=2)
     page[np.random.default_rng(seed).random(page.shape) < draw.uniform(0, 0.001)] = 60
     return Image.fromarray(page), known, dpi
+
+
+def make_chart(seed: int) -> tuple[Image.Image, Image.Image, int]:
+    """The same for a chart in uneven light: points, signs, ticks on colour, a picture by a word."""
+    draw, scale = random.Random(seed), FINE / 72
+    dpi, size = (100, 150, 200)[seed % 3], [round(side * scale) for side in SIZE]
+    family = draw.choice(["arimo", "tinos", "carlito"])
+    font = ImageFont.truetype(FONT_FILES / f"faces/{family}-regular.ttf", 11 * scale)
+    layers, ground = [Image.new("L", size, 255) for _ in range(3)], Image.new("RGB", size, "white")
+    values, words, marks = map(ImageDraw.Draw, layers)
+    for at, sentence in enumerate(CHART):
+        x, y = 70 * scale, (40 + at * 32) * scale
+        for part in VALUE.split(sentence.format(draw.choice(PEOPLE), draw.randint(11, 99) / 10)):
+            (values if VALUE.match(part) else words).text((x, y), part, 0, font, anchor="ls")
+            x += font.getlength(part)
+    for y in (104, 136):
+        cell = [round(one * scale) for one in (60, y - 18, 410, y + 10)]
+        ground.paste(draw.choice(["#bdd7ee", "#c6e0b4", "#ffe699"]), cell)
+        marks.line(
+            [(dx * scale, (y + dy) * scale) for dx, dy in ((380, -5), (383, -2), (389, -9))], 0, 4
+        )
+    photo = Image.fromarray(np.random.default_rng(seed).integers(20, 200, (6, 6, 3), np.uint8))
+    ground.paste(photo.resize((round(34 * scale),) * 2), (round(28 * scale), round(180 * scale)))
+    known = Image.merge("RGB", layers).filter(ImageFilter.GaussianBlur(draw.uniform(0.5, 1.5)))
+    small = [round(side * dpi / 72) for side in SIZE]
+    known, ground = (one.resize(small, Image.Resampling.LANCZOS) for one in (known, ground))
+    lit = np.asarray(known).min(axis=2) / 255 * np.linspace(1, draw.uniform(0.7, 0.9), small[0])
+    return Image.fromarray((np.asarray(ground) * lit[..., None]).astype(np.uint8)), known, dpi
 
 
 def save(picture: Image.Image, dpi: int) -> bytes:
@@ -143,9 +179,9 @@ def list_strokes(mask: np.ndarray) -> list[list[int]]:
     return stats[stats[:, 4] > SPECK, :4].tolist()
 
 
-def release(seed: int, folder) -> Release:
+def release(seed: int, folder, make=make_page) -> Release:
     """A reviewer's proved copy of a seed's page."""
-    page, known, dpi = make_page(seed)
+    page, known, dpi = make(seed)
     (folder / "scan.png").write_bytes(save(page, dpi))
     seen, told, real = [], [], pipeline.build_page_edition
 
@@ -205,6 +241,22 @@ def test_no_value_leaves_a_damaged_page_and_no_other_ink_is_lost(seed, tmp_path,
 def test_the_same_holds_for_many_more_pages(seed, tmp_path):
     """The other seeds."""
     check(release(seed, tmp_path))
+
+
+@pytest.mark.parametrize(
+    "seed", [0, 1, *(pytest.param(n, marks=pytest.mark.long) for n in range(2, 6))]
+)
+def test_points_signs_ticks_and_a_word_beside_a_picture_survive(seed, tmp_path):
+    """Every stroke counts, however small, and no box excuses one."""
+    made = release(seed, tmp_path, make_chart)
+    check(made)
+    shades, painted = made.follow()
+    shown = ~painted & (shades < cv2.medianBlur(shades.astype(np.uint8), 21) - 20.0)
+    count, strokes = cv2.connectedComponents(
+        (np.minimum(made.words, made.marks) < 190).view(np.uint8)
+    )
+    lost = set(range(1, count)) - set(strokes[shown].tolist())
+    assert not [np.argwhere(strokes == one)[0].tolist() for one in lost]
 
 
 def test_the_judge_sees_one_letter_of_a_value(first):

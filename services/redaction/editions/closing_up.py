@@ -75,6 +75,8 @@ def close_up(
     left = min(pieces[0].left, line[0]) if anchor else pieces[0].right
     band = (left, line[1] - 1, max(line[2], pieces[-1].right), line[3] + 1)
     marks = (ink.grey < ink.paper - _PLAIN) & ~grow_mask(going | stays, ink.fringe, ink.fringe)
+    shifted = ink.draw([(one.left, band[1], one.right, band[3]) for one in pieces])
+    marks &= ~(ink.draw(hidden) | (shifted & ink.draw(list(staying.values()))))  # pale points
     marks |= (ink.ink & ~going & ~stays) | ink.draw(neighbours.taken)
     solid = marks & ~grow_mask(ink.find_specks(others), 1, 1)
     beside = round(_BESIDE * ink.size) * bool(pieces[-1].words)

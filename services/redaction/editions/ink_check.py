@@ -2,15 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 import cv2
 import numpy as np
 
+from services.redaction.domain.page_changes import PixelBox
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.ink import SPECK, STROKE, SURE_INK, find_ground, label_strokes
 
 
 def keeps_ink(canvas: Canvas) -> bool:
-    """Whether the finished picture lacks no stroke of the source but those that were given up.
+    """Whether the finished picture lacks no stroke of the source but those that were given up."""
+    return next(list_lost_ink(canvas), None) is None
+
+
+def list_lost_ink(canvas: Canvas) -> Iterator[PixelBox]:
+    """The box of each such stroke that it lacks.
 
     Ink that was shifted must be whole in its new place. Specks of dirt do not count.
     """
@@ -19,7 +27,7 @@ def keeps_ink(canvas: Canvas) -> bool:
     for (left, top, right, bottom), across, _ in canvas.moves:
         there = made[top:bottom, max(left + across, 0) : right + across]
         if not np.array_equal(source[top:bottom, left:right], there):
-            return False
+            yield left, top, right, bottom
     changed = cv2.absdiff(source, made)
     stroke = STROKE * canvas.scale
     edges = np.flatnonzero(np.diff(changed.max(axis=1) > 0, prepend=False, append=False))
@@ -32,7 +40,6 @@ def keeps_ink(canvas: Canvas) -> bool:
         band = ~band if canvas.inverted else band
         lost &= (find_ground(band, stroke) - band)[above : above + bottom - top] > SURE_INK
         if lost.any():
-            areas = label_strokes(lost)[1][1:, cv2.CC_STAT_AREA]
-            if areas.max() > SPECK * canvas.scale**2:
-                return False
-    return True
+            for x, y, wide, high, area in label_strokes(lost)[1][1:].tolist():
+                if area > SPECK * canvas.scale**2:
+                    yield x, top + y, x + wide, top + y + high

@@ -6,6 +6,7 @@ from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from operator import attrgetter
+from statistics import median
 
 import numpy as np
 
@@ -18,7 +19,7 @@ from services.redaction.editions.content import bracketed
 from services.redaction.editions.covers import DARK_COVER
 from services.redaction.editions.faces import FaceMatcher, find_plain_face
 from services.redaction.editions.ink import grow_box
-from services.redaction.editions.ink_check import keeps_ink
+from services.redaction.editions.ink_check import keeps_ink, list_lost_ink
 from services.redaction.editions.pdf_writer import Placed
 from services.redaction.editions.pixels import REMOVED, Region, as_image
 from services.redaction.editions.segments import Segmenter
@@ -32,7 +33,8 @@ _IN_FIGURE = 1 / 42  # of its width: a label that can be read when the page is s
 _TOGETHER, _HELD = 5, 10_000_000  # pages that wait for their chips at most, and bytes of them
 _PALE_COVER, _FRAME = 200, 3.0  # a shade, and points
 _LARGE = 0.03  # of a page: a larger box has only its frame dark, or OCR misreads the rest
-_COVER_LABEL = 10.0
+_COVER_LABEL, _LARGEST, _OF_WRITING = 10.0, 96.0, 0.8  # points, and of the words' height
+_SLIVER = 0.5  # points: no pen or type is so thin
 _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
 
 
@@ -62,16 +64,33 @@ def paint_pages(
             if keeps_ink(painter.canvas):
                 break
         else:
-            raise Invalid(
-                "ink-lost",
-                "A cover would hide writing or a mark that should stay. Draw a box over that part "
-                "of the page, or ask for a clearer copy.",
-                page=painter.page.number,
-            )
+            _refuse_lost_writing(painter)
         placed.sort(key=attrgetter("at"))
         said = placed[:1] + [b for a, b in pairwise(placed) if not a.text == b.text == HANDWRITING]
         paragraphs = groupby(said, lambda one: bisect_right(starts, one.at))
         yield painter.page, painter.canvas, [list(words) for _, words in paragraphs]
+
+
+def _refuse_lost_writing(painter: PagePainter) -> None:
+    """Raise Invalid ``ink-lost``, unless only slivers are lost that are no word's middle."""
+    page, scale = painter.page, painter.canvas.scale
+    for box in list_lost_ink(painter.canvas):
+        x0, y0, x1, y1 = (edge / scale for edge in box)
+        lost = Region(page.number, x0, y0, x1, y1)
+        if min(lost.x1 - lost.x0, lost.y1 - lost.y0) > _SLIVER or any(map(lost.cuts, page.words)):
+            raise Invalid(
+                "ink-lost",
+                f"A cover would hide writing or a mark that should stay, on page {page.number}, "
+                f"{lost.y0 / page.height:.0%} down and {lost.x0 / page.width:.0%} across. Draw a "
+                "box over that part of the page, or ask for a clearer copy.",
+                page=page.number,
+            )
+
+
+def _measure_large_writing(page: Page) -> int:
+    """The size for labels on a page whose words are larger than any usual label; else 0."""
+    high = median([word.y1 - word.y0 for word in page.words] or [0])
+    return round(min(_OF_WRITING * high, _LARGEST)) if high > 2 * _COVER_LABEL else 0
 
 
 def _blanked(
@@ -99,7 +118,9 @@ def _blanked(
         rules = Rules(image, dpi, _AROUND[page.source])
         boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
         own, least = chips.setdefault(dpi, Chips(dpi)), round(page.width * _IN_FIGURE) * is_figure
-        painter = PagePainter(page, image, dpi, own, rules, boxes, least)
+        painter = PagePainter(
+            page, image, dpi, own, rules, boxes, max(least, _measure_large_writing(page))
+        )
         painter.blank(
             *segmenter.lines(page, rules),
             reading.text,
@@ -159,7 +180,7 @@ def _label_cover(painter: PagePainter, region: Region) -> Placed:
     keys = [
         ChipKey(text, label=True, size=size, face=face)
         for text in (region.label, REMOVED, "…")
-        for size in (_COVER_LABEL, LEGIBLE)
+        for size in filter(None, (_measure_large_writing(page), _COVER_LABEL, LEGIBLE))
     ]
     at = min((word.start for word in page.words if region.cuts(word)), default=page.end)
     drawn = painter.chips.draw(keys)

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
-from itertools import accumulate
+from itertools import accumulate, pairwise
 
 from services.redaction.domain.checked_pages import hides_from_everybody
 from services.redaction.domain.decisions import CERTAIN
@@ -43,6 +43,7 @@ _LABEL = SpotKind.DETAIL.capitalize()
 _HIDDEN = 0.65  # of a letter's place; a proof is content with less
 _AROUND = 1  # pixels by which any cover is larger than its word
 _MARGIN = 1.5  # points round a spot, for the strokes above and below a word's own rows
+_COLUMN = 2.5  # of a word's height: no number has so wide a space in it
 _ROUNDS = 3
 
 
@@ -118,11 +119,15 @@ class _PageSearch:
         for span in detect(write_lines(words), register) if detect else ():
             known = span.entry or span.category not in PEOPLE
             if known and span.reason is Reason.DIRECT_ID and span.confidence >= CERTAIN:
-                yield [
+                row = [
                     word
                     for word, start in zip(words, starts, strict=False)
                     if word.text != GAP and start < span.end and span.start < start + len(word.text)
                 ]
+                gaps = ((b.box[0] - a.box[2], a.box[3] - a.box[1]) for a, b in pairwise(row))
+                is_column = len({one.line for one in row}) == len(row) > 2  # noqa: PLR2004
+                if span.entry or not (is_column or any(gap > _COLUMN * high for gap, high in gaps)):
+                    yield row
 
     def cover(self, rows: Sequence[Sequence[placed_words.Word]], register: Register) -> None:
         """Add the reader's words under these rows, and then spots until no value is left."""

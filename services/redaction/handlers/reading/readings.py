@@ -99,7 +99,7 @@ MAX_DEPTH = 4
 MAX_ITEMS = 200
 TABLE_ENDINGS = (".csv", ".tsv")
 READER = Actor("redaction", "read")
-READERS = 4
+READERS = 5
 """Raised when the readers hand out other files than before, or recognise pages otherwise.
 
 What an attempt has sealed stands for the next one. One of a version before, cut off by an upgrade,

@@ -72,7 +72,9 @@ def _specks(page: Image.Image, scale: float) -> Image.Image:
     ink, reach = below(page, 128), max(round(_ALONE * scale), 1)
     most = 255 * _SPECK * scale**2 / (2 * reach + 1) ** 2
     alone = ink.filter(ImageFilter.BoxBlur(reach)).point(lambda level: 255 * (level <= most))
-    return ImageChops.darker(ink, alone)
+    # The darkest point of a pale stroke or of a shaded ground is no speck.
+    light = above(page.filter(ImageFilter.BoxBlur(reach)), ImageStat.Stat(page).median[0] - _SAME)
+    return ImageChops.darker(ImageChops.darker(ink, alone), light)
 
 
 def on_white(page: Image.Image, dpi: float) -> Image.Image:
@@ -84,6 +86,9 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
     dark = grown(_either_way(_dark_bands, below(small, DARK_GROUND)), (1, 1))
     page = _with_dark_letters(page, small, dark)
+    # Bleaching would take light letters from a middle shade.
+    middle = opened(closed(below(small, _CARRIES_LIGHT), (2, 2)), (_LETTERS, _LEAST_BAND))
+    shaded = ImageChops.subtract(shaded, grown(middle, (2, 2)))
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():
             mask = where.resize(page.size, Image.Resampling.NEAREST)
@@ -97,7 +102,8 @@ def _with_dark_letters(page: Image.Image, small: Image.Image, dark: Image.Image)
     runs = opened(flat, (_RUN, 1))
     if runs.getbbox() is None:
         return page
-    whole = opened(closed(flat, (_LEAST_BAND, _LEAST_BAND)), (_LEAST_BAND, _LEAST_BAND))
+    solid = opened(flat, (1, 1))  # grey letters beside it are no part of it
+    whole = opened(closed(solid, (_LEAST_BAND, _LEAST_BAND)), (_LEAST_BAND, _LEAST_BAND))
     whole = ImageChops.darker(whole, grown(runs, (_RUN, _ROW)))
     shades = small.histogram(whole)
     light, black = sum(shades[_BLEACHED:]), sum(shades[: DARK_GROUND // 2])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import zip_longest
 from operator import sub
 from statistics import median_high
 
@@ -14,7 +15,7 @@ from services.redaction.readers.base.lines import Box, RawWord, around
 from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.fills import Fills, has_fills
 from services.redaction.readers.marks.mark import Mark, get_box, pad_box
-from services.redaction.readers.recognition.unread_regions import find_spots
+from services.redaction.readers.recognition.unread_regions import find_spots, is_shaded
 
 _DARK, _CONTRAST = 100, 60  # shades
 _BLUR, _TINGE = 50, 12  # differences of shade: from the paper, and between red, green and blue
@@ -48,7 +49,10 @@ def find_scanned_marks(
     for box, kind in find_spots(page, [*words, *explained], images):
         level = sorted(mark.find_level_words(box, read), key=lambda word: word.x0)
         options = []
-        if level and box[3] - box[1] <= _ANSWER and kind in {SpotKind.UNREAD, SpotKind.PICTURE}:
+        by_pen = kind is SpotKind.UNREAD or (
+            kind is SpotKind.PICTURE and not is_shaded(page, pad_box(box, 0))
+        )
+        if level and box[3] - box[1] <= _ANSWER and by_pen:
             options = _find_options(box, level)
             if options or kind is SpotKind.PICTURE:
                 marks.append(Mark(mark.UNREAD, box))
@@ -71,12 +75,44 @@ def _is_as_named(one: Mark, page: Image.Image, grey: Image.Image) -> bool:
         own = _pick_colour(page.crop((x0, y0, x1 + 1, y1 + 1)), 0.75)
         ends = ((x - _SLICE, y0, x + _SLICE, y1 + 1) for x in (x0 - _SLICE, x1 + _SLICE))
         beside = (_pick_colour(page.crop(end), 0.75) for end in ends)
-        return any(max(map(abs, map(sub, own, colour))) > 2 * _TINGE for colour in beside)
+        is_lit = _runs_on(page, (x0, y0, x1, y1))
+        return not is_lit and any(
+            max(map(abs, map(sub, own, colour))) > 2 * _TINGE for colour in beside
+        )
     if one.name not in {mark.COVER, mark.REDACTION}:
         return True
+    if one.on_words and not _has_ends(grey, (x0, y0, x1, y1)):
+        return False
     shades = grey.crop(pad_box(one.box, -min(x1 - x0, y1 - y0) / 4)).histogram()
     ground = ImageStat.Stat(shades).median[0] if any(shades) else 0
+    if not one.on_words and ground > max(_DARK, ImageStat.Stat(grey).median[0]):
+        return False  # paper in a dim light
     return any(shades) and sum(shades[ground + _BLUR :]) <= _HOLES * sum(shades)
+
+
+def _runs_on(page: Image.Image, box: tuple[int, int, int, int]) -> bool:
+    """Whether a colour goes on beyond one of its ends, as a shaded row does into a shadow."""
+    x0, y0, x1, y1 = box
+    for end, step in ((x0, -_SLICE), (x1, _SLICE)):
+        slices = (
+            (x - _SLICE, y0, x + _SLICE, y1 + 1) for x in (end - step, end + step, end + 3 * step)
+        )
+        own, *beyond = (_pick_colour(page.crop(one), 0.75) for one in slices)
+        if all(max(map(abs, map(sub, own, one))) < _TINGE for one in beyond):
+            return True
+    return False
+
+
+def _has_ends(grey: Image.Image, box: tuple[int, int, int, int]) -> bool:
+    """Whether a dark strip ends at lighter paper. A shaded row in a shadow goes on, or fades."""
+    x0, y0, x1, y1 = box
+
+    def measure(x: int) -> int:
+        shades = sorted(grey.crop((x, y0, x + _SLICE, y1 + 1)).tobytes())
+        return shades[3 * len(shades) // 4]
+
+    ends = ((x0 - _SLICE - 1, x0 + 1), (x1 + 1, x1 - _SLICE - 1))
+    return any(measure(outside) - measure(inside) > _BLUR for outside, inside in ends)
 
 
 def _is_in_line(one: Mark, words: Sequence[RawWord]) -> bool:
@@ -91,7 +127,12 @@ def _find_options(box: Box, line: Sequence[RawWord]) -> list[RawWord]:
     asked = [at for at, word in enumerate(line) if word.text[-1] in "?:"]
     if asked and line[asked[-1]].x0 < box[0] and len(line) - asked[-1] <= _MOST_OPTIONS:
         return list(line[asked[-1] + 1 :])
-    return [word for word in line if mark.is_option(word) and not word.text.islower()]
+    return [
+        word
+        for word, then in zip_longest(line, line[1:])
+        if mark.is_option(word) and not word.text.islower()
+        if not (then and then.text.islower() and not mark.is_option(then))  # "No bruises"
+    ]
 
 
 def _is_read(word: RawWord, grey: Image.Image) -> bool:

@@ -7,21 +7,29 @@ a colour of skin within it may be a face. Nothing here hides anything.
 
 from __future__ import annotations
 
-import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, groupby
 from operator import attrgetter, sub
+from statistics import median
 from typing import cast
 
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageStat
 
 from services.redaction.domain.reading import SpotKind
 from services.redaction.imaging.components import find_components
-from services.redaction.imaging.pixels import above, below, closed, dark_on_light, grown, opened
+from services.redaction.imaging.pixels import (
+    above,
+    below,
+    closed,
+    dark_on_light,
+    ground_of,
+    grown,
+    opened,
+)
 from services.redaction.readers.base.assemble import Found
 from services.redaction.readers.base.lines import Line, RawWord, around
-from services.redaction.readers.marks.mark import is_option
+from services.redaction.readers.marks.mark import get_box, is_option, pad_box
 from services.redaction.readers.recognition.background import (
     A_TEXT,
     as_plain_paper,
@@ -29,6 +37,8 @@ from services.redaction.readers.recognition.background import (
     without_panels,
 )
 from services.redaction.readers.recognition.ocr import TICK
+from services.redaction.readers.recognition.photographed_sheets import draw_loose_ink, is_dim
+from services.redaction.readers.recognition.signature_prompts import is_asked_for
 
 Box = tuple[float, float, float, float]
 
@@ -48,8 +58,7 @@ _LETTER_GAP = 3  # to either side: letters stand closer, boxes to tick do not
 _THREAD = 2 * _CELL
 _TOP_BAND, _BOTTOM_BAND, _LOGO_SHARE = 0.16, 0.9, 0.08
 _LOW_ON_PAGE = 0.7
-_SIGNED = re.compile(r"(?:signed|signatures?|sgd|sincerely|faithfully|regards)\W*\Z", re.IGNORECASE)
-_BELOW, _BESIDE = 90.0, 330.0
+_TICKS = frozenset("\u221a\u2713\u2714")
 _SHADES, _SOLID = 0.3, 0.45
 _MIDDLE = (70, 200)
 _PHOTO_WORDS = 0.05
@@ -80,23 +89,30 @@ def find_spots(
     one that fills the page is the page itself.
     """
     size = page.width, page.height
+    words = [w for w in words if not (_may_be_ticks(page, w) or _may_be_picture(page, w))]
     pictures = [box for box in images if _sane(box, size)]
     found: list[Found] = [(box, _pictured(box, size)) for box in pictures]
     found += [(box, SpotKind.TEXT) for box in _turned(words) if not _within(box, pictures)]
     read = [word for word in words if word.sure >= _SURE and len(word.text) >= _LEAST_LETTERS]
     plain = as_plain_paper(page, read)
-    ink = _loose_ink(plain or without_panels(page, read, _skin), words, pictures)
+    bare = plain or without_panels(page, read, _skin)
+    if not pictures and (_is_under_ink(bare, read) or is_dim(page, read)):
+        bare = draw_loose_ink(page, read) or bare
+    ink = _loose_ink(bare, words, pictures)
     patches, frames = _unframed(ink, read) if plain else (_patches(ink), [])
     found += [(box, SpotKind.PICTURE) for box in frames]
     writing = [one for one in find_writing(words) if not _within(one[0], pictures)]
     found += [(_add_strokes(box, patches), kind) for box, kind in writing]
     for box in (patch.box for patch in patches if _is_more_than_marks(ink, patch)):
-        if _is_shaded(page, box):
+        if is_shaded(page, box):
             found.append((box, SpotKind.PICTURE))
-        elif _is_asked_for(box, words):
+        elif is_asked_for(box, words):
             found.append((box, SpotKind.SIGNATURE))
-        elif not any(_within(_find_middle(word), [box]) for word in read):  # else it is a frame
+        elif not _is_frame(ink, box, read):
             found.append((box, SpotKind.PICTURE))
+    known = [box for box, _ in found]
+    small = _find_small_pictures(page, bare, words)
+    found += [(box, SpotKind.PICTURE) for box in small if not _within(box, known)]
     if not pictures and len(read) < A_TEXT and _is_close_up(page):  # with a date on it, say
         found = [((0, 0, *size), SpotKind.PICTURE)]
     faces = [
@@ -108,6 +124,69 @@ def find_spots(
     return found + faces
 
 
+def _may_be_ticks(page: Image.Image, word: RawWord) -> bool:
+    """Whether it was read as ticks, or down a column across the rules between its rows."""
+    if not word.recognised or not (word.turned or word.unread):
+        return False
+    x0, y0, x1, y1 = pad_box(get_box(word), 0)
+    if _TICKS.issuperset(word.text) or y1 - y0 < 1.5 * (x1 - x0):
+        return _TICKS.issuperset(word.text)
+    beside = page.crop((x0 - _RULE, y0 + _CELL, x1 + _RULE, max(y1 - _CELL, y0 + _RULE))).convert(
+        "L"
+    )
+    across = below(beside, ImageStat.Stat(beside).median[0] - _INK // 2).reduce((beside.width, 1))
+    rules = len(find_components(above(across, 0.6 * 255)))
+    return rules > 0 and len(word.text) <= rules + 2 and (y1 - y0) / (rules + 1) < 2 * TICK
+
+
+def _may_be_picture(page: Image.Image, word: RawWord) -> bool:
+    """Whether a few signs were read where no shade is common enough to be their ground."""
+    x0, y0, x1, y1 = box = pad_box(get_box(word), 0)
+    if not word.recognised or word.text[3:] or min(x1 - x0, y1 - y0) <= _FACE_LEAST + 2:
+        return False
+    counts = page.crop(box).convert("L").histogram()
+    return 3 * max(sum(counts[at : at + _INK // 3]) for at in range(256)) < sum(counts)
+
+
+def _add_rest_of_scrawl(box: Box, words: Sequence[RawWord]) -> Box:
+    """Unread writing with the outsize small letters that were read into it: half a signature."""
+    tall = 1.5 * median(word.y1 - word.y0 for word in words)
+    rest = (w for w in words if w.y1 - w.y0 > tall and w.text.islower() and not w.unread)
+    near = (pad_box(get_box(w), _WORD_MARGIN) for w in rest if box[1] < (w.y0 + w.y1) / 2 < box[3])
+    return around([box, *(one for one in near if one[0] <= box[2] and box[0] <= one[2])])
+
+
+def _is_under_ink(grey: Image.Image, read: Sequence[RawWord]) -> bool:
+    """Whether the ground of many words would be taken for ink."""
+    dim = paper_of(grey) - _INK
+    grounds = (ground_of(grey, pad_box(get_box(word), 0), 1) for word in read)
+    return len(read) >= A_TEXT and sum(one < dim for one in grounds) > _MOST_INK * len(read)
+
+
+def _is_frame(ink: Image.Image, box: tuple[int, int, int, int], read: Sequence[RawWord]) -> bool:
+    """Whether ink only goes round some words. A photocopied portrait has more than its caption."""
+    inside = pad_box(box, -min(box[2] - box[0], box[3] - box[1]) / 5)
+    holds = any(_within(_find_middle(word), [box]) for word in read)
+    return holds and ImageStat.Stat(ink.crop(inside)).mean[0] < 255 * _MOST_INK
+
+
+def _find_small_pictures(
+    page: Image.Image, bare: Image.Image, words: Sequence[RawWord]
+) -> Iterator[Box]:
+    """Solid patches of many shades, of a tick's size. Recognition may have read one as a sign."""
+    filled = below(bare, paper_of(bare) - _INK // 2)
+    for word in (one for one in words if one.text[1:] and not one.unread):
+        filled.paste(0, pad_box(get_box(word), 1))
+    solid = opened(filled, (2, 2))
+    for patch in find_components(closed(filled, (1, 1))) if solid.getbbox() else ():
+        x0, y0, x1, y1 = patch.box
+        if all(_FACE_LEAST + 2 < side <= 2 * TICK for side in (x1 - x0, y1 - y0)):
+            inside = pad_box(patch.box, -3)
+            is_solid = ImageStat.Stat(solid.crop(inside)).mean[0] > 255 * _SOLID
+            if is_solid and _spread_of(page.crop(inside).convert("L").histogram()) > _INK / 2:
+                yield pad_box(patch.box, 1)
+
+
 def find_writing(words: Sequence[RawWord]) -> Iterator[Found]:
     """Runs of words that could not be read, and handwriting where a signature is asked for."""
     for (_, unread, by_hand), same in groupby(words, attrgetter("group", "unread", "handwritten")):
@@ -117,10 +196,10 @@ def find_writing(words: Sequence[RawWord]) -> Iterator[Found]:
             box = (x0 - m, y0 - m, x1 + m, y1 + m)
             if all(map(_is_tick, run)):
                 continue
-            if by_hand and _is_asked_for(box, words):
+            if by_hand and is_asked_for(box, words):
                 yield box, SpotKind.SIGNATURE
             elif unread:
-                yield box, SpotKind.UNREAD
+                yield _add_rest_of_scrawl(box, words), SpotKind.UNREAD
 
 
 def drawn_by_pen(
@@ -214,7 +293,7 @@ def _pictured(box: Box, size: tuple[int, int]) -> SpotKind:
 
 def _written(box: Box, words: Sequence[RawWord], size: tuple[float, float]) -> SpotKind:
     """A signature stands by a word that asks for one, or wide and alone low on the page."""
-    if _is_asked_for(box, words):
+    if is_asked_for(box, words):
         return SpotKind.SIGNATURE
     wide = box[2] - box[0] > 1.5 * (box[3] - box[1])
     low = box[1] > _LOW_ON_PAGE * size[1] and not any(word.y0 > box[3] for word in words)
@@ -239,10 +318,6 @@ def _is_tick(word: RawWord) -> bool:
     return is_option(word) or (small and sum(map(str.isalnum, word.text)) <= 1)
 
 
-def _is_asked_for(box: Box, words: Sequence[RawWord]) -> bool:
-    return any(_SIGNED.match(w.text) and not w.handwritten and _is_by(w, box) for w in words)
-
-
 def _is_more_than_marks(ink: Image.Image, patch: _Patch) -> bool:
     """Whether a patch is more than ticks, boxes, specks, and the rest of a rule."""
     x0, y0, x1, y1 = patch.box
@@ -261,12 +336,6 @@ def _is_more_than_marks(ink: Image.Image, patch: _Patch) -> bool:
 def _find_middle(word: RawWord) -> Box:
     x, y = (word.x0 + word.x1) / 2, (word.y0 + word.y1) / 2
     return x, y, x, y
-
-
-def _is_by(word: RawWord, box: Box) -> bool:
-    under = 0 <= box[1] - word.y0 < _BELOW and box[0] < word.x1 + _BESIDE and box[2] > word.x0
-    beside = box[1] < word.y1 and box[3] > word.y0 and 0 <= box[0] - word.x0 < _BESIDE
-    return under or beside
 
 
 def _unframed(ink: Image.Image, read: Sequence[RawWord]) -> tuple[list[_Patch], list[Box]]:
@@ -356,7 +425,7 @@ def _patches(ink: Image.Image) -> list[_Patch]:
     return sorted(patches, key=lambda patch: (patch.box[1], patch.box[0]))
 
 
-def _is_shaded(page: Image.Image, box: tuple[int, int, int, int]) -> bool:
+def is_shaded(page: Image.Image, box: tuple[int, int, int, int]) -> bool:
     """Whether a region is filled rather than drawn with a pen: many shades, or mostly ink."""
     shades = page.crop(box).convert("L").histogram()
     total = max(sum(shades), 1)
