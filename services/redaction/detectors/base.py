@@ -24,6 +24,7 @@ from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.rows import get_pages
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
+from services.redaction.detectors.entities.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
@@ -33,6 +34,7 @@ from services.redaction.detectors.ner.name_breaks import split_names
 from services.redaction.detectors.ner.name_kinds import label_guesses
 from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
+from services.redaction.detectors.ner.weak_guesses import lower_weak_guesses
 from services.redaction.detectors.ner.weighing import rank_spans
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
@@ -52,6 +54,7 @@ from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
 from services.redaction.detectors.structured.illegible import UnreadDetector
+from services.redaction.detectors.structured.nominals import split_nominals
 from services.redaction.detectors.structured.plain_facts import drop_plain_facts
 from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.text.keyword_index import finished
@@ -121,8 +124,11 @@ def detect(
             spans += split_names(text, find_names(text, spans, scores))
         spans += rank_spans(text, _list_outranked(found, spans), scores)
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
+        spans = lower_weak_guesses(text, spans, scores)
         names = list_names(text, spans, scores)
-        proposed = resolve([*spans, *find_mentions(text, names, spans, scores)], text)
+        if mentions := list(find_mentions(text, names, spans, scores)):
+            spans = lower_weak_guesses(text, [*spans, *mentions], scores)
+        proposed = resolve(spans, text)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)
@@ -185,6 +191,8 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
         if detector is REGISTERED:
             text = close_full_names(lower_opening_words(text, found), found)
     found = stamped("completed", completed(text, drop_plain_facts(text, found)))
+    found += stamped("postcode", list(find_named_homes(text, found)))
+    found = list(split_nominals(text, found))
     found += stamped("later", later(text, found))
     return adopt(parted(text, found))
 

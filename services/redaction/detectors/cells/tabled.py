@@ -60,6 +60,7 @@ _NOBODY = re.compile(
 )
 _FIGURES = re.compile(r"(?:\D*\d){4}")
 _MISREAD = re.compile(r"(?=\D*\d)(?=.*[A-Za-z?!|]).{6}")
+_MEASURE = re.compile(r"[1-9]\d\d")
 _COUNT = re.compile(r"\d{4}")  # or a year, or an hour, unless the heading asks for a number
 _NUMBERED = ("no", "number", "ref", "reference", "id")
 _DATED = re.compile(r"\d{1,4}([/.-])\d{1,2}\1\d{2,4}(?![\d/-])|\d{1,2}[ -][A-Za-z]{3,9}[ -]\d")
@@ -172,6 +173,8 @@ class _Table:
             title = self._text[place[0] : place[1]]
             coded = headings.of_a_program(title) or headings.is_field(title)
             self.excused[place] = frozenset(_C) if coded else _NO_HEADING
+        asking = (at for at, cell in zip(places, cells, strict=True) if self._is_question(cell))
+        self.excused |= {at: _NO_HEADING for at in asking if at not in self.excused}
         if not PIVOT_CAPTIONS.isdisjoint(cells):
             captions = (
                 at for at, cell in zip(places, cells, strict=True) if cell in PIVOT_CAPTIONS
@@ -182,12 +185,18 @@ class _Table:
         boxes = boxed(row, cells, columns.heading)
         self._boxes += (one for one in boxes if not (one[:2] in marks and one.value.isalpha()))
         for at, said in (*row.speaking.items(), *self._beside(row, cells)):
-            if at < len(cells) and cells[at]:
+            if (
+                at < len(cells)
+                and cells[at]
+                and not (self._is_subheading(cells) or self._is_question(cells[at]))
+            ):
                 self._under(said, places[at][0], cells[at])
         for at, title in row.titles.items():
             named = at < len(cells) and cells[at] and self._people[places[at][0]]
             if named and self._is_word(cells[at], title):
                 self.excused[places[at]] = PEOPLE
+            elif at < len(cells) and _MEASURE.fullmatch(cells[at]) and self._is_measured(title):
+                self.excused[places[at]] = frozenset((_C.STAFF_NUMBER,))
             elif not named and at < len(cells) and self._is_namesake(cells[at], title):
                 self._under(Heading(Holds.NAME, "Name"), places[at][0], cells[at])
 
@@ -208,6 +217,20 @@ class _Table:
             for marks, same in groupby(range(len(cells)), is_mark):
                 if marks and len(run := list(same)) >= _LEAST_MARKS:
                     yield row.block.cells[run[0]][0], row.block.cells[run[-1]][1]
+
+    def _is_question(self, cell: str) -> bool:
+        """Whether a cell is a form's label: "Previous Name(s):"."""
+        is_plain = cell.endswith(":") and self._columns.is_plain(cell)
+        return is_plain and not headings.may_be_a_name(cell)
+
+    def _is_subheading(self, cells: Sequence[str]) -> bool:
+        """Whether a row is only a phrase of everyday words."""
+        is_phrase = cells[0][:1].isupper() and cells[0].partition(" ")[2].islower()
+        return is_phrase and not any(cells[1:]) and self._columns.is_plain(cells[0])
+
+    def _is_measured(self, title: str) -> bool:
+        """Whether a heading asks neither for somebody nor for a reference."""
+        return not (self._columns.of_people(title) or self._columns.heading(title))
 
     def _is_namesake(self, cell: str, title: str) -> bool:
         """Whether a whole name stands under "Mother" or "Seen by", be it one everybody knows."""

@@ -192,7 +192,8 @@ def _field(text: str, start: int, end: int) -> Iterator[Span]:
     if value is None or not _FIELD_BEFORE.search(text, max(0, start - 40), start):
         return
     written = value.group("v")
-    if _HAS_FIGURE.search(written) or _CAPITALS.search(written):
+    is_question = "\t" in text[end : value.start("v")] and written.rstrip().endswith((":", "?"))
+    if _HAS_FIGURE.search(written) or (_CAPITALS.search(written) and not is_question):
         first = value.start("v")
         last = first + len(written.rstrip())
         yield Span(first, last, Category.ADDRESS, "address", Reason.DIRECT_ID, NAME, 0.85)

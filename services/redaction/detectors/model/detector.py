@@ -140,7 +140,8 @@ def _is_word(text: str, span: Span) -> bool:
     if word == "NB":
         return (
             opens_sentence(*before(text, span.start))
-            and text[span.end + 1 : span.end + 2].isupper()
+            and text[span.end + 1 : span.end + 3].lstrip()[:1].isupper()
+            and not text.startswith(": ", span.end)
         )
     if _ORDINAL.fullmatch(word):
         return _COUNTED.match(text, span.end) is not None

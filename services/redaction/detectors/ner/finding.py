@@ -148,7 +148,8 @@ def _judge_word(text: str, said: Score, scores: Scores) -> Span | None:
         plain = unknown and (text[start:end].istitle() or is_small_among_capitals(text, start, end))
     else:
         return None
-    term = is_term(low) and (acronym or len(low) > _SHORT or said.person < _CERTAIN)
+    shouted = text[start:end] in ACRONYMS and len(low) == _SHORT and not is_cued(text, start, end)
+    term = is_term(low) and (acronym or shouted or len(low) > _SHORT or said.person < _CERTAIN)
     span = _make_span(said, kind, min(MOST, max(DROP_BELOW, sure)))
     spared = plain or term or public_ranges(text).holds(start) or is_optional_ending(span, text)
     return span._replace(confidence=LISTED) if spared or _is_written_as_word(text, said) else span

@@ -58,6 +58,8 @@ def rank_spans(text: str, spans: Iterable[Span], scores: Scores | None) -> list[
     def rank(span: Span) -> Span:
         if span.detector not in _GUESSING or span.entry:
             return span
+        if span.category is Category.HEALTH_PROVIDER and _is_only_a_kind(text, span):
+            return span._replace(confidence=LISTED)
         if span.category not in _RANKED and (span.category, span.label) != learned.UNMEASURED:
             return span
         if _is_described(text, span, judgment=judgment):
@@ -137,6 +139,12 @@ def _is_kind_for_person(text: str, span: Span) -> bool:
     lows = text[span.start : span.end].lower().split()
     kinds = _KINDS.issuperset(lows) and not any(map(is_listed_name, lows))
     return kinds and runs.head(lows[-1]) is not None
+
+
+def _is_only_a_kind(text: str, span: Span) -> bool:
+    """Whether a body is known by nothing but the post of those who work there: "GP Practice"."""
+    *first, _ = text[span.start : span.end].lower().split()
+    return bool(first) and all(low in heads.ROLE_NOUNS and is_term(low) for low in first)
 
 
 def _is_phrase(text: str, span: Span, words: Sequence[re.Match[str]]) -> bool:

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.ner.words import is_given_name, is_listed_name
 from services.redaction.detectors.registered.name_fit import split_name
+from services.redaction.detectors.structured.nominals import NOMINAL
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.domain.kinship import name_kin
 from services.redaction.domain.name_forms import NameForm
@@ -98,7 +99,9 @@ def _join_halves(text: str, found: list[Mention]) -> list[Mention]:
     for at in range(1, len(found)):
         one, two = found[at - 1 : at + 1]
         in_list = at > 1 and text[found[at - 2].span.end : one.span.start] == ", "
-        if not in_list and (halves := _order_halves(text, one, two, whole, headed)):
+        is_nominal = two.span.start == one.span.end + 1 and NOMINAL.match(text, one.span.start)
+        halves = (two, one) if is_nominal else _order_halves(text, one, two, whole, headed)
+        if halves and not in_list:
             given, last = halves
             words, form = given.words + last.words, NameForm(given.form.words + last.form.words)
             found[at - 1 : at + 1] = (

@@ -82,6 +82,13 @@ def _list_fits(
     # A first name or an initial says more than a title, unless it leaves several.
     if len(words) == 1 or (any(titled.values()) and sum(map(bool, fits.values())) > 1):
         fits = titled
+    if mention.is_full and any(one.entry and words in one.names for one in fits):
+        # A registered name, written whole, is not the beginning of a stranger's longer one.
+        fits = {
+            one: fit
+            for one, fit in fits.items()
+            if one.entry or any(name[-1] == words[-1] for name in one.names)
+        }
     return {one: fit for one, fit in fits.items() if fit}
 
 

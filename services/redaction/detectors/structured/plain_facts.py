@@ -44,6 +44,8 @@ _KINSHIP = re.compile(
     r"(?i)(?:his |her |their )?(?:[mp]aternal )?"
     r"(?:(?:grand)?(?:mother|father|parent)|aunt|uncle|brother|sister)s?"
 )
+_YEARS = re.compile(r"(?:19|20)(\d\d)[/-](?:19|20)?(\d\d)")
+_ANNOUNCED = re.compile(r"(?i)(?:\b(?:nos?|number|ref|reference|id|crime)\.?|[:#]) *\Z")
 _CLAUSE = 120  # characters
 
 
@@ -67,4 +69,9 @@ def _is_plain(text: str, span: Span) -> bool:
         return is_nobodys_age(text, start, end)
     if kind is Category.RELATIONSHIP:
         return bool(_KINSHIP.fullmatch(text, start, end))
+    if kind in {Category.POLICE_NUMBER, Category.CASE_NUMBER} and (
+        years := _YEARS.fullmatch(text, start, end)
+    ):
+        is_announced = _ANNOUNCED.search(text, max(0, start - _CLAUSE), start)
+        return int(years[2]) == int(years[1]) + 1 and not is_announced
     return bool(_ORDINAL.fullmatch(text, start, end) and _COUNTS.match(text, end, end + _CLAUSE))
