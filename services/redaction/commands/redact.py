@@ -618,6 +618,7 @@ def _proved(
         paths = [part.path for part in parts]
         raise Invalid("verifier-found", where_found(report.findings, paths, run.register))
     certificates = []
+    uncounted = replace(report, checks=tuple(one for one in report.checks if one != "all-words"))
     for index, ((name, _), part) in enumerate(zip(made, parts, strict=True)):
         provenance = Provenance(
             source_sha256=_digest(part.sent or part.source),
@@ -630,7 +631,7 @@ def _proved(
         )
         content = issue_certificate(
             provenance,
-            report,
+            report if witnesses[index].words else uncounted,
             lambda fields: sign_receipt(run.key, cast(dict[str, Json], fields)),
             file=index,
         )

@@ -78,8 +78,8 @@ class Formatting:
     """Each field is in order.
 
     ``styles`` are ranges of the text. ``paragraphs`` and ``rows`` are known by where their block
-    begins, and the ``widths`` of a table's grid by the table's number. ``diagrams`` are those of a
-    paper, whose text has the note "[diagram 1]" for the first.
+    begins, and the ``widths`` of a table's grid by the table's number. The text has the note
+    "[diagram 1]" for the first of the ``diagrams``.
     """
 
     styles: tuple[tuple[int, int, TextStyle], ...] = ()

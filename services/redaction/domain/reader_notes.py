@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from services.redaction.domain.formatting import DrawnShape
 from services.redaction.domain.reading import Reading
 
 Range = tuple[int, int]
@@ -49,6 +50,14 @@ def list_pictures(reading: Reading) -> Iterator[tuple[int, Range]]:
     """The number of each picture that was handed out as a part, with the range of its note."""
     notes = (_PICTURE.fullmatch(reading.text, *note) for note in list_notes(reading))
     return ((int(note[1]), note.span()) for note in notes if note)
+
+
+def list_diagrams(reading: Reading) -> Iterator[tuple[Range, Sequence[DrawnShape]]]:
+    """The range of each diagram's note, with its shapes."""
+    for number, shapes in enumerate(reading.formatting.diagrams, 1):
+        note = f"[diagram {number}]"
+        places = (reading.text.find(note, *one) for one in list_notes(reading))
+        yield from (((at, at + len(note)), shapes) for at in places if at >= 0)
 
 
 def blank_pictures(text: str) -> str:

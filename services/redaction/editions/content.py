@@ -15,7 +15,14 @@ from dataclasses import replace
 from itertools import groupby, pairwise, takewhile, zip_longest
 from typing import Any, TypeVar
 
-from services.redaction.domain.formatting import ALL_SIDES, BOTTOM, LEVEL_FROM, TOP, ParagraphStyle
+from services.redaction.domain.formatting import (
+    ALL_SIDES,
+    BOTTOM,
+    LEVEL_FROM,
+    TOP,
+    DrawnShape,
+    ParagraphStyle,
+)
 from services.redaction.domain.reading import BlockKind
 from services.redaction.editions.apply import EditedBlock, Piece
 from services.redaction.editions.columns import (
@@ -25,6 +32,7 @@ from services.redaction.editions.columns import (
     sample_of,
     sheet_of,
 )
+from services.redaction.editions.diagrams import DiagramBlock
 from services.redaction.editions.pieces import choose_size, describe_look, find_usual_size
 from services.redaction.editions.table_grid import Grid, Placed, count_lines, merge_down
 from shared.fonts import SHAPED
@@ -116,7 +124,25 @@ class Content:
                 for items, cost in _bound_nodes(nodes):
                     yield {"k": "frame", "cost": cost, "items": items, "f": kind[2], "b": kind[3]}
 
+    def _draw(
+        self, shapes: Sequence[DrawnShape], inside: Sequence[Sequence[EditedBlock]], described: str
+    ) -> Node:
+        drawn, said = [], []
+        for shape, some in zip(shapes, inside, strict=True):
+            lines = [cell for one in some for cell in one.cells if cell]
+            pieces = [piece for line in lines for piece in (Piece("\n"), *line)][1:]
+            points = list(zip(shape.points[::2], shape.points[1::2], strict=True))
+            words = self._cell(pieces, ground=shape.fill)
+            drawn.append({**shape._asdict(), "points": points, "c": words, "start": 0, "end": 0})
+            said += [" ".join("".join(one.text for one in pieces).split())] if pieces else []
+        size = [max(1, *(at for one in shapes for at in one.points[axis::2])) for axis in (0, 1)]
+        alt = f"{described or 'Diagram.'} {drawable('; '.join(said))[0]}".strip()
+        return {"k": "diagram", "cost": 0, "extent": size, "shapes": drawn, "alt": alt}
+
     def _singles(self, block: EditedBlock) -> Iterator[Node]:
+        if isinstance(block, DiagramBlock):
+            yield self._draw(block.shapes, block.inside, "")
+            return
         cell, ground = block.cells[0], block.style.fill
         placed = _describe_place(block.style)
         if block.kind in {BlockKind.PART, BlockKind.HEADING}:

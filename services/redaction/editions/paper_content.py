@@ -8,13 +8,14 @@ from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 
 from services.redaction.domain.decisions import Covered
-from services.redaction.domain.formatting import ALL_SIDES, DrawnShape, ParagraphStyle
+from services.redaction.domain.formatting import ALL_SIDES, ParagraphStyle
 from services.redaction.domain.passages import WITHHELD
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import EditedBlock, Piece, apply_replacements, is_withheld
 from services.redaction.editions.content import Content, Node
+from services.redaction.editions.diagrams import NO_DIAGRAM as NO_DIAGRAM  # noqa: PLC0414
 from services.redaction.editions.paper_labels import write_labels
 from services.redaction.editions.paper_outline import (
     DESCRIPTION,
@@ -28,7 +29,7 @@ from services.redaction.editions.paper_outline import (
 from shared.glyphs import drawable
 from shared.office.text_styles import PLAIN
 
-NO_PICTURE, NO_DIAGRAM, NOTES = "[Picture not shown]", "[Diagram not shown]", "Notes"
+NO_PICTURE, NOTES = "[Picture not shown]", "Notes"
 _FIGURE = re.compile(r"\[(picture, part|diagram) \d{1,3}\]")
 _ONE_NOTE = re.compile(r"\[[^\[\]]*\]?|[^\[]+")
 _HEADING_NUMBER = re.compile(r"(\d{1,2}(?:\.\d{1,2})*\.?)\s+")
@@ -130,25 +131,11 @@ class PaperContent(Content):
             if self._withheld.touches(starts[note], max(end, starts[note] + 1)):
                 continue
             inside = [[p for p in placed if s.start <= p.source.start < s.end] for s in shapes]
-            self._diagrams[note] = self._draw(shapes, inside, self.descriptions.get(note, ""))
+            words = [[one.block for one in some] for some in inside]
+            self._diagrams[note] = self._draw(shapes, words, self.descriptions.get(note, ""))
             taken = {one.source for some in inside for one in some}
             placed = [one for one in placed if one.source not in taken]
         return placed
-
-    def _draw(
-        self, shapes: Sequence[DrawnShape], inside: Sequence[Sequence[_Placed]], described: str
-    ) -> Node:
-        drawn, said = [], []
-        for shape, some in zip(shapes, inside, strict=True):
-            lines = [cell for one in some for cell in one.block.cells if cell]
-            pieces = [piece for line in lines for piece in (Piece("\n"), *line)][1:]
-            points = list(zip(shape.points[::2], shape.points[1::2], strict=True))
-            words = self._cell(pieces, ground=shape.fill)
-            drawn.append({**shape._asdict(), "points": points, "c": words, "start": 0, "end": 0})
-            said += [_flatten(_join(pieces))] if pieces else []
-        size = [max(1, *(at for one in shapes for at in one.points[axis::2])) for axis in (0, 1)]
-        alt = f"{described or 'Diagram.'} {'; '.join(said)}".strip()
-        return {"k": "diagram", "cost": 0, "extent": size, "shapes": drawn, "alt": alt}
 
     def _take_notes(self, placed: Sequence[_Placed]) -> dict[str, tuple[Role, Pieces]]:
         """By their marks; a note without one is known by where it begins."""

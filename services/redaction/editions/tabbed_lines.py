@@ -16,6 +16,7 @@ from services.redaction.domain.formatting import CellStyle, ParagraphStyle
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import is_withheld
+from services.redaction.editions.fixed_width import list_tables
 from shared.office.formatting import ANSWER
 
 _GAP = re.compile(r"\t|[ \xa0]{3}")
@@ -95,10 +96,33 @@ class _Finder:
             some = list(alike)
             rows = self._make_rows(some) if has_cells else []
             made += zip_longest(some, rows)
-        for one, parts in groupby(made, lambda pair: pair[1] or pair[0].block):
+        for one, parts in groupby(
+            self._add_fixed_rows(made), lambda pair: pair[1] or pair[0].block
+        ):
             some = [line for line, _ in parts]
             is_row = one.kind is BlockKind.ROW
             yield one if is_row else replace(one, start=some[0].start, end=some[-1].end)
+
+    def _add_fixed_rows(
+        self, made: Sequence[tuple[_Line, Block | None]]
+    ) -> list[tuple[_Line, Block | None]]:
+        """Rows for lines in fixed columns too, unless their number would tell what is withheld."""
+
+        def read(line: _Line) -> str:
+            is_fixed = line.style.face in {"", "cousine"} and not line.lead
+            is_whole = not any(map(is_withheld, self._list_replaced(line.start, line.end)))
+            return self._text[line.start : line.end] if is_fixed and is_whole else ""
+
+        result = dict(enumerate(made))
+        for found in list_tables(["" if row else read(line) for line, row in made]):
+            table = next(self._tables)
+            for at, places in found.items():
+                line = result.pop(at)[0]
+                if cells := tuple((line.start + a, line.start + b) for a, b in places):
+                    result[at] = line, Block(BlockKind.ROW, line.start, line.end, 0, cells, table)
+                    styles = tuple(CellStyle(column, borders=0) for column in range(len(cells)))
+                    self.rows.append((line.start, styles))
+        return [result[at] for at in sorted(result)]
 
     def _list_lines(self, block: Block) -> Iterator[_Line]:
         style, start = self._styles.get(block.start, ParagraphStyle()), block.start

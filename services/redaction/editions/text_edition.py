@@ -22,6 +22,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import apply_replacements, check_replacements
 from services.redaction.editions.content import Content, weigh_text
+from services.redaction.editions.diagrams import NO_DIAGRAM, with_diagrams
 from services.redaction.editions.figures import Figure, describe_figures, insert_figures
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
 from services.redaction.editions.tabbed_lines import with_columns
@@ -92,7 +93,8 @@ def build_text_edition(
     written = sorted([*replacements, *pictured]) if pictured else replacements
     check_replacements(len(reading.text), written)
     reading = with_columns(reading, written)
-    blocks = list(with_page_marks(reading, apply_replacements(reading, written)))
+    blocks = with_diagrams(reading, written, apply_replacements(reading, written))
+    blocks = list(with_page_marks(reading, blocks))
     sections = [_as_json(section) for section in content.sections(blocks)]
     noted = any(p.look == "note" for block in blocks for cell in block.cells for p in cell)
     del blocks
@@ -147,6 +149,7 @@ def notices(reading: Reading) -> list[str]:
         *remarks(reading),
         *[_NOTES] * bool(list_notes(reading)),
         _UNDRAWN,
+        *[NO_DIAGRAM] * bool(reading.formatting.diagrams),
         BEGAN.format(""),
         *[BREAK] * bool(reading.page_breaks),
     ]

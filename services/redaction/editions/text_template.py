@@ -81,6 +81,54 @@ TABLES = rb"""
 """
 """Text in its direction, and tables, for a template that has defined ``piece`` and ``rule``."""
 
+DIAGRAMS = rb"""
+#let arrow(tip, from, ink) = {
+  let angle = calc.atan2((from.at(0) - tip.at(0)).pt(), (from.at(1) - tip.at(1)).pt())
+  let barb(turn) = (
+    tip.at(0) + 7pt * calc.cos(angle + turn), tip.at(1) + 7pt * calc.sin(angle + turn),
+  )
+  place(polygon(fill: ink, tip, barb(25deg), barb(-25deg)))
+}
+// Words lie above all shapes, so that none can be hidden.
+#let diagram(item) = {
+  let (wide, high) = item.extent.map(side => side * 1pt)
+  let room = if d.at("landscape", default: false) { 150mm } else { 210mm }
+  let share = calc.min(1, 158mm / wide, room / high)
+  let shapes = item.shapes.map(s => {
+    let points = s.points.map(point => point.map(at => at * share * 1pt))
+    let (xs, ys) = (0, 1).map(axis => points.map(point => point.at(axis)))
+    let (x, y) = (calc.min(..xs), calc.min(..ys))
+    s + (points: points, x: x, y: y, w: calc.max(..xs) - x, h: calc.max(..ys) - y)
+  })
+  let drawn = block(width: share * wide + 6pt, height: share * high + 6pt, inset: 3pt, {
+    set align(left)
+    for s in shapes {
+      let dash = if s.dashed { "dashed" }
+      let stroke = if s.ink != "" { (paint: rgb(s.ink), thickness: 1pt, dash: dash) }
+      let fill = if s.fill != "" { rgb(s.fill) }
+      if s.kind == "ellipse" {
+        place(dx: s.x, dy: s.y, ellipse(width: s.w, height: s.h, fill: fill, stroke: stroke))
+      } else if s.kind == "polygon" {
+        place(polygon(fill: fill, stroke: stroke, ..s.points))
+      } else if stroke != none {
+        let (first, ..rest) = s.points
+        place(curve(stroke: stroke, curve.move(first), ..rest.map(curve.line)))
+        if s.arrows.bit-and(1) > 0 { arrow(first, rest.first(), stroke.paint) }
+        if s.arrows.bit-and(2) > 0 { arrow(rest.last(), s.points.at(-2), stroke.paint) }
+      }
+    }
+    set text(size: calc.max(7pt, 10.5pt * share))
+    set par(leading: 0.4em)
+    for s in shapes.filter(s => s.c != ()) {
+      let words = align(center + horizon, shown(s.c))
+      place(dx: s.x, dy: s.y, block(width: s.w, height: s.h, inset: 2pt, words))
+    }
+  })
+  figure(drawn, alt: item.alt, kind: "diagram", supplement: none, numbering: none, outlined: false)
+}
+"""
+"""For a template that has defined ``shown``."""
+
 _SETTINGS = rb"""
 #let d = json(bytes(sys.inputs.content))
 #let grey = luma(228)
@@ -188,6 +236,7 @@ _PAGES = rb"""
     // A bar as short as one line could be a letter: the verifier would read every page by eye.
     block(inset: (left: 8pt, y: 1.5pt), stroke: (left: 1.5pt + luma(150)), par(shown(item.c)))
   }
+  else if item.k == "diagram" { diagram(item) }
   else if item.k == "list" { entries(item.items) }
   else if item.k == "table" { tabled(item) }
   else if item.k == "frame" {
@@ -227,4 +276,4 @@ _PAGES = rb"""
 }
 """
 
-TEXT_TEMPLATE = _SETTINGS + STYLED + _PIECES + TABLES + _PAGES
+TEXT_TEMPLATE = _SETTINGS + STYLED + _PIECES + TABLES + DIAGRAMS + _PAGES

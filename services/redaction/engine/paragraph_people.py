@@ -9,8 +9,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from services.redaction.detectors.registered.name_fit import describe_entry
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.wordlist import WordFile
+from services.redaction.detectors.tables import cues, heads, topics
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.kinship import name_kin
 from services.redaction.domain.overlap import PEOPLE
@@ -20,16 +19,6 @@ from services.redaction.domain.spans import Category, Span
 from services.redaction.engine.reported_speech import SOMEBODY
 from shared.domain.audience import Audience
 
-_TOPICS = WordFile("topics")
-
-
-def compile_topic(name: str) -> re.Pattern[str]:
-    """What finds the words of one section of ``topics.txt``."""
-    words = cues.any_of(_TOPICS.phrases(name)).replace(r"\*", r"\w*").replace(r"\ ", r"\s+")
-    return re.compile(rf"(?i)\b{words}\b")
-
-
-_ADULTS, _CHILDREN = compile_topic("adults"), compile_topic("children")
 _POST = re.compile(
     rf"(?i)\b{cues.any_of(filter(is_professional, heads.ROLE_NOUNS | {'staff'}))}s?\b|\b(?:hv|sw)\b"
 )
@@ -82,9 +71,9 @@ class RecordPeople:
         child = Who.HER_CHILD if has_all and is_theirs else Who.OTHER
         patterns = (
             (_POST, Who.STAFF),
-            (_ADULTS, Who.OTHER),
+            (topics.ADULTS, Who.OTHER),
             (SOMEBODY, Who.OTHER),
-            (_CHILDREN, child),
+            (topics.CHILDREN, child),
         )
         found = {
             w.start(): Meant(*w.span(), who) for its, who in patterns for w in its.finditer(text)

@@ -9,21 +9,21 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from services.redaction.detectors.tables import topics
 from services.redaction.domain.decisions import Covered, span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.policy import labelled
-from services.redaction.domain.reader_notes import list_notes
+from services.redaction.domain.reader_notes import list_diagrams, list_notes
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind
 from services.redaction.domain.spans import Replacement
-from services.redaction.engine.paragraph_people import RecordPeople, Who, compile_topic
+from services.redaction.engine.paragraph_people import RecordPeople, Who
 from services.redaction.engine.reported_speech import ATTRIBUTED, SPEECH, Range, split_sentences
 from shared.domain.audience import Audience
 
-_GUARDED, _EXPRESSION, _CARE = map(compile_topic, ("guarded", "expression", "care"))
 _QUOTES = re.compile(r"[\"\u201c\u201d\u2018]|(?<!\w)'\w|\b(?:I|[Mm]y|me)\b")
 _PRONOUN = re.compile(r"(?i)\b(?:(?P<m>he|him|his)|(?P<f>she|her|hers))\b")
 _PASSIVE = re.compile(r"(?i)\b(?:was|were|is|are|been|be)\s+(?:\w+ly\s+)?\Z")
@@ -51,8 +51,12 @@ def judge_paragraphs(
         [*list_notes(reading), *(one[:2] for one in marks if one.category not in DETAILS)]
     )
     tops = {one.table: one for one in reversed(reading.blocks) if one.cells}
+    drawn = Covered(note for note, _ in list_diagrams(reading))
     for block in list_paragraphs(reading):
         place = block.start, block.end
+        if drawn.touches(*place):  # its lines tell kinship
+            yield place, RiskKind.GUARDED
+            continue
         meant = people.list_between(*place)
         # Two cells may be a form's question and its answer.
         heads = block is tops.get(block.table) and block.cells[2:] and not unread.touches(*place)
@@ -66,7 +70,7 @@ def _is_bare(text: str, block: Block, unread: Covered, *, heads: bool) -> bool:
     """Whether it tells nothing: a short heading, or fields that hold only names and numbers."""
     place = block.start, block.end
     words = [one for one in _WORD.finditer(text, *place) if not unread.touches(*one.span())]
-    if not block.cells and any(_GUARDED.fullmatch(one[0]) for one in words):
+    if not block.cells and any(topics.GUARDED.fullmatch(one[0]) for one in words):
         return False
     if block.kind is BlockKind.HEADING or block.header or heads:
         most = max(_LONGEST_HEADING, 2 * len(block.cells))
@@ -84,11 +88,11 @@ def _judge(text: str, place: Range, meant: set[Who], people: RecordPeople) -> Ri
         return RiskKind.REPORTED
     if Who.OTHER in meant:
         return RiskKind.OTHER_PERSON
-    if _GUARDED.search(text, *place):
+    if topics.GUARDED.search(text, *place):
         return RiskKind.GUARDED
     if not meant - {Who.STAFF} or _has_loose_pronoun(text, place, people):
         return RiskKind.SUBJECT_UNKNOWN
-    is_ordinary = Who.HER in meant or _CARE.search(text, *place)
+    is_ordinary = Who.HER in meant or topics.CARE.search(text, *place)
     return None if is_ordinary else RiskKind.CHILD
 
 
@@ -115,7 +119,7 @@ def _has_other_speaker(text: str, place: Range, people: RecordPeople) -> bool:
 
 def _may_be_childs(text: str, place: Range, people: RecordPeople) -> bool:
     """Whether a quotation, a feeling or a wish may be that of a child who is named."""
-    signs = _EXPRESSION.finditer(text, *place)
+    signs = topics.EXPRESSION.finditer(text, *place)
     return bool(_QUOTES.search(text, *place)) or any(
         not (before := people.list_between(place[0], one.start())) or before != {Who.HER}
         for one in signs
@@ -147,7 +151,10 @@ def gather_sentences(
     text, gone = reading.text, Covered((one.start, one.end) for one in withheld)
     doubts = Covered(at for one in asked if one.kind in BY_PARAGRAPH for at in one.places)
     others = {at for one in asked if one.kind is RiskKind.ABOUT_ANOTHER for at in one.places}
+    drawn = Covered(note for note, _ in list_diagrams(reading))
     for place in ((one.start, one.end) for one in list_paragraphs(reading)):
-        if doubts.touches(*place):
+        if drawn.touches(*place):
+            yield place, RiskKind.ABOUT_BOTH
+        elif doubts.touches(*place):
             left = {one for one in split_sentences(text, *place) if has_readable(text, one, gone)}
             yield place, RiskKind.ABOUT_ANOTHER if left <= others else RiskKind.ABOUT_BOTH

@@ -38,6 +38,7 @@ from services.redaction.editions.withheld import (
     with_covers,
     without_blocks,
 )
+from services.redaction.engine.expected_words import count_expected_words
 from services.redaction.engine.page_cache import PageCache
 from services.redaction.engine.paper_wording import list_wording
 from services.redaction.engine.proved_pictures import ProvedPictures
@@ -146,6 +147,9 @@ def build(
             pictures=Pictures(pictures.make_figures(reading, made), logo) if pictures else None,
             notes=_notes(wanted),
         )  # fmt: skip
+    evidence = pictures or witness
+    if evidence and not is_paged(reading, wanted) and edition_type(reading, wanted) == "pdf":
+        evidence.words = count_expected_words(reading, made)
     gone = [*wanted.withheld, *(one for one in made if one.text == f"[{HIDDEN}]")]
     if gone and not is_paged(reading, wanted):
         reading = without_blocks(reading, gone)
@@ -349,6 +353,7 @@ def prove_all(
         at: one for at, one in enumerate(witnesses) if isinstance(one, ProvedPictures)
     }
     seen |= paged
+    words = {at: {"words": one.words} for at, one in enumerate(witnesses) if one and one.words}
     try:
         given = [*handles, *(one.handle() for one in seen.values())]
         request = {
@@ -358,7 +363,7 @@ def prove_all(
             "kept": [asdict(mention) for mention in kept],
             **({"withheld": asdict(withheld)} if withheld else {}),
             "files": [
-                {"name": name, "fd": at, **_evidence(seen.get(at), given)}
+                {"name": name, "fd": at, **_evidence(seen.get(at), given), **words.get(at, {})}
                 for at, (name, _) in enumerate(files)
             ],
         }

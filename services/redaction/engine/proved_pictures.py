@@ -46,6 +46,7 @@ class ProvedPictures:
 
     def __init__(self) -> None:
         self._file = os.fdopen(os.memfd_create("pictures", os.MFD_CLOEXEC), "w+b")
+        self.words: dict[str, int] = {}  # that the copy must have
         self._copies: dict[int, tuple[int, int]] = {}
         self._shown: dict[int, tuple[int, int]] = {}
 

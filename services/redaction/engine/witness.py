@@ -34,6 +34,7 @@ class Witness:
         self.pages: list[dict[str, Any]] = []
         self.shown = ShownPages(most) if shown is None else shown
         self.memo: dict[str, str] = {}
+        self.words: dict[str, int] = {}  # that a typeset copy must have
         self._known: dict[int, Page] = {}
         self._scanned: set[int] = set()
         self._notes: Sequence[Range] = ()

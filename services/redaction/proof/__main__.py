@@ -88,7 +88,16 @@ def _request(request: Any) -> tuple[str, list[tuple[str, bytes | Path]], dict[st
     options["evidence"] = {
         at: _evidence(item["evidence"]) for at, item in enumerate(files) if "evidence" in item
     }
+    options["words"] = {
+        at: _read_counts(item["words"]) for at, item in enumerate(files) if "words" in item
+    }
     return register, [_file(item) for item in files], options
+
+
+def _read_counts(given: Any) -> dict[str, int]:
+    if not isinstance(given, dict) or not all(isinstance(one, int) for one in given.values()):
+        raise _unreadable()
+    return given
 
 
 def _file(item: Any) -> tuple[str, bytes | Path]:

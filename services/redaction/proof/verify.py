@@ -38,6 +38,7 @@ from services.redaction.proof.sharing import Account, shared_views
 from services.redaction.proof.structure import edition_faults, letters
 from services.redaction.proof.views import Found, Part, Unreadable, sniff
 from services.redaction.proof.withheld import Runs, Withheld
+from services.redaction.proof.word_counts import lacks_words
 from services.redaction.proof.wording import list_missing
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
@@ -61,6 +62,7 @@ def verify_files(
     show: bool = False,
     withheld: Withheld | None = None,
     known: frozenset[Hashable] = frozenset(),
+    words: Mapping[int, Mapping[str, int]] | None = None,
 ) -> Report:
     """Looks for every value the audience may not see.
 
@@ -70,6 +72,7 @@ def verify_files(
     what is proven to be the same, and is believed no further.
     ``edition`` adds the rules for rebuilt files; ``withheld`` the words of withheld passages.
     ``known`` are glyphs that this verifier has read already (``reference_glyphs``).
+    ``words`` are those that typeset files, by position, must have, and how often.
 
     Raises:
         Invalid: ``register-unreadable``.
@@ -98,6 +101,8 @@ def verify_files(
             }
         if withheld and withheld.wording and list_missing(withheld.wording, looked.said):
             findings.add(Finding(index, "file/pdf-text", "words-differ"))
+        if words and index in words and lacks_words(words[index], looked.said):
+            findings.add(Finding(index, "file/pdf-text", "words-missing"))
         seen = looked.account
         state = _ocr_state(engine, looked, asked=ocr)
         pages = ranges(seen.whole), ranges(seen.same | looked.proved), seen.sampled
@@ -109,6 +114,7 @@ def verify_files(
         "same-pixels": shared or looked.compared, "covers": looked.compared,
         "proved-pictures": looked.pictured, "wording": bool(withheld and withheld.wording),
         "withheld": withheld is not None and bool(withheld.source.strip()),
+        "all-words": bool(words),
     }  # fmt: skip
     astray = shared or any(report.pages_read for report in reports)
     kinds = {report.kind for report in reports}

@@ -90,6 +90,7 @@ _MOST_PLACES = 50
 _FOUND_AS = {
     "withheld": "withheld passage",
     "secret": "words withheld or taken out elsewhere",
+    "words-missing": "fewer words than the original",
     "words-differ": "words that differ from the author's",
     "cover-not-opaque": "a cover that can be seen through",
     "ink-lost": "ink of the original that is missing",

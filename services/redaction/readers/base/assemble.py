@@ -90,6 +90,7 @@ class Assembly:
         self.page_starts: list[int] = []  # in a file without pages: of the second and later ones
         self.page_breaks: list[int] = []  # the same, also where some pages are not known
         self.pictures: dict[bytes, dict[object, str]] = {}  # notes, by digest and by what shows
+        self.embedded: dict[str, str] = {}  # notes of the files that have a place, by their name
         self.comment_anchors: list[list[int]] = []  # as in a reading
         self.picture_sizes: dict[str, tuple[int, int, int]] = {}  # as in a reading, by note
         self.holds_words: Callable[[bytes], bool] = lambda _: False  # asked of small pictures

@@ -18,7 +18,8 @@ from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.base.formatting_record import UNSTYLED
 from shared.office.colours import Colour
-from shared.office.formatting import BOLD, add_sign
+from shared.office.formatting import BOLD, add_sign, strip_signs
+from shared.office.notes import write_note
 
 BULLETS = ("\u2022", "\u2013")
 """What stands before an entry of a list in a cell, and before one of a list inside a list."""
@@ -153,6 +154,22 @@ def note_fills(rows: Sequence[Row]) -> Sequence[Row]:
         else:
             parts.append(Line(note))
     return [row._replace(cells=noted) for row, noted in zip(rows, cells, strict=True)]
+
+
+def note_empty_answers(rows: Sequence[Row]) -> list[Row]:
+    """The rows with a note in each empty box that waits for an answer; other empty rows go.
+
+    Such a box is the first below a question, or below headings that have nothing under them.
+    """
+    texts = [text_of(lines_of(part for _, cell in row.cells for part in cell)) for row in rows]
+    is_blank, noted = not any(texts[1:]), list(rows)
+    for at, (above, row) in enumerate(zip(["", *texts], rows, strict=False)):
+        if texts[at] or row.merged or row.fills or not any(one.borders for one in row.styles):
+            continue
+        if (is_blank and (above or not at)) or strip_signs(above).rstrip().endswith(("?", ":")):
+            empty = [Line(write_note("[left empty]"))]
+            noted[at] = row._replace(cells=[(place, empty) for place, _ in row.cells])
+    return noted
 
 
 def _style_cell(style: CellStyle, lines: Sequence[Line]) -> CellStyle:

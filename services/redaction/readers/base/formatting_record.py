@@ -31,7 +31,7 @@ class FormattingRecord:
     def __init__(self) -> None:
         self.landscape = False
         self.lost = False
-        self.is_paper = False  # the partnership's own: its diagrams and alt text are read too
+        self.is_paper = False  # the partnership's own: its alt text is read too
         self.diagrams: list[tuple[DrawnShape, ...]] = []
         self._styles: list[Any] = []
         self._paragraphs: list[Any] = []

@@ -208,13 +208,14 @@ def add_body(
 
 
 def _has_marks(html: Assembly) -> bool:
-    """Whether cells are filled, or words that are no links highlighted, coloured or underlined."""
+    """Whether it has a table, or words that are no links highlighted, coloured or underlined."""
     formatting = html.formatting.finish()
     for style in {style for _, _, style in formatting.styles}:
         ink = name_colour(parse_colour(style.ink) or BLACK)
         if style.highlight or (ink != "blue" if style.underlined else ink != "grey"):
             return True
-    return any(cell.fill for _, row in formatting.rows if len(row) > 1 for cell in row)
+    rows = [row for _, row in formatting.rows if len(row) > 1]
+    return len(rows) > 1 or any(cell.fill for row in rows for cell in row)
 
 
 def _add_other_lines(assembly: Assembly, plain: str, html: str, *, secret: bool) -> None:

@@ -56,6 +56,12 @@ def find_layers(
         yield shape, Format(ink, ground, covered=covered), bool(above)
 
 
+def locate_shapes(roots: Sequence[Element], theme: Theme) -> dict[Element, Box]:
+    """The box of each shape with words whose place is known."""
+    lying = _place_shapes(find_child(roots[0], _TREE), roots[1:], theme)
+    return {shape.element: box for shape, box in lying if shape.text and box != _ANYWHERE}
+
+
 def _read_background(roots: Sequence[Element], theme: Theme) -> Colour | None:
     for root in roots:
         if (own := root.find("{*}cSld/{*}bg/*")) is not None:

@@ -22,12 +22,14 @@ from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.office.charts import add_chart
 from services.redaction.readers.office.drawings import (
     EMU,
+    Box,
     Drawings,
     Theme,
     find_child,
     parse_measure,
 )
-from services.redaction.readers.office.slide_drawings import find_layers
+from services.redaction.readers.office.slide_drawings import find_layers, locate_shapes
+from services.redaction.readers.office.slide_grids import list_grids
 from shared.office.colours import write_fill
 from shared.office.crossed_out import has_struck, note_struck, struck
 from shared.office.formatting import Format, describe_runs, tag_run
@@ -44,6 +46,7 @@ _OFF, _ON = ("0", "false"), ("1", "true")
 _TITLES = frozenset(("title", "ctrTitle"))
 _LISTS = frozenset(("body", "obj"))
 _FURNITURE = frozenset(("sldNum", "sldImg"))
+_FOOTERS = frozenset(("dt", "ftr"))
 _ROMAN = ((10, "x"), (9, "ix"), (5, "v"), (4, "iv"), (1, "i"))
 _UNKNOWN = Format(ground=None)
 _LAST_START = 32_767
@@ -119,8 +122,8 @@ class _Deck:
             p: look for one, (_, look, _) in layers.items() for p in one.iter(f"{_A}p")
         }
         noted = set()
-        for element in self._shapes(root.find(f"{_P}cSld/{_P}spTree")):
-            self._shape(element, bullets=_placeholder(element) in _LISTS)
+        shown = list(self._shapes(root.find(f"{_P}cSld/{_P}spTree")))
+        for element in self._write_shapes(shown, locate_shapes(roots, self._theme)):
             shape, _, covered = layers.pop(element, (None, None, False))
             if shape and shape.kind and (shape.link or not _placeholder(element)):
                 note = drawings.mark_shape(shape, covered=covered or hidden)
@@ -130,6 +133,20 @@ class _Deck:
         for shape, _, _ in layers.values():  # the hidden ones
             if shape.link:
                 drawings.mark_shape(shape, covered=True)
+
+    def _write_shapes(self, shown: list[Element], boxes: dict[Element, Box]) -> Iterator[Element]:
+        """Each shape, once its words are written. Those side by side become a table."""
+        texts = (one for one in shown if one.tag == f"{_P}sp" and one in boxes)
+        free = {one: boxes[one] for one in texts if _placeholder(one) not in _TITLES | _FOOTERS}
+        grids = {one: g for g in list_grids(free) for row in g for cell in row for one in cell}
+        for shape in shown:
+            if shape not in grids:
+                self._shape(shape, bullets=_placeholder(shape) in _LISTS)
+            elif grid := grids[shape]:
+                rows = ([[Line(self._cell(one)) for one in cell] for cell in row] for row in grid)
+                add_table(self._assembly, Table([Row(list(enumerate(row))) for row in rows]))
+                grid.clear()
+            yield shape
 
     def _table(self, table: Element) -> None:
         rows: list[Row] = []
@@ -216,7 +233,8 @@ class _Deck:
                 self._assembly.add(kind, f"{mark} {text}", level if mark else 0)
 
     def _cell(self, cell: Element) -> str:
-        return "\n".join(f"{mark} {text}".strip() for mark, _, text in self._lines(cell))
+        lines = self._lines(cell, bullets=_placeholder(cell) in _LISTS)
+        return "\n".join(f"{mark} {text}".strip() for mark, _, text in lines)
 
     def _paragraphs(self, root: Element) -> None:
         for paragraph in root.iter(f"{_A}p"):

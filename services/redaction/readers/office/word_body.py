@@ -11,7 +11,8 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from itertools import pairwise
 from xml.etree.ElementTree import Element, SubElement
 
@@ -26,6 +27,7 @@ from services.redaction.readers.base.flowing import (
     add_line,
     add_table,
     lines_of,
+    note_empty_answers,
     text_of,
 )
 from services.redaction.readers.base.formatting_record import GAP
@@ -34,12 +36,15 @@ from services.redaction.readers.base.pictures_inside import leave_behind
 from services.redaction.readers.office.drawings import Drawings, Theme, find_child
 from services.redaction.readers.office.word_diagrams import Diagrams
 from services.redaction.readers.office.word_drawings import Overlays
+from services.redaction.readers.office.word_embedded import Embedded
+from services.redaction.readers.office.word_extents import Extents
 from services.redaction.readers.office.word_layout import (
     WordLayout,
     is_fold_mark,
     is_landscape,
     read_widths,
 )
+from services.redaction.readers.office.word_sections import list_sections
 from shared.office.colours import WHITE
 from shared.office.crossed_out import has_struck, note_struck
 from shared.office.formatting import Format
@@ -102,7 +107,9 @@ class BodyReader(TextReader):
         self._layout = WordLayout(styles, self._theme)
         self._marks: list[str] = []  # of floating drawings, for the end of their paragraph
         self._in_margin = self._in_box = False
-        self.diagrams: Diagrams | None = None  # while the main text of a paper is read
+        self.diagrams: Diagrams | None = None  # while the main text is read
+        self.embedded: Embedded | None = None
+        self._section_ends: dict[Element | None, Callable[[], None]] = {}
         self._commented: dict[str, tuple[int, int]] = {}  # by a comment's id, what it is on
         self._descriptions: dict[str, str] = {}  # alt text by figure; empty once it is written
         self._page_ends: set[Element] = set()
@@ -119,7 +126,7 @@ class BodyReader(TextReader):
     def begin_part(self, root: Element, drawings: Drawings) -> None:
         """Take in the colour of the page and the drawings of the part that is written next."""
         self._drawings = drawings
-        self._overlays = Overlays(root, self._theme, drawings)
+        self._overlays = Overlays(root, self._theme, drawings, Extents(root, self._layout))
         self._in_margin = root.tag in {f"{WORD}hdr", f"{WORD}ftr"}
         self._begin_page(root)
         self._paper = self._around
@@ -136,6 +143,21 @@ class BodyReader(TextReader):
         self._assembly.formatting.landscape |= is_landscape(root)
         self._walk(root)
 
+    def read_sections(self, root: Element, between: Callable[[int], None]) -> None:
+        """Write the main text. ``between`` is told how many sections are over, from none to all."""
+        ends = list_sections(root)
+        self._section_ends = {one: partial(between, at) for at, one in enumerate(ends, 1)}
+        self._part = "Main text"
+        self._assembly.part(self._part)
+        self._assembly.formatting.landscape |= is_landscape(root)
+        between(0)
+        self._walk(root)
+        between(len(ends))
+
+    def read_lines(self, root: Element) -> str:
+        """All that is below an element, as the text of one block."""
+        return text_of(lines_of(self._cell(root)))
+
     def note(self, note: Element, part: str) -> None:
         """Write a footnote, endnote or comment as one block, after its number in the text."""
         if self._part != part:
@@ -143,7 +165,7 @@ class BodyReader(TextReader):
             self._assembly.part(part)
         number = self._notes.get((f"{note.tag}Reference", note.get(f"{WORD}id", "")))
         mark = write_note(f"[{number}]") + " " if number else ""
-        place = self._assembly.add(BlockKind.NOTE, mark + text_of(lines_of(self._cell(note))))
+        place = self._assembly.add(BlockKind.NOTE, mark + self.read_lines(note))
         if (
             place
             and part == "Comment"
@@ -165,7 +187,7 @@ class BodyReader(TextReader):
 
     def end_part(self) -> None:
         """Say that a part is over."""
-        self._part = ""
+        self._part, self.embedded = "", None
         if self.diagrams:
             self._assembly.formatting.diagrams, self.diagrams = self.diagrams.finish(), None
 
@@ -182,12 +204,13 @@ class BodyReader(TextReader):
             begins = self._assembly.length
             if child.tag == f"{WORD}p":
                 self._paragraph(child)
-                self._write_descriptions()
-                for box in self._take_boxes():
-                    start = self._assembly.next_start
-                    self._walk(box)
-                    if self.diagrams:
-                        self.diagrams.place_words(box, start, self._assembly.length)
+                self._end_paragraph(child)
+            elif child.tag == f"{WORD}altChunk" and self.embedded:
+                for part in self.embedded.read_chunk(child):
+                    if isinstance(part, Table):
+                        add_table(self._assembly, part)
+                    else:
+                        add_line(self._assembly, BlockKind.PARAGRAPH, part)
             elif child.tag == f"{WORD}tbl":
                 add_table(self._assembly, self._table(child))
                 self._write_descriptions()
@@ -198,6 +221,16 @@ class BodyReader(TextReader):
                 if len(child):
                     continue
             self._note_comments(child, begins)
+
+    def _end_paragraph(self, paragraph: Element) -> None:
+        self._write_descriptions()
+        for box in self._take_boxes():
+            start = self._assembly.next_start
+            self._walk(box)
+            if self.diagrams:
+                self.diagrams.place_words(box, start, self._assembly.length)
+        if end := self._section_ends.get(paragraph.find(f"{WORD}pPr/{WORD}sectPr")):
+            end()
 
     def _note_comments(self, element: Element, begins: int) -> None:
         for mark in (one for tag in _COMMENT_MARKS for one in element.iter(tag)):
@@ -264,7 +297,8 @@ class BodyReader(TextReader):
                 for style in self._layout.read_cells(table, row, (at, len(all_rows)), looks)
             ]
             rows.append(Row(cells, header, merged, fills, styles))
-        return Table(rows, read_widths(table))
+        is_form = not (self._in_margin or self._assembly.formatting.is_paper)
+        return Table(note_empty_answers(rows) if is_form else rows, read_widths(table))
 
     def _cells(
         self, row: Element, place: int, looks: list[Format]
@@ -287,6 +321,8 @@ class BodyReader(TextReader):
                     parts += self._cell(box)
             elif child.tag == f"{WORD}tbl":
                 parts.append(self._table(child))
+            elif child.tag == f"{WORD}altChunk" and self.embedded:
+                parts += self.embedded.read_chunk(child)
             elif child.tag in DELETED:
                 self._drop_deleted(child)
             elif child.tag not in SILENT:
@@ -384,16 +420,21 @@ class BodyReader(TextReader):
     def _write_notes(self, holder: Element, *, unseen: bool) -> Iterator[str]:
         number = self.diagrams.meet(holder) if self.diagrams and not unseen else None
         if number is not None:
-            self._assembly.warn("drawn-shapes")
+            if self._assembly.formatting.is_paper:
+                self._assembly.warn("drawn-shapes")
             yield write_note(f"[diagram {number}]") if number else ""
             return
+        pointer = find_child(holder, "{*}OLEObject")
+        if pointer.tag and self.embedded and not unseen:
+            yield self.embedded.place_file(pointer)
         for shape in self._overlays.shapes.get(holder, ()):
             covered = unseen or shape.element in self._overlays.covered
-            margin = self._in_margin or is_fold_mark(holder, shape)
+            margin = self._in_margin or bool(pointer.tag) or is_fold_mark(holder, shape)
             yield self._drawings.mark_shape(shape, covered=covered, margin=margin)
 
     def _keep_description(self, holder: Element, note: str) -> None:
-        if self.diagrams and (figure := _FIGURE.fullmatch(unsign_notes(note))):
+        is_paper = self.diagrams and self._assembly.formatting.is_paper
+        if is_paper and (figure := _FIGURE.fullmatch(unsign_notes(note))):
             words = " ".join(find_child(holder, "*/{*}docPr").get("descr", "").split())
             self._descriptions.setdefault(figure[1], "" if _GUESSED.search(words) else words)
 

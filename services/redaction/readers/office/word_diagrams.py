@@ -53,7 +53,16 @@ class _Diagram:
 class Diagrams:
     """The diagrams outside tables in the main text. Only shapes that the reader meets are kept."""
 
-    def __init__(self, root: Element, theme: Theme, styles: Styles, defaults: Element) -> None:
+    def __init__(
+        self,
+        root: Element,
+        theme: Theme,
+        styles: Styles,
+        defaults: Element,
+        *,
+        worded: bool = False,
+    ) -> None:
+        """With ``worded``, two shapes must hold words: a ring and an arrow on a form are none."""
         self._theme, self._styles, self._defaults = theme, styles, defaults
         margins = find_child(root, f".//{WORD}pgMar")
         self._margins = [_read_twips(margins, side) for side in ("left", "top")]
@@ -64,6 +73,9 @@ class Diagrams:
             try:
                 outlines = self._read_holders(holders)
             except _NotUnderstoodError:
+                continue
+            boxes = [box for some in outlines.values() for *_, box in some if box is not None]
+            if worded and not [one for one in boxes if "".join(one.itertext()).strip()][1:]:
                 continue
             kinds = [shape.kind for some in outlines.values() for shape, _, _ in some]
             if "line" in kinds and set(kinds) != {"line"} and len(kinds) <= MOST_SHAPES:

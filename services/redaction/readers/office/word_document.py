@@ -1,15 +1,18 @@
 """Word documents: the parts of the package and the order in which they are read.
 
 Headers first, then main text, footers, notes, comments, charts and diagrams, each under its part
-name. Macros are left behind; files embedded in it are handed out.
+name. Headers and footers that differ by section stand in the main text. Macros are left behind;
+files embedded in it are handed out.
 """
 
 from __future__ import annotations
 
 import posixpath
+from collections import deque
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
+from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.completeness import shown_in_package
 from services.redaction.readers.base.numbering import Numbers
@@ -19,6 +22,9 @@ from services.redaction.readers.office.controls import with_controls
 from services.redaction.readers.office.drawings import Drawings, Theme, find_child
 from services.redaction.readers.office.word_body import BodyReader
 from services.redaction.readers.office.word_diagrams import Diagrams
+from services.redaction.readers.office.word_embedded import Embedded
+from services.redaction.readers.office.word_sections import Margin, list_margins
+from shared.office.notes import write_note
 from shared.office.word_styles import Styles
 from shared.office.xml_tree import WORD
 from shared.ports.program import ProgramRefusal, ProgramSource
@@ -45,25 +51,55 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
     styles, theme = Styles(styled), Theme(package, main)
     numbers = Numbers(_optional(package, relations, "numbering"))
     reader = BodyReader(assembly, styles, numbers, theme)
+    body, is_paper = with_controls(package, main, assembly), assembly.formatting.is_paper
+    margins = [] if is_paper else list(list_margins(package, main, body))
+    placed = {part for one in margins for part in one.parts}
+    aside = BodyReader(assembly, styles, numbers, theme)
+    write_margins = _MarginWriter(package, assembly, aside, margins).write_until
     for title, parts in (
         ("Header", _targets(package, relations, "header")),
         ("Main text", [main]),
         ("Footer", _targets(package, relations, "footer")),
     ):
-        for part in parts:
-            root = with_controls(package, part, assembly)
+        for part in (one for one in parts if one not in placed or title == "Main text"):
+            root = body if title == "Main text" else with_controls(package, part, assembly)
             reader.begin_part(root, Drawings(assembly, package, part))
-            if title == "Main text" and assembly.formatting.is_paper:
+            reader.embedded = Embedded(assembly, package, part)
+            if root is body:
                 defaults = find_child(styled, f"{WORD}docDefaults/{WORD}pPrDefault")
-                reader.diagrams = Diagrams(root, theme, styles, defaults)
-            reader.blocks(root, title)
-            if title == "Main text":
+                reader.diagrams = Diagrams(root, theme, styles, defaults, worded=not is_paper)
+                reader.read_sections(root, write_margins)
                 reader.end_pages(_page_count(package))
+            else:
+                reader.blocks(root, title)
             reader.end_part()
     _notes(package, relations, reader, assembly)
     _pictures(package, relations, assembly)
     reader.finish()
+    aside.finish()
     _embedded(package, assembly)
+
+
+class _MarginWriter:
+    """Writes headers and footers between the sections of the main text."""
+
+    def __init__(
+        self, package: Package, assembly: Assembly, reader: BodyReader, margins: list[Margin]
+    ) -> None:
+        self._package, self._assembly, self._reader = package, assembly, reader
+        self._waiting = deque(sorted(margins, key=lambda one: one.after))
+
+    def write_until(self, sections: int) -> None:
+        """Write those that are due when so many sections are over."""
+        while self._waiting and self._waiting[0].after <= sections:
+            margin, texts = self._waiting.popleft(), []
+            for part in margin.parts:
+                root = with_controls(self._package, part, self._assembly)
+                self._reader.begin_part(root, Drawings(self._assembly, self._package, part))
+                texts.append(self._reader.read_lines(root))
+            text = "\n".join(dict.fromkeys(filter(None, texts)))
+            note = write_note(f"[{margin.title}]" if text else f"[{margin.title}: none]")
+            self._assembly.add(BlockKind.NOTE, f"{note} {text}")
 
 
 def _main_part(package: Package) -> str:
@@ -136,8 +172,7 @@ def _embedded(package: Package, assembly: Assembly) -> None:
             elif relation.kind == "image":
                 pictures.setdefault(name)
     for name in files:
-        assembly.warn("embedded-files")
-        assembly.attachment(posixpath.basename(name), package.size(name), package.pieces(name))
+        Embedded(assembly, package, "").hand_out(name)
     hand_out_parts(assembly, package, pictures)
 
 

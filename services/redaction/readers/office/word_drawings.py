@@ -20,6 +20,7 @@ from services.redaction.readers.office.drawings import (
     find_shapes,
     parse_measure,
 )
+from services.redaction.readers.office.word_extents import Extents
 from shared.office.colours import Colour, is_black
 from shared.office.xml_tree import WORD
 
@@ -40,6 +41,7 @@ class _Frame:
     wrapped: bool = False
     anchor: int = 0
     reach: set[int] = field(default_factory=set)
+    beside: set[int] = field(default_factory=set)
 
     def may_cover(self, other: _Frame) -> bool:
         """Whether this drawing may lie on another."""
@@ -57,7 +59,9 @@ class Overlays:
     shapes put behind paragraphs, None for a picture; ``inks`` their automatic colour of text.
     """
 
-    def __init__(self, root: Element, theme: Theme, drawings: Drawings) -> None:
+    def __init__(
+        self, root: Element, theme: Theme, drawings: Drawings, extents: Extents | None = None
+    ) -> None:
         self.shapes: dict[Element, list[Shape]] = {}
         self.floating: set[Element] = set()
         self.covered: set[Element] = set()
@@ -74,12 +78,15 @@ class Overlays:
                 if frame.origin:
                     self.floating.add(holder)
                 frame.anchor, frame.reach = at, self._find_reach(at, frame, holder)
+                frame.beside = self._find_beside(frame, holder, extents) if extents else set()
                 self.shapes[holder] = list(find_shapes(holder, theme, frame.size))
                 lying += [(shape, frame) for shape in self.shapes[holder]]
+        pushed = {at for _, frame in lying if frame.wrapped for at in frame.reach}
         filled = [(at, *one) for at, one in enumerate(lying) if one[0].link or one[0].text]
         for at, (shape, frame) in enumerate(lying):
             if shape.link and frame.origin:
                 shape.fill = find_flat_colour(drawings.read_picture(shape))
+            frame.beside -= pushed
             self._lay_on_text(shape, frame)
             inside = set(shape.element.iter())
             for its_place, other, its_frame in filled if shape.is_opaque else ():
@@ -87,14 +94,20 @@ class Overlays:
                 if above and other.element not in inside:
                     self._lay_on_shape(shape, other, grouped=its_frame is frame)
 
+    def _find_beside(self, frame: _Frame, holder: Element, extents: Extents) -> set[int]:
+        """Those in its reach whose words surely end before it, or begin after it."""
+        free = {at for at in frame.reach if self._units[at].tag == f"{WORD}p"}
+        if frame.anchor not in free or not frame.origin:
+            return set()
+        return {at for at in free if extents.is_beside(holder, self._units[at])}
+
     def _lay_on_text(self, shape: Shape, frame: _Frame) -> None:
         for paragraph in shape.element.iter(f"{WORD}p"):
             self.grounds[paragraph], self.inks[paragraph] = shape.fill, shape.ink
         if not frame.origin or frame.wrapped:
             return
-        under = [
-            one for at in frame.reach for one in _find_units(self._units[at : at + 1], rows=False)
-        ]
+        reach = frame.reach if is_black(shape.fill) else frame.reach - frame.beside
+        under = [one for at in reach for one in _find_units(self._units[at : at + 1], rows=False)]
         if frame.behind and (shape.is_opaque or shape.link):
             self.grounds.update(dict.fromkeys(under, shape.fill))
         elif shape.hides_words:

@@ -132,10 +132,10 @@ def test_a_diagram_with_anything_withheld_is_not_drawn():
     assert "Figure" not in dict(list_tags(pdf))
 
 
-def test_only_a_paper_has_its_diagrams_and_alt_text_read():
-    """An agency's record is read as ever, and a stored reading keeps the shapes."""
+def test_only_a_paper_has_its_alt_text_read():
+    """An agency's record has its diagrams too, and a stored reading keeps the shapes."""
     record = read(hint="")
-    assert not record.formatting.diagrams
+    assert len(record.formatting.diagrams) == 1
     assert "both parents" not in record.text
     assert from_bytes(to_bytes(read())) == read()
     father, _, _, descent, _ = read().formatting.diagrams[0]

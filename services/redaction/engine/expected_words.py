@@ -1,0 +1,41 @@
+"""The words that a typeset copy must have, counted apart from the code that lays it out."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+
+from services.redaction.domain.guesses import replace_guesses
+from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.reader_notes import list_notes
+from services.redaction.domain.reading import BlockKind, Reading
+from services.redaction.domain.spans import Replacement
+from services.redaction.editions.diagrams import list_left_out
+
+_RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufefc]")
+_OTHER_SIGN = re.compile("[^\0-\x7f\xa3\xb0\u2013\u2014\u2018-\u201d]")
+_WORD = re.compile("[a-z]+|[0-9]+")
+_SHOWN_ONCE = frozenset(("Header", "Footer", "Text box"))
+
+
+def count_expected_words(reading: Reading, written: Sequence[Replacement]) -> dict[str, int]:
+    """How often each word in English letters, and each number, stands under no mark."""
+    gone = [(one.start, one.end) for one in replace_guesses(reading, written)]
+    gone += [(one.start, one.end) for shapes in list_left_out(reading, written) for one in shapes]
+    pieces, at = [], 0
+    for start, end in merge_ranges([*gone, *list_notes(reading)]):
+        pieces += [reading.text[at:start], " " * (end - start)]
+        at = end
+    text, part = "".join([*pieces, reading.text[at:]]), ""
+    counts, once = Counter[str](), set[str]()
+    for block in reading.blocks:
+        said = text[block.start : block.end]
+        if block.kind is BlockKind.PART:
+            part = said
+        elif not _RIGHT_TO_LEFT.search(said):
+            if not said.isascii():
+                said = " ".join(one for one in said.split() if not _OTHER_SIGN.search(one))
+            (once if part in _SHOWN_ONCE else counts).update(_WORD.findall(said.lower()))
+    counts.update(once)
+    return dict(counts)
