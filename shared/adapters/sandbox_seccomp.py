@@ -160,7 +160,7 @@ _FOR_SCRATCH = frozenset(
     ("rename", "renameat", "renameat2", "unlink", "unlinkat", "mkdir", "mkdirat", "rmdir")
 )
 """Left to Landlock in a run with a scratch folder, as is opening to write. Every version of it
-governs these; O_TRUNC, modes, owners and times it does not, so they stay denied."""
+governs these; modes, owners and times it does not, so they stay denied."""
 
 _MACHINES = {"x86_64": (0, 0xC000003E), "aarch64": (1, 0xC00000B7)}
 
@@ -208,6 +208,21 @@ def _refuse_flags(number: int, argument: int, mask: int) -> list[_Rule]:
     ]
 
 
+def _refuse_truncation(number: int, argument: int) -> list[_Rule]:
+    """Deny O_TRUNC but with O_WRONLY, which every version of Landlock checks before it cuts."""
+    if number < 0:
+        return []
+    return [
+        (_JEQ, 0, 6, number),
+        (_LOAD, 0, 0, _ARGS + 8 * argument),
+        (_JSET, 0, 3, os.O_TRUNC),
+        (_JSET, 1, 0, os.O_RDWR),
+        (_JSET, 1, 0, os.O_WRONLY),
+        _deny(),
+        (_RETURN, 0, 0, _ALLOW),
+    ]
+
+
 def _refuse_values(number: int, argument: int, values: tuple[int, ...]) -> list[_Rule]:
     """Deny one call when its argument is one of ``values``."""
     checks = list(chain.from_iterable([(_JEQ, 0, 1, v), _deny()] for v in values))
@@ -239,12 +254,11 @@ def rules(machine: str, pid: int, *, scratch: bool = False) -> list[_Rule]:
     for name, numbers in _DENIED.items():
         if not (scratch and name in _FOR_SCRATCH):
             program += _refuse(numbers[column])
-    writing = os.O_TRUNC if scratch else _WRITE_FLAGS
     program += _refuse(_CLONE3[column], errno.ENOSYS)
     program += _refuse(_OPENAT2[column], errno.ENOSYS)
     program += _refuse_flags(_CLONE[column], 0, _NEW_NAMESPACES)
-    program += _refuse_flags(_OPEN[column], 1, writing)
-    program += _refuse_flags(_OPENAT[column], 2, writing)
+    for call in ((_OPEN[column], 1), (_OPENAT[column], 2)):
+        program += _refuse_truncation(*call) if scratch else _refuse_flags(*call, _WRITE_FLAGS)
     program += _refuse_values(_IOCTL[column], 1, (_TIOCSTI, _TIOCLINUX))
     program += _only_self(_TGKILL[column], (pid,))
     program += _only_self(_PRLIMIT[column], (0, pid))

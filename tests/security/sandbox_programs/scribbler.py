@@ -37,6 +37,8 @@ def main(request, source, emit):
         "change outside": (_write, kept),
         "read outside": (kept.read_bytes,),
         "empty outside": (os.open, kept, os.O_RDONLY | os.O_TRUNC),
+        "rewrite outside": (os.open, kept, os.O_WRONLY | os.O_TRUNC),
+        "empty outside, with no access": (os.open, kept, os.O_ACCMODE | os.O_TRUNC),
         "mode outside": (kept.chmod, 0o777),
         "folder outside": ((other / "folder").mkdir,),
         "remove outside": (kept.unlink,),
