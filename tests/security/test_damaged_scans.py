@@ -259,6 +259,19 @@ def test_points_signs_ticks_and_a_word_beside_a_picture_survive(seed, tmp_path):
     assert not [np.argwhere(strokes == one)[0].tolist() for one in lost]
 
 
+def test_tiny_writing_gets_a_finer_copy(tmp_path):
+    """The file claims to be less than half as large as its page was."""
+    (tmp_path / "scan.png").write_bytes(save(make_chart(1)[0], 360))
+    run = redact.Run(
+        sandbox=SANDBOX, register=load_register(json.dumps(REGISTER)), out=tmp_path / "out",
+        audience=Audience.parse("REVIEWER"), ocr=True, now=START,
+    )  # fmt: skip
+    [row] = redact.redact(run, [tmp_path / "scan.png"], lambda _line: None)
+    with pikepdf.open(tmp_path / "out" / row["output"][0]) as file:
+        page = file.pages[0]
+        assert round(72 * page.Resources.XObject["/I"].Width / float(page.MediaBox[2])) == 300
+
+
 def test_the_judge_sees_one_letter_of_a_value(first):
     """The control: the copy shows a strip of the source, under the same account of covers."""
     covered = first.follow()[1]

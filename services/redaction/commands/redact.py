@@ -57,6 +57,7 @@ from services.redaction.engine.identifying import identify_names, list_named
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.engine.proved_pictures import ProvedPictures
+from services.redaction.engine.resolution import choose_dpi
 from services.redaction.engine.shown_pages import list_scanned_pages
 from services.redaction.engine.verifier_finds import find_missed
 from services.redaction.engine.verifier_matches import DETECT
@@ -527,7 +528,9 @@ def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
     unread = any(page.source is PageSource.NONE for page in reading.pages)  # it will be refused
     if reading.edition is EditionKind.TEXT or unread or not numbers:
         return part
-    shown.draw_and_read(reading, render_pages(run.sandbox, part.source, run.dpi, numbers))
+    shown.draw_and_read(
+        reading, render_pages(run.sandbox, part.source, choose_dpi(reading, run.dpi), numbers)
+    )
     found = find_missed(
         reading, shown.list_readings(), part.spans, run.register, run.find, not_seen(reading)
     )
@@ -573,7 +576,8 @@ def _made(
     built: dict[str, bytes] = {}
 
     def build(at: int) -> None:
-        part, render = parts[at], partial(render_pages, run.sandbox, parts[at].source, run.dpi)
+        part = parts[at]
+        render = partial(render_pages, run.sandbox, part.source, choose_dpi(part.reading, run.dpi))
         built[part.path] = pipeline.build(
             part.reading, wishes[at], labeller, render, witnesses[at], pictures=pictures.get(at)
         )

@@ -56,6 +56,8 @@ _REMARKS = {
     "formatting-left-out": "Some colours, highlights and merged cells are not shown.",
     "drawn-shapes": "Shapes drawn on the original are not shown. Brackets mark roughly where they "
     "are, but not what they pick out.",
+    "slide-pages": "The slides as they look, with their drawings, are this document's last part.",
+    "slide-pages-left-out": "The slides could not be shown as they look. Their words follow.",
     "conditional-formats": "The original colours some cells by rules. Those colours are not shown.",
     "marks-on-pages": "Brackets say what is ringed, highlighted or shaded in the original.",
     "drawings": "The original has drawings. Brackets in the text say where.",

@@ -96,10 +96,29 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
                 assembly.holds_words = WordFinder().holds_words
             if converted:
                 assembly.warn("converted")
-            reader.read(source, assembly, ocr=bool(request.get("ocr")))
+            with _adding_slide_pages(request, source, assembly):
+                reader.read(source, assembly, ocr=bool(request.get("ocr")))
             if converted and not assembly.length and not made.holds_files:
                 raise ProgramRefusal("file-not-converted")  # what it makes of some damaged files
             assembly.finish()
+
+
+@contextmanager
+def _adding_slide_pages(
+    request: Mapping[str, Any], source: ProgramSource, assembly: Assembly
+) -> Iterator[None]:
+    """Ask for LibreOffice before anything is sent, and use it when the slides have been read."""
+    if assembly.file_type != "pptx" or not request.get("has_soffice"):
+        yield
+        return
+    from services.redaction.readers.office import slide_pages  # noqa: PLC0415 - loads PDFium
+
+    is_drawn = slide_pages.has_drawings(source)
+    if is_drawn and "soffice" not in request:
+        raise ProgramRefusal("libreoffice-unavailable")
+    yield
+    if is_drawn:
+        slide_pages.add_pages(source, assembly, str(request["soffice"]))
 
 
 @contextmanager

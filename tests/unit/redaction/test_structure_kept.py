@@ -12,11 +12,14 @@ from services.redaction.editions.tabbed_lines import with_columns
 from services.redaction.engine import pipeline
 from services.redaction.engine.paragraphs import gather_sentences, judge_paragraphs
 from services.redaction.readers.host.client import read_document
+from services.redaction.readers.office.slide_pages import has_all_words
 from shared.domain.audience import Audience
+from shared.ports.program import MemorySource
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
-from tests.builders import files, word_report
+from tests.builders import files, formats, word_report
 from tests.builders.marked_files import EMU, W, floating, line, mail, outline, run, slide, table
+from tests.servers import program
 
 pytestmark = pytest.mark.slow
 
@@ -181,3 +184,25 @@ def test_the_verifier_stops_a_copy_that_lost_one_word(monkeypatch):
     lost = [Replacement(0, 2, "")]
     monkeypatch.setattr(pipeline, "build_text_edition", lambda r, _, **more: real(r, lost, **more))
     assert "words-missing" in str(release(reading)[1].findings)
+
+
+def test_slides_with_drawings_keep_their_pages_if_no_word_is_lost():
+    """Not if the sender hid anything, which other fonts might uncover."""
+    program("soffice")
+    words, hidden = (
+        formats.shape(formats.run("No referral")),
+        formats.shape(formats.run("Aunt"), top=3, hidden=True),
+    )
+    arrow = formats.shape("", top=2).replace('"rect"', '"rightArrow"')
+    parts = []
+    result = read_document(
+        SANDBOX,
+        BytesSource(formats.pptx(words + arrow)),
+        ocr=False,
+        on_attachment=lambda _, pieces: parts.append(b"".join(pieces)),
+    )
+    assert "slide-pages" in result.reading.warnings
+    assert "No referral" in read(parts[0]).text
+    assert not has_all_words(MemorySource(formats.pptx(words + words)), parts[0])
+    assert "slide-pages-left-out" in read(formats.pptx(words + arrow + hidden)).warnings
+    assert not read(formats.pptx(words)).warnings

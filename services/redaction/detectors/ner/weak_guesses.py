@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from services.redaction.detectors.cells.headings import of_people
+from services.redaction.detectors.cells.headings import is_field, of_people
 from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
@@ -54,10 +54,10 @@ def lower_weak_guesses(text: str, spans: Sequence[Span], scores: Scores | None) 
         if span.rule in _SPREAD:
             return scores is not None and _ends_a_title(text, span, scores, named)
         if span.rule not in _BY_LOOK or word in named:
-            return False
+            return span.rule == "recalled" and is_field(word)
         if len(word) == 1:
             return heading is not None and not of_people(heading)
-        return _opens_as_word(text, span)
+        return _opens_as_word(text, span) or is_field(word)
 
     return [s._replace(confidence=LISTED) if not s.entry and is_weak(s) else s for s in spans]
 

@@ -36,6 +36,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.engine import pipeline
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.proved_pictures import ProvedPictures
+from services.redaction.engine.resolution import choose_dpi
 from services.redaction.engine.signing import SignPdf
 from services.redaction.handlers.approving.approvals import retire_earlier
 from services.redaction.handlers.approving.edition_plans import wanted_for
@@ -290,7 +291,9 @@ def _build(
         wanted = replace(wanted, kept=[one for one in wanted.kept if one not in alone])
         if workshop.verifier:
             witness.shown = workshop.verifier.open_all_pages(job.item, job.reading, _BUILDER)
-    render = _renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, workshop.dpi)
+    render = _renderer(
+        job.item, workshop.vault, workshop.sandbox, _BUILDER, choose_dpi(job.reading, workshop.dpi)
+    )
     return pipeline.build(job.reading, wanted, labeller, render, witness, None, pictures, cache)
 
 
@@ -398,7 +401,7 @@ def preview_file(
         reading = replace(reading, pages=chosen, edition=EditionKind.PAGE)
         wanted = replace(wanted, regions=[one for one in wanted.regions if one.page in pages])
         pages = [page.number for page in chosen]
-    render = _renderer(item, vault, sandbox, actor, pipeline.DPI, pages)
+    render = _renderer(item, vault, sandbox, actor, choose_dpi(reading, pipeline.DPI), pages)
     made = pipeline.build(reading, wanted, labeller, render)
     return made, pipeline.edition_type(reading, wanted)
 

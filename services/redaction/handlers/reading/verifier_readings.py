@@ -24,6 +24,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Detect
 from services.redaction.editions.pixels import Region as Box
 from services.redaction.engine.kept_values import list_kept, select_registered
+from services.redaction.engine.resolution import choose_dpi
 from services.redaction.engine.shown_pages import (
     ShownPages,
     extract_readings,
@@ -42,7 +43,7 @@ from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
-_FORM = 1
+_FORM = 2
 """Raised when pages are shown or read otherwise, so that what is sealed is made again."""
 
 
@@ -95,7 +96,9 @@ class VerifierReadings:
                     shown.load(sealed)
                 return shown
             source = self.vault.open(item.object, source_context(item), actor)
-            shown.draw_and_read(reading, render_pages(self.sandbox, source, self.dpi, numbers))
+            shown.draw_and_read(
+                reading, render_pages(self.sandbox, source, choose_dpi(reading, self.dpi), numbers)
+            )
             self.vault.seal(self._name(item), reading_context(item), shown.dump(), actor)
         return shown
 
@@ -115,7 +118,9 @@ class VerifierReadings:
                     ShownPages(),
                     self.vault.open(item.object, source_context(item), actor),
                 )
-                for one in render_pages(self.sandbox, source, self.dpi, tuple(typed)):
+                for one in render_pages(
+                    self.sandbox, source, choose_dpi(reading, self.dpi), tuple(typed)
+                ):
                     if one.number in typed:
                         own.add(show_page(one, typed[one.number], reading))
                 self.vault.seal(name, reading_context(item), own.dump(), actor)

@@ -23,6 +23,10 @@ WARNINGS = MappingProxyType(
         "data-model": "The workbook holds a data model beside its sheets. It is left behind.",
         "drawn-shapes": "Shapes such as rings, arrows or boxes are drawn on the document. Their "
         "places are marked, but not what they pick out. If they matter, ask for it as a PDF.",
+        "slide-pages": "The slides have drawings, so their pages follow as the last part. Check "
+        "that part too.",
+        "slide-pages-left-out": "The slides have drawings, but could not be shown as pages safely "
+        "and with all their words. If the drawings matter, ask for it as a PDF.",
         "drawings": "A page has a drawing, such as an arrow, a stamp or a chart. The text says "
         "[drawing] in its place. Compare it with the picture of the page.",
         "drawn-tick-boxes": "A page has ticks or boxes to tick that are drawn, not written. "

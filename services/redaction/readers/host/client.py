@@ -136,6 +136,7 @@ def _frames(
     sandbox: Sandbox, request: dict[str, Any], source: Source, limits: Limits
 ) -> Iterator[Frame]:
     """The frames of a reading. Only a file that asks for LibreOffice gets a scratch folder."""
+    request = {**request, "has_soffice": bool(soffice())}
     frames = sandbox.run(PROGRAM, request, source, limits)
     try:
         try:

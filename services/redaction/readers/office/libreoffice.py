@@ -11,11 +11,13 @@ import ctypes
 import io
 import os
 import signal
+from html import escape
 from pathlib import Path
 from typing import Any, Never, cast
 
 from services.redaction.readers.office.stored_fields import with_stored_fields
 from shared.domain.office_files import fault_of, has_password_record
+from shared.fonts import FONT_FILES
 from shared.ports.program import (
     SCRATCH,
     ProgramRefusal,
@@ -33,6 +35,7 @@ _FROM_OUTSIDE = frozenset({-signal.SIGKILL, -signal.SIGTERM})
 _M_ARENA_MAX = -8
 _MOST_BYTES = 200 << 20
 
+_FACES = {"Calibri": "Carlito", "Times New Roman": "Tinos", "Courier New": "Cousine"}
 _SETTINGS = (
     ("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
     ("Office.Common/Security/Scripting", "DisableActiveContent", "true"),
@@ -87,22 +90,44 @@ def convert(source: ProgramSource, file_type: str, soffice: str) -> Converted:
         from services.redaction.readers.office import rtf_pictures  # noqa: PLC0415
 
         data = rtf_pictures.crop_rtf_pictures(data)
+    _write_file(given, data)
+    del data
+    if (status := _run_office(soffice, given)) != _DONE:
+        raise ProgramRefusal(_refusal(status, source, file_type))
+    (made,) = folder.glob("out.*")
+    return Converted(made.suffix[1:], made.read_bytes())
+
+
+def print_slides(source: ProgramSource, soffice: str) -> bytes:
+    """A pptx file's slides as a PDF. Raises what ``convert`` does."""
+    if SCRATCH not in os.environ:
+        raise ProgramRefusal("libreoffice-unconfined")
+    if source.size > _MOST_BYTES:
+        raise ProgramRefusal("file-too-large")
+    given = Path(os.environ[SCRATCH], "pages", "in.pptx")
+    given.parent.mkdir()
+    _write_file(given, source.read_at(0, source.size))
+    if (status := _run_office(soffice, given, "pdf")) != _DONE:
+        raise ProgramRefusal(_refusal(status, source, "pptx"))
+    return given.with_name("out.pdf").read_bytes()
+
+
+def _write_file(given: Path, data: bytes) -> None:
     try:
         with os.fdopen(os.open(given, os.O_WRONLY | os.O_CREAT, 0o600), "wb") as copy:
             copy.write(data)
     except OSError as error:  # the folder is full
         raise ProgramRefusal("file-too-large") from error
-    del data
+
+
+def _run_office(soffice: str, given: Path, target: str = "") -> int:
     child = os.fork()
     if not child:
-        _in_child(Path(soffice).parent, given)
+        _in_child(Path(soffice).parent, given, target)
     status = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
     if status in _FROM_OUTSIDE:
         raise ProgramStopped
-    if status != _DONE:
-        raise ProgramRefusal(_refusal(status, source, file_type))
-    (made,) = folder.glob("out.*")
-    return Converted(made.suffix[1:], made.read_bytes())
+    return status
 
 
 def _refusal(status: int, source: ProgramSource, file_type: str) -> str:
@@ -114,15 +139,33 @@ def _refusal(status: int, source: ProgramSource, file_type: str) -> str:
     }.get(status, "file-not-converted")
 
 
-def _in_child(programs: Path, given: Path) -> Never:
+def _in_child(programs: Path, given: Path, target: str) -> Never:
     status = _NOT_STARTED
     try:
         os.closerange(3, os.sysconf("SC_OPEN_MAX"))  # the way to the caller above all
+        if target:
+            _offer_fonts(given.parent)
         office = _start(programs, given.parent)
         status = _NOT_SAVED
-        status = _convert(office, given)
+        status = _convert(office, given, target)
     finally:
         os._exit(status)
+
+
+def _offer_fonts(folder: Path) -> None:
+    """Give fontconfig Lockgate's typefaces, which are as wide as Office's; a server has few."""
+    aliases = "".join(
+        f"<alias binding='same'><family>{name}</family>"
+        f"<accept><family>{own}</family></accept></alias>"
+        for name, own in _FACES.items()
+    )
+    settings = (
+        f"<fontconfig><dir>{escape(str(FONT_FILES))}</dir><cachedir>{escape(str(folder))}"
+        f"</cachedir>{aliases}<match><edit name='family' mode='append_last' binding='strong'>"
+        "<string>Arimo</string></edit></match></fontconfig>"
+    )
+    _write_file(folder / "fonts.conf", settings.encode())
+    os.environ["FONTCONFIG_FILE"] = str(folder / "fonts.conf")
 
 
 def _start(programs: Path, folder: Path) -> int:
@@ -151,11 +194,11 @@ def _start(programs: Path, folder: Path) -> int:
     return office
 
 
-def _convert(office: int, given: Path) -> int:
+def _convert(office: int, given: Path, target: str) -> int:
     document = _call(office, _LOAD, ctypes.c_void_p, given.as_uri(), "Batch=true")
     if not document:
         return _NOT_LOADED
-    target = _TARGETS[_call(document, _DOCUMENT_TYPE, ctypes.c_int)]
+    target = target or _TARGETS[_call(document, _DOCUMENT_TYPE, ctypes.c_int)]
     made = given.with_name(f"out.{target}").as_uri()
     return _DONE if _call(document, _SAVE_AS, ctypes.c_int, made, target, "") else _NOT_SAVED
 

@@ -72,9 +72,7 @@ def _specks(page: Image.Image, scale: float) -> Image.Image:
     ink, reach = below(page, 128), max(round(_ALONE * scale), 1)
     most = 255 * _SPECK * scale**2 / (2 * reach + 1) ** 2
     alone = ink.filter(ImageFilter.BoxBlur(reach)).point(lambda level: 255 * (level <= most))
-    # The darkest point of a pale stroke or of a shaded ground is no speck.
-    light = above(page.filter(ImageFilter.BoxBlur(reach)), ImageStat.Stat(page).median[0] - _SAME)
-    return ImageChops.darker(ImageChops.darker(ink, alone), light)
+    return ImageChops.darker(ink, alone)
 
 
 def on_white(page: Image.Image, dpi: float) -> Image.Image:

@@ -145,6 +145,9 @@ def _may_be_picture(page: Image.Image, word: RawWord) -> bool:
     if not word.recognised or word.text[3:] or min(x1 - x0, y1 - y0) <= _FACE_LEAST + 2:
         return False
     counts = page.crop(box).convert("L").histogram()
+    paper = ground_of(page.crop(pad_box(box, 2)).convert("L"), (2, 2, x1 - x0 + 2, y1 - y0 + 2), 1)
+    if 5 * sum(counts[max(paper - _INK // 2, 0) : paper + _INK // 2]) > sum(counts):
+        return False  # large letters, with the paper between them
     return 3 * max(sum(counts[at : at + _INK // 3]) for at in range(256)) < sum(counts)
 
 
