@@ -21,6 +21,7 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.text.field_names import WORD, words_of
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
 
@@ -54,10 +55,10 @@ def lower_weak_guesses(text: str, spans: Sequence[Span], scores: Scores | None) 
         if span.rule in _SPREAD:
             return scores is not None and _ends_a_title(text, span, scores, named)
         if span.rule not in _BY_LOOK or word in named:
-            return span.rule == "recalled" and is_field(word)
+            return span.rule == "recalled" and _names_a_field(word)
         if len(word) == 1:
             return heading is not None and not of_people(heading)
-        return _opens_as_word(text, span) or is_field(word)
+        return _opens_as_word(text, span) or _names_a_field(word)
 
     return [s._replace(confidence=LISTED) if not s.entry and is_weak(s) else s for s in spans]
 
@@ -73,6 +74,11 @@ def _find_headings(text: str, places: set[tuple[int, int]]) -> dict[tuple[int, i
                 heads = [*top[at : at + 1], *(() if row.cells[2:] else row.cells[:at])]
                 found[cell] = " ".join(text[start:end] for start, end in heads)
     return found
+
+
+def _names_a_field(word: str) -> bool:
+    """Whether words are run together as in a program, and none is a name: not "BakerReport"."""
+    return is_field(word) and not any(map(is_listed_name, words_of(word)))
 
 
 def _opens_as_word(text: str, span: Span) -> bool:
