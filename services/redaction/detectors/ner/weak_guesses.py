@@ -21,7 +21,7 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.text.field_names import WORD, words_of
+from services.redaction.detectors.text.field_names import words_of
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
 
