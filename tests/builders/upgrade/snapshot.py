@@ -61,5 +61,7 @@ def find_losses(before: Any, after: Any, place: str = "") -> Iterator[str]:
             if all(any(find_losses(old, new)) for new in rest):
                 yield f"{place}[{index}] is gone: {old!r:.200}"
                 return
+    elif place.endswith(".can_read_again") and after is True:
+        return  # a newer reader is offered for a scan
     elif before != after:
         yield f"{place} was {before!r:.200}, is {after!r:.200}"

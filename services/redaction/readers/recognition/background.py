@@ -85,7 +85,10 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     dark = grown(_either_way(_dark_bands, below(small, DARK_GROUND)), (1, 1))
     page = _with_dark_letters(page, small, dark)
     # Bleaching would take light letters from a middle shade.
-    middle = opened(closed(below(small, _CARRIES_LIGHT), (2, 2)), (_LETTERS, _LEAST_BAND))
+    flat = ImageChops.darker(below(small, _CARRIES_LIGHT), above(small, DARK_GROUND - 1))
+    middle = opened(
+        closed(opened(flat, (1, 1)), (_LEAST_BAND, _LEAST_BAND)), (_LETTERS, _LEAST_BAND)
+    )
     shaded = ImageChops.subtract(shaded, grown(middle, (2, 2)))
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():

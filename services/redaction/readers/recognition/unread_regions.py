@@ -144,6 +144,8 @@ def _may_be_picture(page: Image.Image, word: RawWord) -> bool:
     x0, y0, x1, y1 = box = pad_box(get_box(word), 0)
     if not word.recognised or word.text[3:] or min(x1 - x0, y1 - y0) <= _FACE_LEAST + 2:
         return False
+    if x1 - x0 > 3 * (y1 - y0):
+        return False  # a smeared line
     counts = page.crop(box).convert("L").histogram()
     paper = ground_of(page.crop(pad_box(box, 2)).convert("L"), (2, 2, x1 - x0 + 2, y1 - y0 + 2), 1)
     if 5 * sum(counts[max(paper - _INK // 2, 0) : paper + _INK // 2]) > sum(counts):

@@ -163,7 +163,7 @@ def test_what_no_machine_can_read_is_covered(tmp_path: Path, run: redact.Run):
     (made,) = drawn((run.out / row["output"][0]).read_bytes())
     shown = made.width / sheet.width
     inside = made.crop(tuple(round(edge * shown) for edge in (440, 560, 800, 760)))
-    label = tuple(round(edge * shown) for edge in (140, 48, 220, 82))
+    label = tuple(round(edge * shown) for edge in (100, 40, 260, 90))  # as high as the writing
     assert inside.crop(label).getextrema()[0] < 50  # "[Picture]", in the middle of the box
     inside.paste(inside.getpixel((0, 0)), label)
     darkest, lightest = inside.getextrema()

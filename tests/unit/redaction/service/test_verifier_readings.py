@@ -189,7 +189,7 @@ def test_an_identical_scan_and_a_second_attempt_take_what_is_sealed(site, work, 
     site.accept("doc-2", data)
     assert [list_finds(site, reading, one) for one in ("doc-1", "doc-2")] == [["them"]] * 2
     assert work == ["render_pages", "ask_verifier"]
-    assert site.vault.describe(f"{site.items('doc-2')[0].reading}.verifier1-150").size
+    assert site.vault.describe(f"{site.items('doc-2')[0].reading}.verifier2-150").size
 
 
 def test_a_scan_stored_without_the_reading_gets_it_when_it_is_first_built(site, work):
