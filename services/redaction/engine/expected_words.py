@@ -12,8 +12,8 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.diagrams import list_left_out
+from services.redaction.engine.paper_wording import RIGHT_TO_LEFT
 
-_RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufefc]")
 _OTHER_SIGN = re.compile("[^\0-\x7f\xa3\xb0\u2013\u2014\u2018-\u201d]")
 _WORD = re.compile("[a-z]+|[0-9]+")
 _SHOWN_ONCE = frozenset(("Header", "Footer", "Text box"))
@@ -33,7 +33,7 @@ def count_expected_words(reading: Reading, written: Sequence[Replacement]) -> di
         said = text[block.start : block.end]
         if block.kind is BlockKind.PART:
             part = said
-        elif not _RIGHT_TO_LEFT.search(said):
+        elif not RIGHT_TO_LEFT.search(said):
             if not said.isascii():
                 said = " ".join(one for one in said.split() if not _OTHER_SIGN.search(one))
             (once if part in _SHOWN_ONCE else counts).update(_WORD.findall(said.lower()))

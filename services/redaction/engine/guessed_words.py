@@ -100,10 +100,10 @@ def _is_misread_opening(reading: Reading, span: Span) -> bool:
     if span.detector in {BY_CASE, "register"} or not overlaps(reading.handwritten, *span[:2]):
         return False
     is_opening = _OPENS.search(text, max(0, span.start - 6), span.start) and low.isalpha()
-    is_alone = len(re.findall(rf"(?i)\b{re.escape(low)}\b", text)) == 1
-    if not (is_opening and is_alone and text[span.start : span.end].istitle()):
+    if not (is_opening and text[span.start : span.end].istitle()):
         return False
-    if is_listed_name(low) or after(text, span.end)[1].lower() in cues.SPEECH:
+    is_alone = len(re.findall(rf"(?i)\b{re.escape(low)}\b", text)) == 1
+    if not is_alone or is_listed_name(low) or after(text, span.end)[1].lower() in cues.SPEECH:
         return False
     near = partial(
         process.extractOne, low, scorer=Levenshtein.distance, score_cutoff=len(low) // 8 + 1

@@ -14,7 +14,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import is_withheld
 from services.redaction.editions.paper_outline import Role, make_outline
 
-_RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufefc]")
+RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufefc]")
 _OTHER_SCRIPT = re.compile("[^\0-\u024f\u2000-\u206f]+")
 
 
@@ -36,7 +36,7 @@ def list_wording(reading: Reading, written: Sequence[Replacement], paper: Paper)
         for block, role in shown
         if role is not Role.DESCRIPTION
         for place in block.cells or [(block.start, block.end)]
-        if not _RIGHT_TO_LEFT.search(reading.text, *place)  # a PDF has such a line in another order
+        if not RIGHT_TO_LEFT.search(reading.text, *place)  # a PDF has such a line in another order
     )
     stretches = (one for place in ranges for one in _cut(reading.text, *place, cuts))
     return sorted({part for one in stretches for part in _OTHER_SCRIPT.split(one) if part.strip()})

@@ -28,7 +28,7 @@ _QUOTES = re.compile(r"[\"\u201c\u201d\u2018]|(?<!\w)'\w|\b(?:I|[Mm]y|me)\b")
 _PRONOUN = re.compile(r"(?i)\b(?:(?P<m>he|him|his)|(?P<f>she|her|hers))\b")
 _PASSIVE = re.compile(r"(?i)\b(?:was|were|is|are|been|be)\s+(?:\w+ly\s+)?\Z")
 _HEARSAY = re.compile(r"(?i)\s+(?:that|as|to\s+(?:be|have))\b")
-_FIELD_NAME = re.compile(r"(?m)^(?:[^\W\d]+ ?){1,4}[:\t]")
+_FIELD_NAME = re.compile(r"(?m)^(?:[^\W\d]++ ?){1,4}[:\t]")
 _WORD = re.compile(r"[^\W\d_]{2,}")
 _LONGEST_HEADING = 6  # words
 _KNOWN = frozenset({Who.HER, Who.STAFF})
@@ -121,8 +121,7 @@ def _may_be_childs(text: str, place: Range, people: RecordPeople) -> bool:
     """Whether a quotation, a feeling or a wish may be that of a child who is named."""
     signs = topics.EXPRESSION.finditer(text, *place)
     return bool(_QUOTES.search(text, *place)) or any(
-        not (before := people.list_between(place[0], one.start())) or before != {Who.HER}
-        for one in signs
+        people.list_between(place[0], one.start()) != {Who.HER} for one in signs
     )
 
 

@@ -138,18 +138,19 @@ class BodyReader(TextReader):
 
     def blocks(self, root: Element, part: str) -> None:
         """Write all block-level content below ``root`` under a part name."""
+        self._open_part(root, part)
+        self._walk(root)
+
+    def _open_part(self, root: Element, part: str) -> None:
         self._part = part
         self._assembly.part(part)
         self._assembly.formatting.landscape |= is_landscape(root)
-        self._walk(root)
 
     def read_sections(self, root: Element, between: Callable[[int], None]) -> None:
         """Write the main text. ``between`` is told how many sections are over, from none to all."""
         ends = list_sections(root)
         self._section_ends = {one: partial(between, at) for at, one in enumerate(ends, 1)}
-        self._part = "Main text"
-        self._assembly.part(self._part)
-        self._assembly.formatting.landscape |= is_landscape(root)
+        self._open_part(root, "Main text")
         between(0)
         self._walk(root)
         between(len(ends))

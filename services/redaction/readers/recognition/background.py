@@ -83,12 +83,11 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     shaded = _either_way(_bands, below(small, paper - _TINTED))
     # With the paper at its edge, which becomes a clean rule: a ragged one is read as letters.
     dark = grown(_either_way(_dark_bands, below(small, DARK_GROUND)), (1, 1))
-    page = _with_dark_letters(page, small, dark)
-    # Bleaching would take light letters from a middle shade.
     flat = ImageChops.darker(below(small, _CARRIES_LIGHT), above(small, DARK_GROUND - 1))
-    middle = opened(
-        closed(opened(flat, (1, 1)), (_LEAST_BAND, _LEAST_BAND)), (_LETTERS, _LEAST_BAND)
-    )
+    solid = closed(opened(flat, (1, 1)), (_LEAST_BAND, _LEAST_BAND))  # without grey letters
+    page = _with_dark_letters(page, small, dark, flat, solid)
+    # Bleaching would take light letters from a middle shade.
+    middle = opened(solid, (_LETTERS, _LEAST_BAND))
     shaded = ImageChops.subtract(shaded, grown(middle, (2, 2)))
     for where, change in ((dark, ImageChops.invert), (ImageChops.lighter(dark, shaded), _bleached)):
         if where.getbbox():
@@ -97,14 +96,14 @@ def on_white(page: Image.Image, dpi: float) -> Image.Image:
     return page
 
 
-def _with_dark_letters(page: Image.Image, small: Image.Image, dark: Image.Image) -> Image.Image:
+def _with_dark_letters(
+    page: Image.Image, small: Image.Image, dark: Image.Image, flat: Image.Image, solid: Image.Image
+) -> Image.Image:
     """The page with black on white for white on a middle shade, as in a blue speech bubble."""
-    flat = ImageChops.darker(below(small, _CARRIES_LIGHT), above(small, DARK_GROUND - 1))
     runs = opened(flat, (_RUN, 1))
     if runs.getbbox() is None:
         return page
-    solid = opened(flat, (1, 1))  # grey letters beside it are no part of it
-    whole = opened(closed(solid, (_LEAST_BAND, _LEAST_BAND)), (_LEAST_BAND, _LEAST_BAND))
+    whole = opened(solid, (_LEAST_BAND, _LEAST_BAND))
     whole = ImageChops.darker(whole, grown(runs, (_RUN, _ROW)))
     shades = small.histogram(whole)
     light, black = sum(shades[_BLEACHED:]), sum(shades[: DARK_GROUND // 2])
