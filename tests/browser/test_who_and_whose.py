@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from services.redaction.domain.passages import Passage
 from tests.browser import approval_steps
+from tests.builders import files, word_report
 from tests.builders.browser.redaction import served
 from tests.builders.redaction.site import APPROVER, OFFICER, submitted
 
@@ -68,4 +69,20 @@ def test_one_key_changes_a_paragraph_and_another_answers_the_page(served):
     with served.site.units() as uow:
         out = sorted(one.end - one.start for one in uow.find(Passage))
     assert out == sorted(map(len, PARAGRAPHS[1::2]))
+    assert served.faults == []
+
+
+def test_both_readers_see_a_genograms_lines_before_a_relative_does(served):
+    """Its words alone read as a list."""
+    shapes = word_report._draw_shapes(word_report.Family("Tilly Doyle", "wife", "husband"))
+    path = submitted(served.site, "doc-1", files.docx(f"<w:p {word_report._NAMES}>{shapes}</w:p>"))
+    officer = served.visit(OFFICER, f"{path}/preview")
+    picture = officer.page.get_by_alt_text("Picture of page 1")
+    assert officer.page.request.get(picture.get_attribute("src")).ok
+    officer.reads("Only the lines")
+    officer.look("a genogram's preview")
+    reader = served.visit(APPROVER, f"{path}/paragraphs?audience=FAMILY:Father A")
+    expect(reader.page.locator(".paragraph svg")).to_contain_text("[Child A]")
+    assert reader.page.locator(".paragraph polyline").count()
+    reader.look("a genogram as a question")
     assert served.faults == []

@@ -45,6 +45,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import Detect, Findings, Span
 from services.redaction.editions.page_edition import Region
+from services.redaction.editions.pixels import cover_spot
 from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
 from services.redaction.engine.case_names import (
@@ -604,9 +605,7 @@ def _made(
 def not_seen(reading: Reading) -> list[Region]:
     """Boxes over what no machine can read on the pages that are shown: there is nobody to look."""
     shown = reading.spots if reading.edition is not EditionKind.TEXT else ()
-    return [
-        Region(one.page, one.x0, one.y0, one.x1, one.y1, one.kind.capitalize()) for one in shown
-    ]
+    return list(map(cover_spot, shown))
 
 
 def _proved(

@@ -44,6 +44,7 @@ Node = dict[str, Any]
 Cell = list[Any] | str
 
 SECTION = 200_000  # characters, about seventy pages of prose
+_READ_THE_LINES = "[Only the lines tell what belongs together. The order of the words does not.]"
 _READY = 0.75  # of a section: from here on a heading begins the next one
 _PER_CELL, _PER_BLOCK = 90, 40  # what a cell or block costs besides its text
 _PER_LOOK = 40
@@ -141,6 +142,7 @@ class Content:
 
     def _singles(self, block: EditedBlock) -> Iterator[Node]:
         if isinstance(block, DiagramBlock):
+            yield _node("paragraph", self._cell([Piece(_READ_THE_LINES, look="note")]))
             yield self._draw(block.shapes, block.inside, "")
             return
         cell, ground = block.cells[0], block.style.fill

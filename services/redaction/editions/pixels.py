@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from PIL import Image
 
+from services.redaction.domain import records
 from services.redaction.domain.reading import Page, Spot, Word
 from services.redaction.editions.pdf_writer import Placed
 from services.redaction.imaging.pixels import tinted
@@ -75,3 +76,8 @@ def as_image(pixels: RenderedPage, page: Page) -> Image.Image:
         )
     image = Image.frombytes(pixels.mode, size, pixels.pixels)
     return image if pixels.mode == "L" or tinted(image) else image.convert("L")
+
+
+def cover_spot(spot: Spot | records.Spot) -> Region:
+    """A box over a region that nobody has looked at, labelled with its kind."""
+    return Region(spot.page, spot.x0, spot.y0, spot.x1, spot.y1, spot.kind.capitalize())

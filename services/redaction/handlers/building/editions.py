@@ -29,10 +29,13 @@ from services.redaction.domain.records import (
     ProposalState,
     Review,
     ReviewState,
+    Spot,
+    SpotState,
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions.pixels import cover_spot
 from services.redaction.engine import pipeline
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.proved_pictures import ProvedPictures
@@ -394,7 +397,11 @@ def preview_file(
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
     wanted = add_paper(wanted, item, reading, publisher, units=units, vault=vault)
     labeller = reserved_labels(item.case, reading, wanted, units, vault)
-    if pages and pipeline.is_paged(reading, wanted):
+    is_paged = pipeline.is_paged(reading, wanted)
+    with units() as uow:
+        offered = uow.find(Spot, item=item.id, state=SpotState.OPEN) if is_paged else []
+    wanted = replace(wanted, regions=[*wanted.regions, *map(cover_spot, offered)])
+    if pages and is_paged:
         chosen = tuple(page for page in reading.pages if page.number in pages)
         if not chosen:
             raise Invalid("page-missing", "There is no such page.")

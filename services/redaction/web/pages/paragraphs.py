@@ -13,8 +13,10 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, require_other_person
+from services.redaction.domain.formatting import DrawnShape
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.passages import LEFT_OUT, REASONS, Passage
+from services.redaction.domain.reader_notes import list_diagrams
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item
 from services.redaction.domain.residual import BY_PARAGRAPH, Answer, RiskKind
@@ -45,13 +47,15 @@ _CHANGED = "The document has changed meanwhile. Look at it again."
 class _Paragraph:
     """``pieces`` are its sentences as the relative would read them, and whether each is withheld.
 
-    ``own`` is what this second reader left out of it, and can put back.
+    ``own`` is what this second reader left out of it, and can put back. A diagram has its
+    ``shapes``, each with its words.
     """
 
     place: Range
     question: AskedRisk | None
     pieces: Sequence[tuple[Range, str, bool]]
     own: Sequence[Passage]
+    shapes: Sequence[tuple[DrawnShape, str]]
 
     @property
     def is_gone(self) -> bool:
@@ -117,6 +121,8 @@ class _Copy:
             if one.audiences == (str(self.reader),) and one.reason == LEFT_OUT
         ]
 
+        drawn = [(at, one) for (at, _), shapes in list_diagrams(reading) for one in shapes]
+
         def read(place: Range) -> tuple[Range, str, bool]:
             shown = has_readable(text, place, gone)
             return place, apply_within(text, made if shown else (), *place), not shown
@@ -127,6 +133,7 @@ class _Copy:
                 self.questions.get((item.id, place)),
                 list(map(read, split_sentences(text, *place))),
                 [one for one in own if (one.start, one.end) == place],
+                [(one, read((one.start, one.end))[1]) for at, one in drawn if at in range(*place)],
             )
             for place in places
         ]

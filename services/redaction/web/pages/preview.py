@@ -68,9 +68,9 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def preview_picture(document: str, item: str, page: int) -> Response:
         found, audience = desk.file(document, item), _audience()
         paged = is_paged(desk, found, desk.reading(found), audience)
-        if not paged and not _plan_paper(desk, found, desk.reading(found), audience).paper:
+        source, file_type = _built(desk, found, audience, (page,))
+        if file_type != "pdf":
             raise Invalid("page-missing", "There is no such page.")
-        source, _ = _built(desk, found, audience, (page,))
         drawn = released_picture(desk.sandbox, source, 1 if paged else page)
         return Response(drawn, mimetype="image/png")
 
