@@ -8,10 +8,9 @@ from __future__ import annotations
 import io
 from collections.abc import Sequence
 from contextlib import ExitStack
-from typing import Any
 
 import pikepdf
-from pikepdf import Array, Dictionary, Name, NameTree, NumberTree, OutlineItem, Pdf
+from pikepdf import Dictionary, Name, Pdf
 
 from services.notification.domain.packs import Enclosure
 from services.notification.domain.records import Pack
@@ -20,6 +19,7 @@ from services.notification.pack.date_styles import explain_dates
 from services.notification.pack.pack_parts import OpenObject, Signed, edition_chunks
 from shared.domain.errors import Corrupt
 from shared.edition_pictures import is_paper_picture
+from shared.pdf_binding import TaggedPages, make_bookmark
 
 
 def pack_pdf(
@@ -77,10 +77,10 @@ def _bound(parts: Sequence[tuple[str, bytes]], mark: bytes) -> bytes:
     out = io.BytesIO()
     with ExitStack() as files, Pdf.new() as whole:
         sources = [files.enter_context(Pdf.open(io.BytesIO(data))) for _, data in parts]
-        tags = _Tags(whole)
+        tags = TaggedPages(whole)
         with whole.open_outline() as outline:
             for (title, _), source in zip(parts, sources, strict=True):
-                outline.root.append(_bookmark(title, source, len(whole.pages)))
+                outline.root.append(make_bookmark(title, source, len(whole.pages)))
                 tags.append(source)
         if mark:
             stamp = files.enter_context(Pdf.open(io.BytesIO(mark))).pages[0].as_form_xobject()
@@ -106,72 +106,3 @@ def _stamp(page: pikepdf.Page, form: pikepdf.Object) -> None:
     )
     page.contents_add(b"q\n", prepend=True)
     page.contents_add(b"Q\n" + placed)
-
-
-def _bookmark(title: str, source: Pdf, first: int) -> OutlineItem:
-    """A part's bookmark, with those below the part's own title under it."""
-    numbers = {page.obj.objgen: first + number for number, page in enumerate(source.pages)}
-
-    def moved(items: Sequence[OutlineItem]) -> list[OutlineItem]:
-        found = []
-        for item in items:
-            if isinstance(item.destination, Array):
-                page, *view = item.destination.as_list()
-                top = float(view[2]) if view[0] == Name.XYZ and view[2] else None
-                found.append(OutlineItem(item.title, numbers[page.objgen], "XYZ", top=top))
-                found[-1].children += moved(item.children)
-        return found
-
-    own = source.open_outline().root
-    bookmark = OutlineItem(title, first)
-    bookmark.children += moved(own[0].children if len(own) == 1 else own)
-    return bookmark
-
-
-class _Tags:
-    """The pages and the structure of the whole, growing; screen readers follow the structure."""
-
-    def __init__(self, whole: Pdf) -> None:
-        self._whole = whole
-        self._parents, self._named = NumberTree.new(whole), NameTree.new(whole)
-        self._root = whole.Root.StructTreeRoot = whole.make_indirect(
-            Dictionary(
-                Type=Name.StructTreeRoot,
-                ParentTree=self._parents.obj,
-                IDTree=self._named.obj,
-                RoleMap=Dictionary(),
-            )
-        )
-        self._top = self._root.K = whole.make_indirect(
-            Dictionary(Type=Name.StructElem, S=Name.Document, P=self._root, K=Array())
-        )
-        whole.Root.MarkInfo = Dictionary(Marked=True)
-
-    def append(self, source: Pdf) -> None:
-        """Add a part's pages, without the field of its signature, which held for it alone."""
-        whole, first = self._whole, len(self._whole.pages)
-        for page in source.pages:
-            if "/Annots" in page.obj:
-                del page.obj["/Annots"]
-        whole.pages.extend(source.pages)
-        theirs = source.Root.get("/StructTreeRoot")
-        if theirs is None:
-            return
-        for part in theirs.K.as_list() if isinstance(theirs.K, Array) else [theirs.K]:
-            del part["/P"]
-            own = whole.copy_foreign(part)
-            own.S, own.P = Name.Part, self._top
-            self._top.K.append(own)
-        parents = NumberTree(theirs.ParentTree)
-        for number in range(first, len(whole.pages)):
-            placed = whole.pages[number].obj
-            if "/StructParents" in placed:
-                self._parents[number] = self._own(parents[int(placed.StructParents)], source)
-                placed.StructParents = number
-        for name, element in NameTree(theirs.IDTree).items() if "/IDTree" in theirs else ():
-            self._named[name] = self._own(element, source)
-        for role, standard in theirs.get("/RoleMap", Dictionary()).items():
-            self._root.RoleMap[role] = standard
-
-    def _own(self, thing: Any, source: Pdf) -> pikepdf.Object:
-        return self._whole.copy_foreign(thing if thing.is_indirect else source.make_indirect(thing))

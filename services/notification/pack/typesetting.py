@@ -109,7 +109,7 @@ def _list_correction(decision: Mapping[str, Any]) -> list[dict[str, Any]]:
 def _list_gaps(gaps: Mapping[str, Any], *, draft: bool) -> list[dict[str, Any]]:
     """The sections on what is missing and on the agencies that were asked."""
     asked, actions = gaps["agencies"], gaps["open_actions"]
-    awaited = [one["label"] for one in asked if not one["answered_on"]]
+    awaited = [one["label"] for one in asked if one["asked_on"] and not one["answered_on"]]
     rows = [
         ("Sections left empty", "\n".join(gaps["empty_sections"])),
         ("Returns outstanding", ", ".join(awaited)),

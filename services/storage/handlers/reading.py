@@ -21,7 +21,14 @@ from services.storage.handlers import advocates, download_rules
 from shared.domain import derived_access
 from shared.domain.audience import AudienceKind
 from shared.domain.derived_access import Access
-from shared.domain.document_names import LETTERS, add_reference, describe_document, sender_of
+from shared.domain.document_names import (
+    IMPROVEMENTS,
+    LETTERS,
+    REPORT,
+    add_reference,
+    describe_document,
+    sender_of,
+)
 from shared.domain.errors import Refused
 from shared.domain.policy import Subject
 from shared.edition_titles import ATTACHED
@@ -71,7 +78,8 @@ class ReleaseView:
     def in_order(self) -> list[ReleaseItem]:
         """Its files as its recipient is shown them: letters first, then by date and reference.
 
-        Those without a date come last, and an attachment follows the file that it came in.
+        A relative's report follows the letters. Those without a date come last, and an attachment
+        follows the file that it came in.
         """
         orders, dates, latest = self.open_order(), dict[str, str](), dict[str, str]()
         for item in self.items:
@@ -79,10 +87,11 @@ class ReleaseView:
                 latest[item.document] = order
             dates[item.id] = latest.get(item.document, "")
 
-        def place(item: ReleaseItem) -> tuple[bool, bool, str, str, int, str]:
+        def place(item: ReleaseItem) -> tuple[int, bool, str, str, int, str]:
             title, date = self._title(item), dates[item.id]
             reference = title.reference
-            later = title.purpose not in LETTERS
+            is_report = self.for_family and title.purpose in {REPORT, IMPROVEMENTS}
+            later = 0 if self.is_letter(item) else 1 if is_report else 2
             return later, not date, date, reference[:1], len(reference), reference
 
         return sorted(self.items, key=place)
@@ -93,6 +102,10 @@ class ReleaseView:
             if item.id == item_id:
                 return item
         raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
+
+    def is_letter(self, item: ReleaseItem) -> bool:
+        """Whether a file was written to its recipient."""
+        return self._title(item).purpose in LETTERS
 
     def reference_of(self, item: ReleaseItem) -> str:
         """``H-03``; ``Document 2`` for one that has no reference."""

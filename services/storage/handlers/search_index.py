@@ -35,7 +35,7 @@ _DIGEST = "search-index-digest"
 _FORM = b"with cells "  # before a finished digest
 _GUESSES, _NOTES = ".guesses", ".notes"  # after an edition's id
 _FEWEST_WORDS = 100  # more than an edition says of its own accord
-_NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)")
+_NEUTRAL_TITLE = re.compile(r"Redacted (document|attachment)( [A-Z]-\d+)?")
 
 
 def queue(edition: str, case: str, uow: UnitOfWork) -> None:

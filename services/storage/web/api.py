@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from flask import Response
+from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.storage.domain.records import Job
@@ -67,8 +67,19 @@ def _reading_routes(api: Any, desk: Desk) -> None:
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
     @api.response(200, content_type="application/zip")
     def read_bundle(release: str) -> Response:
-        """Everything in a release to you as a ZIP, with proofs and a manifest."""
-        return send(desk.everything(release, subject()))
+        """Everything in a release to you as a ZIP, with proofs and a manifest.
+
+        With ``?contents=yes`` it opens with a PDF of the contents and the key, as on the page.
+        """
+        contents = request.args.get("contents") == "yes"
+        return send(desk.everything(release, subject(), contents=contents))
+
+    @api.get("/releases/<release>/bundle.pdf")
+    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]))
+    @api.response(200, content_type="application/pdf")
+    def read_single_pdf(release: str) -> Response:
+        """Its PDFs as one, with contents, bookmarks and running page numbers."""
+        return send(desk.bind(release, subject()))
 
 
 def _managing_routes(api: Any, desk: Desk) -> None:

@@ -15,6 +15,7 @@ from shared.ports.source import Source
 from shared.zip_stream import stream_zip
 
 FORMAT = "lockgate-bundle/1"
+CONTENTS = "contents.pdf"
 KEY = "key-to-the-labels.csv"
 
 OpenFile = Callable[[ReleaseItem], Source]
@@ -29,10 +30,13 @@ def bundle(
     certificate: OpenFile,
     titles: Mapping[str, str] | None = None,
     key: bytes = b"",
+    contents: bytes = b"",
 ) -> Iterator[bytes]:
     """The ZIP's bytes. Whatever ``edition`` or ``certificate`` raises ends the stream there."""
 
     def files() -> Iterator[tuple[str, Iterable[bytes]]]:
+        if contents:
+            yield CONTENTS, [contents]
         yield "manifest.json", [_manifest(reference, audience, items, titles or {})]
         for item in items:
             yield item.name, edition(item).chunks()

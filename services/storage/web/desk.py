@@ -6,7 +6,7 @@ is declared by the routes; the recipient of a release is checked here once more,
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cache, partial
@@ -29,8 +29,10 @@ from services.storage.handlers.reading import ReleaseView
 from services.storage.handlers.search_index import SLICE_SECONDS, Indexer
 from services.storage.transparency.log import Log
 from services.storage.web.bundles import bundle
+from services.storage.web.contents import write_contents
 from services.storage.web.downloads import Sent, watched
 from services.storage.web.packaging import Packaging, package_name
+from services.storage.web.single_pdf import BoundCopy, stream_bound_copies
 from shared.domain.errors import Conflict, Refused, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Subject, Target
@@ -41,9 +43,11 @@ from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext, Vault
 from shared.reader.released import TYPES
+from shared.zip_stream import stream_zip
 
 T = TypeVar("T")
 BUNDLE = "bundle.zip"
+_SINGLE_PDF = "bundle.pdf"
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,8 +170,10 @@ class Desk:
         if not view.readable:
             return view
         view = replace(view, open_roles=cache(partial(label_key.open_roles, view.release, *ports)))
-        if view.release.recipient_key:
-            return view
+        return view if view.release.recipient_key else self._add_own_titles(view)
+
+    def _add_own_titles(self, view: ReleaseView) -> ReleaseView:
+        ports = self.units, self.vault
         return replace(
             view,
             open_titles=cache(partial(open_titles, view, *ports)),
@@ -205,7 +211,9 @@ class Desk:
     def file(self, release_id: str, item_id: str, subject: Subject) -> Sent:
         """One file as it is sent, or a package with it where the release is sealed to a key."""
         item, context = self._readable_item(release_id, item_id, subject)
-        sealed = self._sealed(release_id, subject, item.name, (item,))
+        sealed = self._sealed(
+            release_id, subject, item.name, lambda: self.bundle(release_id, subject, (item,))
+        )
         if sealed is not None:
             return sealed
         source = self.vault.open(item.object, context, Actor(subject.person, RELEASE_READ))
@@ -216,29 +224,68 @@ class Desk:
         """Whether a file opens as a web page. What is sealed to a key never leaves in the clear."""
         return self.sandbox is not None and not release.recipient_key and item.file_type in TYPES
 
-    def everything(self, release_id: str, subject: Subject) -> Sent:
+    def everything(self, release_id: str, subject: Subject, *, contents: bool = False) -> Sent:
         """All files of a release as a ZIP, or as a package where it is sealed to a key."""
-        items = self._downloadable(release_id, subject).items
-        sealed = self._sealed(release_id, subject, BUNDLE, items)
-        return sealed or Sent(BUNDLE, self.bundle(release_id, subject))
+        made = self.bundle(release_id, subject, contents=contents)
+        return self._sealed(release_id, subject, BUNDLE, lambda: made) or Sent(BUNDLE, made)
+
+    def bind(self, release_id: str, subject: Subject) -> Sent:
+        """All its PDFs as one, made anew; the download breaks off when any of its files closes."""
+        view = self._add_own_titles(self._downloadable(release_id, subject))
+        labels, unread = self._list_labels(view, view.in_order)
+
+        def write_front(numbers: Mapping[str, range], notes: Sequence[str]) -> bytes:
+            places = {one.id: f"Not in this PDF: download {one.name}" for one in view.items}
+            places |= {key: f"Page {pages[0]}" for key, pages in numbers.items()}
+            return write_contents(view, labels, unread, places, notes)
+
+        def check_open() -> None:
+            now = self._downloadable(release_id, subject)
+            for item in view.items:
+                now.item(item.id)
+
+        copies = (
+            BoundCopy(
+                one.id,
+                view.called(one),
+                "" if view.is_letter(one) else view.name_file(one),
+                one.sha256,
+                self.open_item(release_id, one.id, subject)[1].chunks(),
+            )
+            for one in view.in_order
+            if one.file_type == "pdf"
+        )
+        size, digest, chunks = stream_bound_copies(copies, write_front)
+        check_open()
+        facts = {"actor": subject.person, "release": release_id, "sha256": digest}
+        self.vault.log(LogEntry(new_id("log"), "release.bound", view.release.case, facts))
+        made = watched(chunks, check_open)
+        zipped = partial(stream_zip, [(_SINGLE_PDF, made)])
+        return self._sealed(release_id, subject, _SINGLE_PDF, zipped) or Sent(
+            _SINGLE_PDF, made, size
+        )
 
     def _sealed(
-        self, release_id: str, subject: Subject, name: str, items: Sequence[ReleaseItem]
+        self, release_id: str, subject: Subject, name: str, make: Callable[[], Iterator[bytes]]
     ) -> Sent | None:
-        """These files as a package for the key that the release is sealed to; None without one."""
+        """A ZIP as a package for the key that the release is sealed to; None without one."""
         view = self.readable(release_id, subject, only=())
         key = self.read(lambda uow: recipient_keys.key_of(view.release, uow=uow))
         if key is None:
             return None
-        content = self.bundle(release_id, subject, items)
-        return Sent(package_name(name), self.packaging.seal(view.release, key, content))
+        return Sent(package_name(name), self.packaging.seal(view.release, key, make()))
 
     def watch(self, release_id: str, item_id: str, subject: Subject) -> Callable[[], object]:
         """Asks whether a file that is being sent may still be read; raises as ``open_item``."""
         return lambda: self._readable_item(release_id, item_id, subject)
 
     def bundle(
-        self, release_id: str, subject: Subject, items: Sequence[ReleaseItem] | None = None
+        self,
+        release_id: str,
+        subject: Subject,
+        items: Sequence[ReleaseItem] | None = None,
+        *,
+        contents: bool = False,
     ) -> Iterator[bytes]:
         """Files of a release, or all, as a ZIP; each is checked again as its turn comes."""
         view = self._downloadable(release_id, subject)
@@ -252,15 +299,24 @@ class Desk:
             return self.vault.open(item.certificate, replace(context, kind="certificate"), actor)
 
         taken = view.items if items is None else items
-        titles = open_titles(view, self.units, self.vault)
-        key, audience = self._write_key(view, taken), view.release.audience
-        made = bundle(view.reference, audience, taken, edition, certificate, titles, key)
+        view, key, front = self._add_own_titles(view), b"", b""
+        if contents or view.open_roles():
+            labels, unread = self._list_labels(view, view.in_order if contents else taken)
+            key = label_key.write_key(labels, unread) if any(one.role for one in labels) else b""
+            if contents:
+                front = write_contents(
+                    view, labels, unread, {one.id: one.name for one in view.items}
+                )
+        audience, titles = view.release.audience, view.open_titles()
+        made = bundle(view.reference, audience, taken, edition, certificate, titles, key, front)
         return watched(made, lambda: self._downloadable(release_id, subject, only=()))
 
-    def _write_key(self, view: ReleaseView, items: Sequence[ReleaseItem]) -> bytes:
-        """The key to the labels of these files; empty unless one of them has a role."""
-        if self.sandbox is None or not view.open_roles():
-            return b""
+    def _list_labels(
+        self, view: ReleaseView, items: Sequence[ReleaseItem]
+    ) -> tuple[list[label_key.Label], list[ReleaseItem]]:
+        """The labels of these files, and the files that could not be looked through."""
+        if self.sandbox is None:
+            return [], list(items)
         indexer = Indexer(self.units, self.vault, self.sandbox)
 
         def find(uow: UnitOfWork) -> dict[str, SearchIndex]:
@@ -273,8 +329,7 @@ class Desk:
         )
         labels = label_key.list_labels(view, texts)
         done = {key for key, one in indexes.items() if one.state is IndexState.DONE}
-        unread = [one for one in items if one.edition not in done]
-        return label_key.write_key(labels, unread) if any(one.role for one in labels) else b""
+        return labels, [one for one in items if one.edition not in done]
 
     def _readable_item(
         self, release_id: str, item_id: str, subject: Subject

@@ -16,6 +16,7 @@ from services.storage.handlers import corrections, download_rules
 from services.storage.handlers.reading import ReleaseView
 from services.storage.transparency.publishing import Publisher
 from services.storage.web import reader_pages
+from services.storage.web.contents import ABOUT_LABELS
 from services.storage.web.desk import Desk
 from services.storage.web.downloads import download, send
 from services.storage.web.reader import Reader
@@ -55,6 +56,7 @@ def blueprint(
     pages.add_app_template_filter(kind_called)
     pages.add_app_template_filter(object_called)
     pages.add_app_template_filter(purpose_called)
+    pages.add_app_template_global(lambda: ABOUT_LABELS, "about_labels")
     _bundle_pages(pages, desk)
     reader_pages.add(pages, Reader(desk, called))
     _release_pages(pages, desk)
@@ -93,7 +95,12 @@ def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/bundles/<release>/all")
     @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]), file=True)
     def everything(release: str) -> Response:
-        return send(desk.everything(release, subject()))
+        return send(desk.everything(release, subject(), contents=True))
+
+    @pages.get("/bundles/<release>/all.pdf")
+    @guarded(Action.RELEASE_READ, lambda args: desk.release_target(args["release"]), file=True)
+    def single_pdf(release: str) -> Response:
+        return send(desk.bind(release, subject()))
 
 
 # --- the manager ------------------------------------------------------------------------------

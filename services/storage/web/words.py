@@ -53,6 +53,7 @@ KINDS = {
     "release.expired": "Release ended",
     "release.downloads-changed": "Downloading allowed or stopped",
     "release.notes-exported": "Recipient downloaded their notes",
+    "release.bound": "Single PDF made for recipient",
     "release.packaged": "Package made for recipient",
     "release.key-confirmed": "Release encrypted to recipient's key",
     "release.key-removed": "Release no longer encrypted to a key",

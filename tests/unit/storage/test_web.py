@@ -137,6 +137,7 @@ def test_the_bundle_holds_files_proofs_and_a_manifest(site: Site):
     with zipfile.ZipFile(io.BytesIO(first.data)) as archive:
         assert archive.testzip() is None
         assert archive.namelist() == [
+            "contents.pdf",
             "manifest.json",
             "document-001.pdf",
             "proofs/document-001.pdf.json",

@@ -37,7 +37,13 @@ from services.redaction.handlers.documents.reviews import current_items, open_re
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
 from shared.domain.audience import Audience, AudienceKind
-from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
+from shared.domain.document_names import (
+    IMPROVEMENTS,
+    LETTER_TITLE,
+    RAPID_REVIEW,
+    REPORT,
+    SELF_TITLED,
+)
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.web.titles import titles_of
@@ -75,7 +81,7 @@ class FilePlans:
             self._checks = uow.find(PageCheck, item=item.id)
             self._title = LETTER_TITLE if addressee_of(review.id, uow) else "Redacted document"
             named = titles_of([review.id], uow)[review.id]
-        self._purpose = named.purpose
+        self._purpose, self._reference = named.purpose, named.reference
         if named.purpose in _TITLED:
             self._title = named.title
         self._register = register or open_register(record, vault, actor).register
@@ -100,8 +106,7 @@ class FilePlans:
             audience=audience,
             register=register,
             spans=spans,
-            # Its recipients know it by its number in their own bundle; ours would mislead them.
-            title=self._title if item.path == "0" else "Redacted attachment",
+            title=self._write_title(audience),
             reviewed=[check.page for check in self._checks],
             kept=[
                 (p.start, p.end)
@@ -122,6 +127,12 @@ class FilePlans:
         boxes, spans = reserving(item.case, place, units=units, vault=vault)
         drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]
         return replace(wanted, regions=drawn, spans=spans)
+
+    def _write_title(self, audience: Audience) -> str:
+        """A record bears the reference by which its recipients' lists know it."""
+        title = self._title if self._item.path == "0" else "Redacted attachment"
+        is_cited = self._purpose in SELF_TITLED and audience.kind is not AudienceKind.PUBLIC
+        return f"{title} {self._reference}" if is_cited and title != LETTER_TITLE else title
 
     def _list_notes_on_hidden(self, audience: Audience) -> list[Span]:
         """What hangs on removed words, or on a picture that is withheld or has a cover.

@@ -1,0 +1,122 @@
+"""A download's contents and key, and the release as one PDF."""
+
+import hashlib
+import io
+import zipfile
+
+import pikepdf
+import pypdfium2
+import pytest
+
+from services.commands.demo import files
+from services.storage.handlers import download_rules
+from services.storage.web import single_pdf
+from services.storage.web.encrypted_file import EncryptedFile
+from shared.domain.errors import Corrupt
+from tests.builders.storage.reader import Recipient, edition_of, site
+
+__all__ = ["site"]
+
+
+def _read(data):
+    return [page.get_textpage().get_text_bounded() for page in pypdfium2.PdfDocument(data)]
+
+
+def _bind(copy, digest=""):
+    one = single_pdf.BoundCopy("a", "A", "H-01", digest or hashlib.sha256(copy).hexdigest(), [copy])
+    return b"".join(
+        single_pdf.stream_bound_copies([one], lambda _, notes: edition_of("Front", *notes))[2]
+    )
+
+
+def test_a_download_opens_with_the_recipients_own_contents_and_key(site):
+    """A program that does not ask for them gets the files that it always got."""
+    for person, has_sibling in (("per-reviewer", True), ("per-father", False)):
+        who = Recipient(site, person)
+        archive = zipfile.ZipFile(io.BytesIO(who.browser.get(f"{who.bundle}/all").data))
+        plain = zipfile.ZipFile(io.BytesIO(who.api("/bundle").data))
+        assert archive.namelist() == ["contents.pdf", *plain.namelist()]
+        [page] = _read(archive.read("contents.pdf"))
+        assert all(one in page for one in ("H-03", "document-001.pdf", "Health Visitor 1"))
+        assert ("Sibling 1" in page) == has_sibling
+
+
+def test_the_single_pdf_has_each_page_numbered_and_a_parents_report_first(site):
+    """With bookmarks and tags. It is refused where downloads are."""
+    room = site.room
+    room.hear(
+        "edition.proved",
+        **room.edition("ed-3", "FAMILY:Father", document="doc-2", data=edition_of("Findings")),
+    )
+    room.hear(
+        "document.named", document="doc-2", reference="R-01", purpose="review-report", audience=""
+    )
+    father = Recipient(site, "per-father")
+    made = father.api("/bundle.pdf").data
+    contents, report, *record = _read(made)
+    assert ("Page 2" in contents, "Findings" in report) == (True, True)
+    own = _read(father.api(f"/files/{father.item}").data)
+    assert [one.split() for one in record] == [
+        f"{text} Page {number} of this PDF H-03".split() for number, text in enumerate(own, 2)
+    ]
+    with pikepdf.open(io.BytesIO(made)) as pdf:
+        assert [one.title[:4] for one in pdf.open_outline().root] == ["Cont", "R-01", "H-03"]
+        assert len(pdf.Root.StructTreeRoot.K.K) == 3
+    with room.units() as uow:
+        download_rules.set_for_release(
+            father.release.id, "per-manager", allow=False, uow=uow, log=room.log
+        )
+        uow.commit()
+    assert father.api("/bundle.pdf").status_code == 403
+
+
+def test_a_copy_that_is_taken_back_meanwhile_stops_it(site, monkeypatch):
+    """After it was read, and before a byte leaves."""
+
+    def take_back(*_):
+        site.room.hear("document.withdrawn", document="doc-1", reason="wrong-child", person="per-1")
+
+    monkeypatch.setattr(single_pdf, "_prove", take_back)
+    assert Recipient(site, "per-reviewer").api("/bundle.pdf").status_code in {403, 404}
+
+
+@pytest.mark.parametrize(
+    "harm",
+    [
+        lambda pdf: pdf.pages.reverse(),
+        lambda pdf: pdf.pages[1].contents_add(b"0 0 99 99 re f"),
+        lambda pdf: setattr(pdf.pages[1].obj, "Resources", pdf.pages[0].resources),
+    ],
+)
+def test_a_page_that_differs_from_its_copy_stops_it(monkeypatch, harm):
+    """In its place, its drawing or its fonts."""
+    join = single_pdf._join
+    monkeypatch.setattr(single_pdf, "_join", lambda pdf, *a, **k: (join(pdf, *a, **k), harm(pdf)))
+    with pytest.raises(Corrupt, match="bundle-unproved"):
+        _bind(edition_of("Bruised jaw"))
+
+
+def test_only_proved_bytes_are_bound_and_lost_tags_are_said(monkeypatch):
+    """Tags would fill the memory of a long one."""
+    with pytest.raises(Corrupt, match="bundle-unproved"):
+        _bind(edition_of("Bruise"), "0" * 64)
+    monkeypatch.setattr(single_pdf, "_MOST_TAGGED", 1)
+    assert "screen reader" in _read(_bind(edition_of("Bruise")))[0]
+
+
+def test_nothing_readable_reaches_the_disk(tmp_path):
+    """And it is read back from any place."""
+    with (tmp_path / "spool").open("w+b") as disk:
+        file = EncryptedFile(disk)
+        file.writelines([b"a bruise, "] * 9)
+        file.seek(22)
+        assert file.read(6) == b"bruise"
+    assert b"bruise" not in (tmp_path / "spool").read_bytes()
+
+
+def test_a_scans_picture_is_in_it_byte_for_byte():
+    """For another library than the one that wrote it."""
+    scan = files.custody_scan()
+    pages = pypdfium2.PdfDocument(scan)[0], pypdfium2.PdfDocument(_bind(scan))[1]
+    before, after = (bytes(next(one.get_objects([3])).get_data()) for one in pages)
+    assert before == after
