@@ -86,7 +86,9 @@ def run(*, no_demo_people: bool) -> None:
         if not no_demo_people:
             click.echo(sign_in_lines(settings))
         if trial:
-            click.echo(f"New here? Open {settings.base_url} and press 'Load example cases'.")
+            click.echo(
+                f"New here? Open {settings.base_url} and try a file, or press 'Load example cases'."
+            )
             click.echo("You pick a person there, and need no password or code.\n")
         click.echo("Press Ctrl-C to stop. Your data stays.")
         sys.stdout.flush()
@@ -203,6 +205,29 @@ def code(email: str) -> None:
     from shared.settings import load_settings
 
     click.echo(present_code(load_settings(), email))
+
+
+@cli.command(name="bring-in")
+@click.option("--url", required=True, help="The address of Lockgate.")
+@click.option("--email", required=True, help="The manager's. Her password and code are asked for.")
+@click.option("--dates", type=_FILE, help="A TOML file with the stage and dates of a new case.")
+@click.option("--case", default="", help="In place of that, the reference of a case to add to.")
+@click.option("--agency", multiple=True, metavar="SUBFOLDER=NAME[:KIND]", help="If names differ.")
+@click.argument("folder", type=click.Path(path_type=Path, exists=True, file_okay=False))
+def bring_in(
+    url: str, email: str, dates: Path | None, case: str, agency: tuple[str, ...], folder: Path
+) -> None:
+    """Bring in an existing case, from a FOLDER with a subfolder for each agency.
+
+    Ends with 3 if anything was not taken. The dates: docs/guides/pilot.md.
+    """
+    from services.commands.answers_file import read_answers
+    from services.commands.bring_in import bring_in as send
+
+    if bool(dates) == bool(case):
+        raise click.UsageError("Give either --dates or --case.")
+    chosen = {top: name for top, _, name in (one.partition("=") for one in agency)}
+    sys.exit(0 if send(url, email, folder, case, read_answers(dates), chosen) else 3)
 
 
 @cli.command(name="add-demo-people")

@@ -9,11 +9,11 @@ from typing import Any
 from services.intake.domain.cases import Case
 from services.intake.domain.decisions import Decision
 from services.intake.domain.documents import Document
-from services.intake.domain.facts import WITH_THE_PANEL, ClockFact
 from services.intake.domain.messages import Message
 from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Upload
+from services.intake.domain.uploads import Channel, Upload
 from services.intake.handlers.checking import Unlock, refuse_unlocking
+from services.intake.handlers.deadlines import find_submitted
 from services.intake.handlers.desk import Desk, Viewers
 from services.intake.handlers.snapshot_cache import SnapshotCache
 from services.intake.people.handlers.sign_in import confirm_presence
@@ -22,7 +22,7 @@ from services.intake.review.handlers.own_recommendations import owner_of
 from services.intake.staffing import PeopleStaff
 from shared.domain.policy import Action, Role, Target
 from shared.ports.sandbox import Sandbox
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.web.guard import identity, may, subject
 
 
@@ -44,27 +44,33 @@ class Front:
         with self.units() as uow:
             case = uow.get(Case, args["case"]).id
             asks = Role.PANEL in subject().roles  # nobody else's rights depend on it
-            kinds = uow.tally(ClockFact, ("kind",), case=case) if asks else {}
-            sent = any(kind in WITH_THE_PANEL for (kind,) in kinds)
+            sent = asks and case in find_submitted(uow, case=case)
         return Target(case=case, submitted=sent)
 
     def of_request(self, args: Mapping[str, Any]) -> Target:
         """The case and the agency of a request; raises Invalid ``request-missing``."""
         with self.units() as uow:
             found = uow.get(AgencyRequest, args["request_id"])
-        return Target(case=found.case, agency=found.agency, request=found.id)
+        agency = found.agency if found.is_known_to_agency else ""
+        return Target(case=found.case, agency=agency, request=found.id)
 
     def of_upload(self, args: Mapping[str, Any]) -> Target:
         """The case and the agency of an upload; raises Invalid ``upload-missing``."""
         with self.units() as uow:
             found = uow.get(Upload, args["upload"])
-        return Target(case=found.case, agency=found.agency, request=found.request)
+            return self._find_senders(found, uow)
 
     def of_document(self, args: Mapping[str, Any]) -> Target:
         """The case and the agency of a document; raises Invalid ``document-missing``."""
         with self.units() as uow:
             found = uow.get(Document, args["document"])
-        return Target(case=found.case, agency=found.agency, request=found.request)
+            return self._find_senders(found, uow)
+
+    def _find_senders(self, file: Upload | Document, uow: UnitOfWork) -> Target:
+        """A file that was brought in belongs to the case's managers; any other to its agency."""
+        if file.channel is Channel.FOLDER:
+            return Target(case=file.case, people=frozenset(self.staff.managers(file.case, uow)))
+        return Target(case=file.case, agency=file.agency, request=file.request)
 
     def of_decision(self, args: Mapping[str, Any]) -> Target:
         """The case of a decision; raises Invalid ``decision-missing``."""

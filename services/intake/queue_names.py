@@ -6,6 +6,7 @@ import flask_smorest
 from marshmallow import Schema, fields
 
 from services.intake.domain.documents import Document, DocumentState
+from services.intake.handlers.checking import NOT_SCANNED, PARTLY_SCANNED
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.people.handlers import directory
 from services.intake.people.ports import Desk
@@ -14,8 +15,12 @@ from shared.domain.errors import Refused
 from shared.domain.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.web.guard import guarded, may
+from shared.web.guard import guarded
 
+_NOTES = {
+    NOT_SCANNED: ", no antivirus check",
+    PARTLY_SCANNED: ", antivirus check may be incomplete",
+}
 _REDACTING = frozenset({Role.REDACTION_OFFICER, Role.REDACTION_APPROVER})
 
 
@@ -35,9 +40,8 @@ def blueprint(desk: Desk) -> flask_smorest.Blueprint:
     @guarded(Action.REGISTER_SEE, lambda args: Target(case=args["case"]))
     @api.response(200, QueueNamesSchema)
     def queue_names(case: str) -> dict[str, dict[str, str]]:
-        """The case's redactors and the agencies that sent to it; for its manager, file names."""
-        with_files = may(Action.UPLOAD_SEE, Target(case=case))
-        return {"names": find_names(desk.uow_factory, desk.vault, case, with_files=with_files)}
+        """The case's redactors, the agencies that sent to it, and its files."""
+        return {"names": find_names(desk.uow_factory, desk.vault, case, with_files=True)}
 
     return api
 
@@ -53,6 +57,8 @@ def find_names(
         names = {one.id: one.name for one in uow.find(Agency, id=senders)}
         names |= directory.names_of(people, uow=uow, vault=vault)
         files = uow.find(Document, case=case, state=DocumentState.ACCEPTED) if with_files else []
+    for one in files:
+        names |= {f"{one.id}.note": _NOTES[found] for found in one.findings if found in _NOTES}
     try:
         opened = vault.open_values(case, FILE_NAME, [f.sealed_name for f in files]) if files else []
     except Refused as error:

@@ -7,9 +7,11 @@ from types import MappingProxyType
 from services.intake.domain.uploads import (
     LATE_HELP,
     LEFT_LOCKED,
+    LEFT_OUT,
     LOCKED_INSIDE,
     LOCKED_WHOLE,
     PASSWORD_LATE,
+    REPEATED,
 )
 from services.intake.inspection.reasons import REASONS
 
@@ -24,6 +26,10 @@ _OWN = MappingProxyType(
         "sending it.",
         LOCKED_INSIDE: "A file inside it is protected by a password. Enter the password to finish "
         "sending it.",
+        REPEATED: "The case has the same file from this agency already.",
+        LEFT_OUT: "No agency was chosen for it.",
+        "folder-empty": "The folder is empty. If it should not be, find its files and add them.",
+        "system-file": "The computer made this file for itself. It is no record.",
         PASSWORD_LATE: LATE_HELP,
         LEFT_LOCKED: "A protected file inside it is not read. Send that file again by itself.",
         "antivirus-not-configured": "No antivirus check is installed here.",

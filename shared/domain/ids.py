@@ -11,6 +11,8 @@ _ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz"  # Crockford base 32: no i, l, o,
 _ID = re.compile(rf"[a-z]{{2,5}}-[{_ALPHABET}]{{26}}")
 
 
+FOLDER_UPLOAD, FOLDER_DOCUMENT = "fupl", "fdoc"
+"""What the ids of a file begin with that was brought in with a folder."""
 NATIONAL = "NR"
 """What the reference of a national review begins with."""
 

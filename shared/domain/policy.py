@@ -149,7 +149,7 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.REQUEST_ISSUE: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.REQUEST_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.REQUEST_QUESTION: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
-    _A.UPLOAD_MAKE: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY)}),
+    _A.UPLOAD_MAKE: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY), (_R.MANAGER, _S.SELF)}),
     _A.UPLOAD_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.DOCUMENT_WITHDRAW: frozenset({(_R.MANAGER, _S.CASE), (_R.AGENCY_OFFICER, _S.AGENCY)}),
     _A.NIL_RETURN_SIGN: frozenset({(_R.AGENCY_OFFICER, _S.AGENCY)}),

@@ -197,6 +197,8 @@ _INPUTS = {
         intake/NewMessageSchema message
         intake/NilReturnSchema systems
         intake/NotificationSchema reason
+        commands/choices child parent
+        intake/FolderFileSchema path
         intake/OpenCaseSchema reason
         intake/PaperSchema name
         intake/RelativeSchema email mobile name
@@ -245,6 +247,7 @@ _INPUTS = {
         intake/agencies name rows
         intake/agency contact email mobile name
         intake/colleague_parts email name
+        intake/folder name
         intake/holidays name
         intake/person email name
         intake/person_new email name
@@ -254,6 +257,7 @@ _INPUTS = {
         intake/AppointSchema person
         intake/ContentSchema annexes review_document
         intake/ContributionSchema who
+        intake/FolderFileSchema agency
         intake/IssueSchema agencies people
         intake/MembershipSchema person
         intake/NewMessageSchema document passage

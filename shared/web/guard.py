@@ -156,7 +156,8 @@ def install(app: Flask, door: Door, csrf: CSRFProtect) -> None:
         if browser:
             check_origin(strict=is_api())
         if mark.action is not Action.PUBLIC:
-            require(mark.action, while_nothing_stands(lambda: _target(mark)))
+            g.target = while_nothing_stands(lambda: _target(mark))
+            require(mark.action, g.target)
         if browser and mark.token and request.method not in SAFE_METHODS:
             _check_form_token(csrf, mark)
         return None

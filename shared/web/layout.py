@@ -95,6 +95,10 @@ NAVIGATION: tuple[Item, ...] = (
 )
 
 
+_OCCASIONAL = frozenset({"Dashboard", "Releases", "Retention", "Deliveries", "API tokens"})
+"""These stand under "More" wherever the row is too short for all."""
+
+
 class Templates(Environment):
     """Flask's templates, each with globals of its own in one plain mapping.
 
@@ -145,6 +149,7 @@ def navigation() -> list[dict[str, Any]]:
     shown = [item for item in (*items, *own) if may(item.action)]
     present = max((i.href for i in shown if _within(here, i.href)), key=len, default="")
     more = _find_overflow(shown, own)
+    shown.sort(key=lambda one: (one in own, one in more))
     return [
         {"text": i.text, "href": i.href, "active": i.href == present, "more": i in more}
         for i in shown
@@ -152,11 +157,12 @@ def navigation() -> list[dict[str, Any]]:
 
 
 def _find_overflow(shown: list[Item], always: tuple[Item, ...]) -> list[Item]:
-    """The last items, which go under "More" so that the others fit in one row."""
+    """The occasional and the last items go under "More" so that the others fit in one row."""
     widths = {item: len(item.text) * _LETTER + _GAP for item in shown}
     width, more = sum(widths.values()), list[Item]()
-    for item in reversed(shown):
-        if item not in always and width + (_MORE if more else -_GAP) > _ROW:
+    is_full = width - _GAP > _ROW
+    for item in sorted(shown, key=lambda one: one.text in _OCCASIONAL)[::-1]:
+        if is_full and item not in always and (item.text in _OCCASIONAL or width + _MORE > _ROW):
             more.append(item)
             width -= widths[item]
     return more

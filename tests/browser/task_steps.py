@@ -55,7 +55,7 @@ def do_task(person: Visitor, title: str) -> None:
 
 
 def open_tab(person: Visitor, name: str) -> None:
-    """Go to the case's Returns, Documents, Clocks or Record."""
+    """Go to the case's Documents, Clocks or Record."""
     tabs = person.page.get_by_role("navigation", name="This case")
     if not tabs.count():
         back_to_case(person)
@@ -76,7 +76,8 @@ def clocks_are(manager: Visitor, **states: str) -> None:
 
 def returns_are(manager: Visitor, *, running: int, done: int) -> None:
     """So many of the agencies' own clocks run, and so many stopped in time."""
-    open_tab(manager, "Returns")
-    due = manager.page.locator("#requests + table td[data-label=Due]").all_inner_texts()
+    open_tab(manager, "Documents")
+    manager.reads("are in")
+    due = manager.page.locator("#requests td[data-label=Due]").all_text_contents()
     found = [sum(words in one for one in due) for words in (" left", "done on time")]
     assert found == [running, done], due

@@ -124,8 +124,12 @@ class Visitor:
 
     def follow(self, text: str, look: str = "") -> None:
         """Follow a link by its words, then look at the page it leads to."""
+        link = self.page.locator("main a").filter(has_text=text).first
+        link.wait_for(state="attached")
+        for folded in link.locator("xpath=ancestor::details[not(@open)]/summary").all():
+            folded.click()
         with self.page.expect_navigation():
-            self.page.locator("main a").filter(has_text=text).first.click()
+            link.click()
         self.look(look or text)
 
     def navigate(self, text: str) -> None:

@@ -141,7 +141,7 @@ def write_received(story: Story, settings: Settings, out: Path) -> None:
     """Lay out what each recipient received, one folder each."""
     out.mkdir(parents=True, exist_ok=True)
     received = {
-        key: unzipped(bundle) | story.chronologies.get(key, {})
+        key: unzipped(bundle) | story.chronologies.get(key, {}) | story.single_pdfs.get(key, {})
         for key, bundle in story.bundles.items()
     }
     for pack in arrivals(settings, story.case) or ([unzipped(story.pack)] if story.pack else []):

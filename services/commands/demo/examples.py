@@ -7,8 +7,9 @@ finished example keeps it from being touched again.
 
 from __future__ import annotations
 
+import io
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -17,12 +18,14 @@ from typing import Any
 from services.commands.demo import extra, files
 from services.commands.demo.client import Player, StoryError, ensure, wait_for
 from services.commands.demo.people import PLAYERS
+from services.commands.demo.sending import send_to_folder
 from services.commands.demo.story import UPLOADS, Story
 from services.commands.demo.trial import Trial
 from shared.domain.errors import LockgateError
 from shared.durable import keep_first
 from shared.observe.log import logger
 
+_AGENCIES, _SENDER = "/api/v1/agencies", {"name": "Files that you tried", "kind": "other"}
 _CHRONOLOGIES = (files.school_chronology, files.police_chronology, files.hospital_chronology)
 
 
@@ -112,6 +115,27 @@ class _Part(Story):
         return f"/cases/{self.case}"
 
 
+def try_file(trial: Trial, name: str, content: bytes, register: Mapping[str, Any]) -> str:
+    """Bring a file into a case of its own, with the trial's team; gives the id of its upload."""
+    part = _Part(list_players(trial), lambda _line: None)
+    manager = part.players["manager"]
+    part.case = wait_for("case", lambda: manager.api("POST", "/api/v1/cases", json={}))["id"]
+    part.invite()
+    part.fill_register(register)
+    agency = ensure(
+        "agency",
+        lambda: [one for one in manager.api("GET", _AGENCIES) if one["name"] == _SENDER["name"]],
+        lambda: manager.api("POST", _AGENCIES, json=_SENDER),
+    )
+    place = f"/api/v1/cases/{part.case}/folder"
+    return send_to_folder(manager, place, name, agency[0]["id"], io.BytesIO(content))
+
+
+def list_players(trial: Trial) -> dict[str, Player]:
+    """The trial's people by key. Each signs in when first needed."""
+    return {one.key: _Player(trial, one.key) for one in PLAYERS}
+
+
 @dataclass(frozen=True, slots=True)
 class Example:
     """A stage, whom to be to see it, and how it is reached."""
@@ -162,7 +186,7 @@ class Loader:
             threading.Thread(target=self._load, name="examples", daemon=True).start()
 
     def _load(self) -> None:
-        players = {one.key: _Player(self._trial, one.key) for one in PLAYERS}
+        players = list_players(self._trial)
         try:
             yesterday = datetime.now(UTC).replace(microsecond=0) - timedelta(days=1)
             aware_at = self._keep("aware-at", yesterday.isoformat())

@@ -87,6 +87,7 @@ class Story:
     pack: bytes = b""
     published: list[bytes] = field(default_factory=list)
     chronologies: dict[str, dict[str, bytes]] = field(default_factory=dict)
+    single_pdfs: dict[str, dict[str, bytes]] = field(default_factory=dict)
 
     def play(self) -> None:
         """The whole story."""
@@ -200,7 +201,7 @@ class Story:
             ),
         )
 
-    def fill_register(self) -> None:
+    def fill_register(self, register: Mapping[str, Any] = cast.REGISTER) -> None:
         """The child, the family, the school and the GP go on the case identity register."""
         officer, path = self.players["redaction-officer"], self._redaction("register")
 
@@ -209,13 +210,13 @@ class Story:
             return answer.json() if answer.ok else None
 
         wait_for("redaction to hear of the case", seen)
-        body = {"base_version": 0, "register": {**cast.REGISTER, "case": self.case}}
+        body = {"base_version": 0, "register": {**register, "case": self.case}}
         ensure(
             "register",
             lambda: seen() if (seen() or {}).get("version") else None,
             lambda: officer.api("PUT", path, json=body),
         )
-        self.told(f"The identity register holds {len(cast.REGISTER['entries'])} entries")
+        self.told(f"The identity register holds {len(register['entries'])} entries")
 
     def _redaction(self, rest: str) -> str:
         return f"/redaction/api/v1/cases/{self.case}/{rest}"
@@ -454,6 +455,7 @@ class Story:
         release = next(one["id"] for one in releases if one["case"] == self.case)
         path = f"/library/api/v1/releases/{release}/bundle"
         self.bundles[key] = wait_for("bundle", lambda: reader.call("GET", path)).content
+        self.single_pdfs[key] = {"bundle.pdf": reader.call("GET", f"{path}.pdf").content}
         with zipfile.ZipFile(io.BytesIO(self.bundles[key])) as archive:
             self.told(f"{key} downloaded {len(archive.namelist())} files")
 

@@ -2,27 +2,35 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any, cast
 from urllib.parse import urlsplit
 
-from flask import Blueprint, Flask, Response, render_template, request
+from flask import Blueprint, Flask, Response, g, render_template, request
 
-from services.commands.demo import extra
+from services.commands.demo import extra, trial_file
 from services.commands.demo.examples import Loader
 from services.commands.demo.people import PLAYERS, WORK
 from services.commands.demo.trial import Trial, is_local
 from services.hosting.composition import Site
+from services.intake.domain.requests import AgencyRequest
 from services.intake.people.pages.session import go
 from services.intake.people.pages.sign_in import enter
+from services.intake.people.records import CaseMembership
 from shared.domain.errors import Refused
+from shared.domain.ids import is_id
 from shared.domain.loopback import is_loopback
-from shared.domain.policy import Action
+from shared.domain.policy import NOWHERE, Action, Role
 from shared.settings import Settings
 from shared.web.guard import guarded, identity, subject
+from shared.web.layout import first_page
+from shared.web.origin import check_origin
 from shared.web.paths import safe_next
+from shared.web.problems import is_api
 from shared.web.tokens import TRIAL_COOKIE, put_cookie
 
 TRIAL = "/trial"
+_FATHERS = {"family-one": "Father A", "family-two": "Father B"}
 _FORWARDING = (
     "forwarded",
     "x-forwarded-",
@@ -41,7 +49,30 @@ def open_trial(site: Site, given: Settings) -> bool:
     own_panel = given.panel_key_file or given.panel_mailbox
     front = next(one.web for one in site.services if not one.mount)
     cast(Flask, front).register_blueprint(blueprint(trial, Loader(trial, may_send=not own_panel)))
+    for service in site.services:
+        _add_bar(cast(Flask, service.web), trial)
     return True
+
+
+def _add_bar(app: Flask, trial: Trial) -> None:
+    @app.before_request
+    def find_people() -> None:
+        """Ahead of the view, which may draw its page inside a unit of work."""
+        if subject().person and not is_api() and _was_picked(trial):
+            g.trial_people = trial.people()
+
+    @app.template_global()
+    def trial_bar() -> dict[str, Any] | None:
+        """Who the visitor is and can become, and the case and document that she is on."""
+        people = g.get("trial_people")
+        if not people:
+            return None
+        jobs = {one.key: one.job for one in PLAYERS} | _FATHERS
+        return {
+            "people": [(one, jobs[one], people[one].id) for one in WORK if one in people],
+            "case": g.get("target", NOWHERE).case or request.args.get("case", ""),
+            "document": (request.view_args or {}).get("document", ""),
+        }
 
 
 def blueprint(trial: Trial, loader: Loader) -> Blueprint:
@@ -64,15 +95,14 @@ def blueprint(trial: Trial, loader: Loader) -> Blueprint:
     @pages.app_template_global()
     def trial_token() -> str:
         """Somebody who was picked needs no code; who signed in with one is asked as usual."""
-        picked = request.cookies.get(TRIAL_COOKIE) == identity().session
-        people = trial.people() if picked and _is_direct(trial.settings) else {}
+        people = trial.people() if _was_picked(trial) else {}
         key = next((key for key, one in people.items() if one.id == subject().person), "")
         return trial.token(key) if key else ""
 
     @pages.get(TRIAL)
     @guarded(Action.PUBLIC)
     def trial_page() -> str:
-        return render_template("demo/trial.html", trial=_state(trial, loader), next="/")
+        return render_template("demo/trial.html")
 
     @pages.post(f"{TRIAL}/examples")
     @guarded(Action.PUBLIC)
@@ -83,12 +113,46 @@ def blueprint(trial: Trial, loader: Loader) -> Blueprint:
     @pages.post(f"{TRIAL}/sign-in")
     @guarded(Action.PUBLIC)
     def pick() -> Response:
-        person, signed_in = trial.sign_in(request.form.get("person", ""))
-        onward = go(safe_next(request.form.get("next")))
-        put_cookie(onward, TRIAL_COOKIE, signed_in.session_cookie.partition(".")[0], https=False)
-        return enter(trial.desk, person, signed_in, onward)
+        return _sign_in(trial, request.form.get("person", ""), request.form.get("next"))
 
+    @pages.post(f"{TRIAL}/switch")
+    @guarded(Action.PUBLIC, token=False)  # the bar stands on other services' pages too
+    def switch() -> Response:
+        check_origin(strict=True)
+        key, case, document = (request.form.get(one, "") for one in ("person", "case", "document"))
+        return _sign_in(trial, key, _find_page(trial, key, case, document))
+
+    trial_file.add(pages, trial, partial(_sign_in, trial))
     return pages
+
+
+def _sign_in(trial: Trial, key: str, address: str | None) -> Response:
+    person, signed_in = trial.sign_in(key)
+    onward = go(safe_next(address))
+    put_cookie(onward, TRIAL_COOKIE, signed_in.session_cookie.partition(".")[0], https=False)
+    return enter(trial.desk, person, signed_in, onward)
+
+
+def _find_page(trial: Trial, key: str, case: str, document: str) -> str:
+    """Where this person works on a case. Any other page carries the case on to the next switch."""
+    person = trial.people().get(key)
+    if not (person and is_id(case)):
+        return "/"
+    with trial.desk.uow_factory() as uow:
+        held = uow.find(CaseMembership, case=case, person=person.id, revoked_at=None)
+        asked = uow.find(AgencyRequest, case=case, agency=person.agency or "")
+    roles = frozenset(Role(one.role) for one in held)
+    if roles & {Role.REDACTION_OFFICER, Role.REDACTION_APPROVER}:
+        return f"/redaction/documents/{document}" if document else f"/redaction/cases/{case}/board"
+    if roles & {Role.MANAGER, Role.SIGNATORY} or Role.AUDITOR in person.roles:
+        return f"/cases/{case}"
+    start = "/library/" if roles else first_page(frozenset(map(Role, person.roles)))
+    requests = (f"/requests/{one.id}" for one in asked if one.is_known_to_agency)
+    return next(requests, f"{start}?case={case}")
+
+
+def _was_picked(trial: Trial) -> bool:
+    return request.cookies.get(TRIAL_COOKIE) == identity().session and _is_direct(trial.settings)
 
 
 def _is_direct(settings: Settings) -> bool:

@@ -10,6 +10,7 @@ from services.intake.api.review import (
     cases,
     correspondence,
     decisions,
+    existing_cases,
     figures,
     messages,
     national,
@@ -30,6 +31,7 @@ def blueprint(front: Front) -> Blueprint:
     api = Blueprint("intake_api", __name__, url_prefix="/api/v1")
     cases.add(api, front)
     start.add(api, front)
+    existing_cases.add(api, front)
     case_records.add(api, front)
     review_tasks.add(api, front)
     requests.add(api, front)

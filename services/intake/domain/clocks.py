@@ -590,6 +590,8 @@ class Explanation:
 
 def headline(clock: ClockView) -> str:
     """The date and what remains, or what the clock waits for."""
+    if clock.due is None and clock.code is ClockCode.C6:
+        return "Received before the case was brought in"
     if clock.due is None:
         return f"{'Paused' if clock.about else 'Not started'}: waits for {clock.waits_for}"
     day = in_words(clock.due.due_on)

@@ -115,6 +115,8 @@ FACTS = {
 }
 """Each fact for people."""
 
+ELSEWHERE = "elsewhere."
+"""Begins the id of a fact from before its case was brought in; the id of its record follows."""
 WITH_THE_PANEL = (FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
 DATED_BY_DAY: dict[FactKind, tuple[FactKind, ...]] = {
     FactKind.THRESHOLD_MET: (FactKind.AWARE,),
@@ -152,9 +154,15 @@ class ClockFact:
     """The reference of a notification, which a person types."""
 
     @property
+    def is_from_elsewhere(self) -> bool:
+        """Whether it happened before the case was brought in, on its manager's word."""
+        return self.id.startswith(ELSEWHERE)
+
+    @property
     def day(self) -> date | None:
-        """The London day, if the fact is of a kind whose time of day is not asked for."""
-        return local_date(self.happened_at) if self.kind in DATED_BY_DAY else None
+        """The London day, if the time of day was not asked for."""
+        by_day = self.kind in DATED_BY_DAY or self.is_from_elsewhere
+        return local_date(self.happened_at) if by_day else None
 
 
 _ANSWERS = frozenset(
@@ -221,6 +229,8 @@ def _sent_before(aware: ClockFact, fact: ClockFact) -> bool:
 
 def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
     """Whether an earlier fact no longer holds, now that ``fact`` is recorded."""
+    if fact.is_from_elsewhere and earlier.is_from_elsewhere:  # a correction gives every date anew
+        return fact.id.rpartition(".")[0] != earlier.id.rpartition(".")[0]
     for group in _BY_EVIDENCE:
         if fact.kind in group:
             return earlier.kind in group and earlier.evidence == fact.evidence
@@ -232,9 +242,9 @@ def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
     if earlier.kind is fact.kind:
         corrects = all(one.evidence.startswith(_OF_A_RECORD) for one in (fact, earlier))
         return corrects or fact.kind not in _REPEATED
-    if fact.kind is FactKind.SIN_SENT and earlier.kind is FactKind.PANEL_RECEIVED:
-        return earlier.recorded_at < fact.recorded_at
-    return _UNDOES.get(fact.kind) is earlier.kind
+    is_resent = fact.kind is FactKind.SIN_SENT and earlier.kind is FactKind.PANEL_RECEIVED
+    is_undone = _UNDOES.get(fact.kind) is earlier.kind
+    return is_undone or (is_resent and earlier.recorded_at < fact.recorded_at)
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,6 +17,7 @@ from services.intake.domain.clocks import (
 )
 from services.intake.domain.decisions import DecisionState
 from services.intake.domain.documents import WorkStage
+from services.intake.domain.facts import FactKind
 from services.intake.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from shared.domain.calendar import in_words
 
@@ -192,7 +193,7 @@ def _panel(now: CaseNow) -> Iterator[Task]:
     yield _first(
         "panel-answer",
         Place.DECISION,
-        (panel.answer, Status.DONE, ""),
+        (panel.answer or clock.ended == FactKind.PANEL_ANSWERED, Status.DONE, ""),
         (commissioned or clock.needless, Status.OPTIONAL, ""),
         (clock.state, Status.WAITING, "Waiting for the Panel's answer"),
     )

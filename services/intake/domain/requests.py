@@ -22,6 +22,9 @@ NIL_STATEMENT = (
 )
 NIL_STATEMENT_VERSION = "nil-1"
 
+BROUGHT_IN = "brought-in"
+"""The legal basis of a request that only holds files which the partnership already had. It is
+also its batch, until the agency is asked to check a draft."""
 MOST_AGENCIES = 100
 MOST_SYSTEMS = 50
 
@@ -89,6 +92,16 @@ class AgencyRequest:
     revision: int = 0
     completed_at: datetime | None = None
     question: str = ""
+
+    @property
+    def is_brought_in(self) -> bool:
+        """Whether it was made and answered outside Lockgate, so that it has no clock."""
+        return self.legal_basis == BROUGHT_IN
+
+    @property
+    def is_known_to_agency(self) -> bool:
+        """Whether the agency sees it, and is told of it."""
+        return self.batch != BROUGHT_IN
 
 
 @dataclass(frozen=True, slots=True)

@@ -34,6 +34,8 @@ LATE_HELP = (
     "enter its password."
 )
 
+REPEATED, LEFT_OUT = "file-repeated", "folder-left-out"
+"""Why a sound file of a folder was not taken."""
 LOCKED_WHOLE, LOCKED_INSIDE = "password-needed", "password-needed-inside"
 """Why an upload is locked: the file itself is protected, or a file inside it."""
 LEFT_LOCKED = "protected-files-left"
@@ -65,6 +67,7 @@ class Channel(StrEnum):
 
     PAGE = "page"
     EMAIL = "email"
+    FOLDER = "folder"
 
 
 @dataclass(frozen=True, slots=True)

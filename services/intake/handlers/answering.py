@@ -12,6 +12,8 @@ from shared.ports.unit_of_work import UnitOfWork
 
 def officers_for(request: AgencyRequest, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:
     """Everybody at the agency who is told about this request."""
+    if not request.is_known_to_agency:
+        return ()
     now = desk.clock.now()
     guests = (one.id for one in uow.find(Guest, request=request.id) if one.lives(now))
     return (*desk.staff.officers(request.agency, uow), *guests)

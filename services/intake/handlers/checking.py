@@ -27,6 +27,8 @@ from services.intake.domain.uploads import (
     LEFT_LOCKED,
     LOCKED_INSIDE,
     LOCKED_WHOLE,
+    REPEATED,
+    Channel,
     PartState,
     Upload,
     UploadPart,
@@ -147,6 +149,9 @@ def check_upload(
     if upload.state not in {UploadState.RECEIVED, UploadState.WAITING}:
         return
     source, known = open_upload(upload, parts, desk)
+    if upload.channel is Channel.FOLDER and _is_repeated(upload, _digest(source), units):
+        refuse(upload_id, REPEATED, uow=uow, desk=desk)
+        return
     found = _examine(upload, source, desk, checkers)
     copies: Copies = {}
     if found and found.protected:
@@ -175,6 +180,12 @@ def check_upload(
         )
         # A race that is lost here must not have the whole file scanned and inspected again.
         commit_with_retry(lambda: _accept(upload, sealed, found, uow=uow, desk=desk), uow)
+
+
+def _is_repeated(upload: Upload, digest: str, units: UnitOfWorkFactory) -> bool:
+    """Also of a file that was taken back. That two agencies held the same file is evidence."""
+    with units() as uow:
+        return uow.count(Document, case=upload.case, sha256=digest, agency=upload.agency) > 0
 
 
 def _read(

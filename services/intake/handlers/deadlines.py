@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from typing import Any
 
 from services.intake.domain.cases import (
     NOTHING_DUE,
@@ -38,6 +39,7 @@ from services.intake.domain.clocks import (
     is_over,
 )
 from services.intake.domain.decisions import Decision, DecisionState
+from services.intake.domain.facts import ELSEWHERE, WITH_THE_PANEL
 from services.intake.domain.information_clocks import reckon_requests
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.standing import DueChange, Reminder, Standing, reminder_for
@@ -115,6 +117,12 @@ def open_reference(fact: ClockFact, desk: Desk) -> ClockFact:
 
 def keep_fact(fact: ClockFact, *, uow: UnitOfWork, desk: Desk) -> None:
     """Put a checked fact on record, on the log and into effect."""
+    add_fact(fact, uow, desk)
+    refresh(fact.case, f"fact-{fact.kind}", uow=uow, desk=desk)
+
+
+def add_fact(fact: ClockFact, uow: UnitOfWork, desk: Desk) -> None:
+    """Put a checked fact on record and on the log; the caller reckons the clocks."""
     facts: dict[str, str | int] = {
         "actor": fact.recorded_by,
         "fact": fact.kind.value,
@@ -124,7 +132,16 @@ def keep_fact(fact: ClockFact, *, uow: UnitOfWork, desk: Desk) -> None:
     }
     log_made_again(fact.id, "clock-fact-recorded", fact.case, facts, desk.vault)
     uow.add(fact)
-    refresh(fact.case, f"fact-{fact.kind}", uow=uow, desk=desk)
+
+
+def find_submitted(uow: UnitOfWork, **equals: Any) -> dict[str, date]:
+    """By case, when its first pack went to the Panel. One sent before Lockgate opens no case."""
+    facts = uow.tally(ClockFact, ("happened_at", "case", "kind", "id"), **equals)
+    return {
+        case: local_date(at)
+        for at, case, kind, key in sorted(facts, reverse=True)
+        if kind in WITH_THE_PANEL and not key.startswith(ELSEWHERE)
+    }
 
 
 def open_case_record(case: str, uow: UnitOfWork) -> Case:
@@ -207,6 +224,7 @@ def implied_facts(
 ) -> list[ClockFact]:
     """What requests and decisions show by themselves: agencies were asked, the partners signed."""
     asked = (one for one in requests if one.state is not RequestState.CANCELLED)
+    asked = (one for one in asked if not one.is_brought_in)
     first = min(asked, key=lambda one: one.issued_at, default=None)
     shown = [(first.id, first.case, FactKind.REQUESTS_ISSUED, first.issued_at)] if first else []
     shown += [
@@ -217,6 +235,8 @@ def implied_facts(
 
 def return_clock(request: AgencyRequest, today: date, calendar: Calendar) -> ClockView:
     """C6 of one request on a day."""
+    if request.is_brought_in:
+        return ClockView(ClockCode.C6, ClockState.STOPPED)
     answered = local_date(request.answered_at) if request.answered_at else None
     return c6(
         request.day0,

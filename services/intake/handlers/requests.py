@@ -155,7 +155,11 @@ def read_letter(
 ) -> tuple[str, Details]:
     """What is asked for, and the details. Only a manager reads what has not passed its check."""
     asked, details = _NOT_CLEAR, details_of(request, uow, desk)
-    if manages or text_checks.is_clear(REQUEST_LETTER, request.case, request.id, uow):
+    if (
+        manages
+        or request.is_brought_in
+        or text_checks.is_clear(REQUEST_LETTER, request.case, request.id, uow)
+    ):
         asked = desk.open_text(request.case, ASKED, request.sealed_asked)
     if not (manages or text_checks.is_clear(REQUEST_CONTACT, request.case, request.id, uow)):
         details = replace(details, contact="")
@@ -388,7 +392,7 @@ def settle_request(request_id: str, *, uow: UnitOfWork, desk: Desk) -> None:
     if not request_id:  # the partnership's own document
         return
     request = uow.get(AgencyRequest, request_id)
-    if request.state is RequestState.CANCELLED:
+    if request.state is RequestState.CANCELLED or request.is_brought_in:
         return
     standing = _standing(request_id, uow)
     nils = uow.find(NilReturn, request=request_id, superseded_by="")

@@ -38,7 +38,7 @@ from services.intake.log_entries import log_made_again
 from services.intake.notices import send_notice
 from shared.domain.document_names import LASTING, LASTING_DOCUMENT, LASTING_UPLOAD
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.ids import new_id, scattered_id
+from shared.domain.ids import FOLDER_DOCUMENT, FOLDER_UPLOAD, new_id, scattered_id
 from shared.domain.policy import Role
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
@@ -79,7 +79,7 @@ def start_upload(
         return _same(known, given, name, desk)
     request = _check_may_start(given, uow)
     uow.commit()  # a transaction that waited for the vault would lose every race
-    upload = _new(given, request.case, request.agency, name, person, desk)
+    upload = make_upload(given, request.case, request.agency, name, person, desk)
     _check_may_start(given, uow)
     try:
         uow.add(upload)
@@ -109,7 +109,7 @@ def start_own_upload(
         return _same(known, given, name, desk)
     open_case_record(case, uow)
     _check_replaces(given.replaces, case, PARTNERSHIP, uow)
-    upload = _new(given, case, PARTNERSHIP, name, person, desk)
+    upload = make_upload(given, case, PARTNERSHIP, name, person, desk)
     if purpose in LASTING:
         upload = replace(upload, id=scattered_id(LASTING_UPLOAD), document=new_id(LASTING_DOCUMENT))
     uow.add(upload)
@@ -126,10 +126,13 @@ def _check_may_start(given: NewUpload, uow: UnitOfWork) -> AgencyRequest:
     return request
 
 
-def _new(given: NewUpload, case: str, agency: str, name: str, person: str, desk: Desk) -> Upload:
-    now = desk.clock.now()
+def make_upload(
+    given: NewUpload, case: str, agency: str, name: str, person: str, desk: Desk
+) -> Upload:
+    """An upload with its ids and its sealed name, not yet stored."""
+    now, is_brought_in = desk.clock.now(), given.channel is Channel.FOLDER
     return Upload(
-        id=scattered_id("upl"),
+        id=scattered_id(FOLDER_UPLOAD if is_brought_in else "upl"),
         case=case,
         request=given.request,
         agency=agency,
@@ -137,7 +140,7 @@ def _new(given: NewUpload, case: str, agency: str, name: str, person: str, desk:
         idempotency_key=hash_key(given.idempotency_key),
         declared_size=given.size,
         sealed_name=desk.seal_text(case, FILE_NAME, name),
-        document=new_id("doc"),
+        document=new_id(FOLDER_DOCUMENT if is_brought_in else "doc"),
         object=new_id("obj"),
         started_at=now,
         touched_at=now,
@@ -329,7 +332,8 @@ def abandon_old(seen: Collection[str], *, uow: UnitOfWork, desk: Desk) -> frozen
 def start_password_period(locked: Upload, uow: UnitOfWork, desk: Desk) -> None:
     """Save a locked upload with its last day, and ask its sender for the password."""
     uow.save(replace(locked, password_due=desk.today() + PASSWORD_PERIOD))
-    send_notice("upload-locked", locked.case, locked.request, uow, people=(locked.person,))
+    if locked.channel is not Channel.FOLDER:  # the folder's account asks
+        send_notice("upload-locked", locked.case, locked.request, uow, people=(locked.person,))
 
 
 def _give_up_locked(upload: Upload, uow: UnitOfWork, desk: Desk) -> None:

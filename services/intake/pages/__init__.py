@@ -27,6 +27,7 @@ from services.intake.pages.review import (
     case_records,
     correspondence,
     decision,
+    existing_cases,
     facts,
     family,
     figures,
@@ -56,6 +57,7 @@ from shared.domain.policy import Action, Target
 from shared.web.guard import may
 
 ROOMS = (
+    existing_cases,
     correspondence,
     figures,
     review_tasks,

@@ -7,7 +7,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 from marshmallow import Schema
 
-from services.intake.domain.uploads import LOCKED_INSIDE, Upload, UploadState
+from services.intake.domain.uploads import LOCKED_INSIDE, Channel, Upload, UploadState
 from services.intake.front import Front, actor
 from services.intake.handlers.file_passwords import MAX_PASSWORD, leave_locked, unlock_upload
 from services.intake.handlers.uploads import FILE_NAME
@@ -41,7 +41,8 @@ def _ask_password(front: Front, upload_id: str) -> Any:
     if request.method == "POST" and _get_upload(front, upload_id).state is UploadState.LOCKED:
         errors = _take_form(front, upload_id)
     upload = _get_upload(front, upload_id)
-    back = f"/requests/{upload.request}"
+    is_brought_in = upload.channel is Channel.FOLDER
+    back = f"/cases/{upload.case}/folder" if is_brought_in else f"/requests/{upload.request}"
     if upload.state is not UploadState.LOCKED:
         return redirect(back, 303)
     return render_template(

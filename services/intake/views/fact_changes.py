@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.earlier_steps import EXISTING_CASE
 from services.intake.domain.facts import (
     BREACH_ENDS,
     INFORMATION_REQUEST_FACTS,
@@ -50,6 +51,8 @@ def find_fact_changes(front: Front, case: str) -> dict[str, str]:
 
 
 def _find_page(fact: ClockFact, times: Timeline, uow: UnitOfWork) -> str:
+    if all(one.is_from_elsewhere for one in times.holding):
+        return EXISTING_CASE
     if _is_settled(fact.kind, times):
         return ""
     if fact.kind is _F.SIN_SENT or (fact.kind in _OWN_FORM and not fact.evidence):

@@ -254,6 +254,16 @@ _TEMPLATES: dict[str, Words] = {
         "The partnership has closed a case that you referred.",
         "/refer",
     ),
+    "referral-duplicate": Words(
+        "A case that you referred was already known",
+        "The partnership has closed your referral as a duplicate of another case.",
+        "/refer",
+    ),
+    "referral-passed-on": Words(
+        "A case that you referred has passed to another area",
+        "The partnership of another area has accepted a case that you referred.",
+        "/refer",
+    ),
     "referral-reopened": Words(
         "A case that you referred is open again",
         "The partnership has reopened a case that you referred.",

@@ -15,6 +15,7 @@ from services.notification.domain.records import (
 )
 from services.notification.domain.templates import names
 from shared.contracts.envelope import Event
+from shared.domain.ids import FOLDER_DOCUMENT, FOLDER_UPLOAD
 from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
@@ -78,6 +79,7 @@ TELLINGS: dict[str, Telling] = {
 }
 """Event type to telling. An event type that is not here is told to nobody."""
 
+_IN_FOLDER_ACCOUNT = ("document.accepted", "document.refused", "document.quarantined")
 _NO_ADDRESS = ("contact-unknown", "contact-empty", "mail-address")
 _SYSTEM = "tok-"  # an API token acts for an agency and has no mailbox
 _DISSENT = "sig-"  # the reasons of a dissent go by the id of its signature
@@ -95,13 +97,10 @@ def on_told_event(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
             return
         own = f"{telling.template}-{event.body['code'].lower()}"
         telling = replace(telling, template=own if own in names() else telling.template)
-    if event.body.get("agency") == "partnership":  # its own documents answer no request
-        if event.type == "document.accepted":
-            return
-        if event.type == "document.refused":
-            telling = replace(telling, template="own-upload-refused")
-    if event.type == "decision.blocked" and event.body["decision"].startswith(_DISSENT):
-        return  # its signatory puts it in other words; an edit would void the other signatures
+    if _is_needless(event, event.body[telling.subject]):
+        return
+    if event.type == "document.refused" and event.body["agency"] == "partnership":
+        telling = replace(telling, template="own-upload-refused")
     dates = {name: str(event.body[field])[:10] for name, field in (telling.dates or {}).items()}
     for person in sorted(recipients(event, telling, uow)):
         if telling.gathered and _is_about_to_hear(person, telling, event.case, uow, clock):
@@ -116,6 +115,15 @@ def on_told_event(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:
             dates=dates,
             clock=clock,
         )
+
+
+def _is_needless(event: Event, subject: str) -> bool:
+    if event.type in _IN_FOLDER_ACCOUNT and subject.startswith((FOLDER_UPLOAD, FOLDER_DOCUMENT)):
+        return True
+    if event.type == "document.accepted":  # the partnership's own documents answer no request
+        return bool(event.body["agency"] == "partnership")
+    # A signatory puts a dissent in other words; an edit would void the other signatures.
+    return event.type == "decision.blocked" and subject.startswith(_DISSENT)
 
 
 def _is_about_to_hear(

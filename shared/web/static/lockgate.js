@@ -294,7 +294,7 @@ function dropZone(input) {
   }
   input.addEventListener("change", () => {
     chosen.textContent = "";
-    for (const file of input.files.length > 1 ? input.files : []) {
+    for (const file of input.files.length > 1 && !input.webkitdirectory ? input.files : []) {
       chosen.appendChild(document.createElement("li")).textContent = file.name;
     }
   });
@@ -388,3 +388,5 @@ for (const button of document.querySelectorAll('[data-module="lockgate-print"]')
 
 // What a list fetches by itself keeps nobody signed in, though it renews access; opening any page does.
 if (token() && Date.now() - Number(localStorage.getItem(WATCHED)) < TOUCH) renewAccess().catch(() => {});
+
+export { Failure, ask, explain, fingerprint, patiently, sendChunks, showFailures };

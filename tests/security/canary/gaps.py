@@ -1,7 +1,9 @@
 """What the canary does not reach, by reason. Any other route or field that it misses fails it."""
 
 UNOPENED = {
-    "It only redirects": "/ /api-tokens /board /cases/find /session/leave /session/refresh",
+    "It only redirects": """
+        / /api-tokens /board /cases/find /session/leave /session/refresh
+        /cases/<case>/returns /cases/<case>/all-documents""",
     "A step of signing in or of resetting an account, which shows nothing of a case": """
         /sign-in/code /sign-in/enrol /sign-in/enrol.svg /invitations/<secret>
         /cases/<case>/links/<link>""",

@@ -225,7 +225,7 @@ def test_agencies_are_asked_in_one_form(site, manager, case):
     found = site.find(AgencyRequest, case=case)
     assert {one.period_from for one in found} == {date(2020, 1, 1)}
     assert "Agency 1" not in manager.get(path).text
-    page = manager.get(f"/cases/{case}/returns").text
+    page = manager.get(f"/cases/{case}/list").text
     assert "Agency 1" in page
     assert CHILD not in page
 
@@ -273,10 +273,10 @@ def test_more_time_and_taking_back(site, manager, case, request_id):
     typed = boxes("until", "18", "12", "2026")
     assert manager.send(path, typed).status_code == 422
     assert manager.send(path, {**typed, "reason": "Closed"}).status_code == 303
-    assert "Friday 18 December 2026" in manager.get(f"/cases/{case}/returns").text
+    assert "Friday 18 December 2026" in manager.get(f"/cases/{case}/list").text
     manager.send(f"/requests/{request_id}/cancel", {}, of=path)
     assert site.get(AgencyRequest, request_id).state is RequestState.CANCELLED
-    assert "Taken back" in manager.get(f"/cases/{case}/returns").text
+    assert "Taken back" in manager.get(f"/cases/{case}/list").text
     assert "was taken back" in manager.get(f"/requests/{request_id}").text
 
 
@@ -427,7 +427,7 @@ def test_managers_see_whom_proved_editions_are_for(site, manager, case, request_
         for number, (audience, state) in enumerate([*told.items(), ("PANEL", "proved")]):
             key, now = f"edition-{number}", START
             uow.add(EditionNote(key, case, document.id, audience, EditionState(state), now))
-    assert "For: Father B, National Panel<" in manager.get(f"/cases/{case}/all-documents").text
+    assert "For: Father B, National Panel<" in manager.get(f"/cases/{case}/list").text
     assert "Father B" not in site.officer().get(f"/requests/{request_id}").text
 
 
@@ -731,14 +731,14 @@ def test_the_case_page_says_which_reference_is_which_file(site, manager, case, r
     """Redaction and the log know documents by reference; who opened one is a click away."""
     document = site.document(request_id)
     page, seen = (
-        manager.get(f"/cases/{case}/all-documents").text,
+        manager.get(f"/cases/{case}/list").text,
         f"/documents/{document.id}/viewings",
     )
     assert ">A-01 Agency return</a>" in page
     assert f'href="{seen}"' in page
     assert manager.get(seen).status_code == 200
     site.appoint_all(case)
-    assert seen not in site.browser(LA, Role.SIGNATORY).get(f"/cases/{case}/all-documents").text
+    assert seen not in site.browser(LA, Role.SIGNATORY).get(f"/cases/{case}/list").text
 
 
 def test_the_documents_of_a_case_refresh_by_themselves(site, manager, case, request_id):

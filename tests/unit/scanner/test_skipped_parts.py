@@ -129,7 +129,7 @@ def test_an_engine_that_cuts_members_silently_is_noted_on_the_document(site_with
         archive = site.get(Document, checked(site, zipped(LARGE + MARKER), "zip").document)
         short = site.get(Document, checked(site, b"an ordinary letter", "txt").document)
     assert (archive.findings, short.findings) == ((NOTE,), ())
-    page = site.browser(MANAGER, Role.MANAGER).get(f"/cases/{archive.case}/all-documents").text
+    page = site.browser(MANAGER, Role.MANAGER).get(f"/cases/{archive.case}/list").text
     assert "antivirus check may be incomplete" in page
 
 

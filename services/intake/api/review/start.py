@@ -7,7 +7,7 @@ from typing import Any
 
 from flask import request
 from flask_smorest import Blueprint
-from marshmallow import Schema, fields
+from marshmallow import Schema, fields, missing
 
 from services.intake.api.review.case_records import schema_of
 from services.intake.front import Front, actor, own_agency
@@ -27,6 +27,10 @@ class ReferralSchema(Schema):
     sent_at = fields.AwareDateTime()
     sent_by = fields.String()
     state = fields.Enum(referrals.ReferralState, by_value=True)
+    closed_as = fields.Function(
+        lambda one: one.closed_as or missing,
+        metadata={"type": "string", "enum": [referrals.DUPLICATE, referrals.PASSED_ON]},
+    )
 
 
 class ThresholdOutSchema(Schema):

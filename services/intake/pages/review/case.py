@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from flask import Blueprint, render_template
+from flask import Blueprint, redirect, render_template
+from werkzeug import Response
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.cases import CaseState
+from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.clocks import ClockCode
 from services.intake.domain.facts import FACTS, FactKind
 from services.intake.domain.next_step import Status, Task, tasks
@@ -21,8 +22,10 @@ from services.intake.handlers.recipients import find_untold
 from services.intake.pages.review.task_list import address_of, summarise_stage, task_lists
 from services.intake.review.handlers.board import BoardRow
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
+from services.intake.review.handlers.holds import find_unconfirmed_decision
 from services.intake.review.handlers.notification_pack import notification_pack
 from services.intake.views.case_list import CaseList, open_case_list
+from services.intake.views.duplicates import find_duplicates
 from services.intake.views.held_texts import find_held_texts
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may, subject
@@ -40,13 +43,20 @@ def add(pages: Blueprint, front: Front) -> None:
             return _render_tasks(cases, case)
 
     @pages.get("/cases/<case>/returns")
-    @guarded(Action.CASE_SEE, target=front.of_case)
-    def show_returns(case: str) -> str:
-        return _render_part(front, cache, case, "review/case_returns.html")
-
     @pages.get("/cases/<case>/all-documents")
     @guarded(Action.CASE_SEE, target=front.of_case)
+    def go_to_documents(case: str) -> Response:
+        with front.units() as uow:
+            is_open = uow.get(Case, case).state is CaseState.OPEN
+        has_board = is_open and may(Action.REGISTER_SEE, Target(case=case))
+        return redirect(
+            f"/redaction/cases/{case}/board" if has_board else f"/cases/{case}/list", 303
+        )
+
+    @pages.get("/cases/<case>/list")
+    @guarded(Action.CASE_SEE, target=front.of_case)
     def show_documents(case: str) -> str:
+        """For partners and auditors, who have no board. The board takes its returns from here."""
         return _render_part(front, cache, case, "review/case_documents.html")
 
     @pages.get("/cases/<case>/clocks")
@@ -89,11 +99,14 @@ def _render_tasks(cases: CaseList, case: str) -> str:
             "its_reviews": reviews_of(case, uow),
             "referred": uow.count(CaseRecord, case=case, record_kind="referral"),
             "untold": at.manages and find_untold(uow.find(AgencyRequest, case=case), uow),
+            "unconfirmed": find_unconfirmed_decision(case, uow),
             "waiting": at.manages and waiting_for_confirmation(case, uow),
         },
     )
+    is_early = row.now and not (row.now.over or row.requests)
     return render_template(
         "review/case.html",
+        duplicates=find_duplicates(cases, case) if at.manages and is_early else [],
         **_load_heading(cases, row),
         **links,
         held=find_held_texts(at),
@@ -156,7 +169,7 @@ def _render_part(front: Front, cache: CasePageCache, case: str, template: str) -
 
 
 def _ways(page: CasePage) -> dict[str, Any]:
-    return pagination(f"/cases/{page.row.case.id}/all-documents", page.number, page.pages)
+    return pagination(f"/cases/{page.row.case.id}/list", page.number, page.pages)
 
 
 def _moved_names(page: CasePage) -> dict[str, str]:

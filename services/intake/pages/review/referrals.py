@@ -11,6 +11,8 @@ from services.intake.front import Front, actor, own_agency
 from services.intake.pages.review import taking_on
 from services.intake.pages.review.case_records import sent_as_typed, sent_values
 from services.intake.review.handlers.referrals import (
+    DUPLICATE,
+    PASSED_ON,
     QUESTIONS,
     ReferralState,
     refer,
@@ -31,6 +33,8 @@ STATES = {
     ReferralState.NOT_MET: "It does not meet the threshold for a notification",
     ReferralState.NOTIFIED: "The local authority has sent a notification",
     ReferralState.CLOSED: "The partnership has closed it",
+    DUPLICATE: "Closed as a duplicate. The partnership has another case about it",
+    PASSED_ON: "Passed to the partnership of another area, which has accepted it",
 }
 
 

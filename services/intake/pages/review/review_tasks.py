@@ -6,8 +6,9 @@ from typing import Any
 
 from flask import Blueprint, render_template
 
+from services.intake.domain.next_step import Status
 from services.intake.front import Front
-from services.intake.pages.review.task_list import COLOURS, first_open
+from services.intake.pages.review.task_list import COLOURS, first_open, summarise_stage
 from services.intake.views.review_tasks import (
     SECTIONS,
     ReviewTask,
@@ -27,10 +28,18 @@ def add(pages: Blueprint, front: Front) -> None:
         review = review_tasks(front, case)
         rows = [(one.section, _row(number, one)) for number, one in enumerate(review.tasks)]
         lists = [(title, [r for of, r in rows if of == key]) for key, title in SECTIONS.items()]
+        due = [
+            row
+            for status in (Status.URGENT, Status.TO_DO)
+            for _, row in rows
+            if row["status"] is status
+        ]
         ways = (f"/cases/{case}", "/panel/cases", "/reviews")
         return render_template(
             "review/review_tasks.html",
             review=review,
+            following=next(iter(due), None),
+            summarise_stage=summarise_stage,
             lists=[one for one in lists if one[1]],
             back=first_open(ways, Target(case=case)),
         )

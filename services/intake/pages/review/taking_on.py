@@ -17,6 +17,8 @@ from services.intake.people.records import CaseMembership
 from services.intake.review.handlers import cases
 from services.intake.review.handlers.referrals import REFERRAL, read_unmanaged_referral
 from services.intake.review.handlers.register_offer import build_register_offer, send_to_register
+from services.intake.views.case_list import open_case_list
+from services.intake.views.duplicates import find_duplicates
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
@@ -86,6 +88,8 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         # What an earlier manager entered is for those on the case.
         is_new = not uow.count(CaseMembership, case=case, role=Role.MANAGER.value)
         offer = build_register_offer(at) if is_new else None
+    with open_case_list(front) as listed:
+        duplicates = find_duplicates(listed, case) if is_new else []
     offered = {
         "aware_at": referral.get("aware_at", ""),
         "reason": "Recorded when the referral was taken on" if referral.get("aware_at") else "",
@@ -98,6 +102,7 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         referred=REFERRAL.fields,
         referral=referral,
         offer=offer,
+        duplicates=duplicates,
         asked=_ASKED,
         form=form,
         errors=form.errors,

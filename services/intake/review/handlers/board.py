@@ -428,7 +428,7 @@ def agency_requests(agency: str, *, uow: UnitOfWork, desk: Desk) -> tuple[ShownR
     """What an agency was asked for and has not been taken back, newest first."""
     found = uow.find(AgencyRequest, agency=agency, order_by="issued_at", descending=True)
     standing = [one for one in found if one.state is not RequestState.CANCELLED]
-    return shown_requests(standing, uow=uow, desk=desk)
+    return shown_requests([one for one in standing if one.is_known_to_agency], uow=uow, desk=desk)
 
 
 def shown_requests(

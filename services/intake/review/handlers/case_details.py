@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from services.intake.domain.case_records import Values
+from services.intake.domain.earlier_steps import EXISTING_CASE
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
@@ -58,7 +59,7 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
 
     What happened is also the referral's if the notification leaves it empty.
     """
-    referral = answers("referral", case, uow, desk)
+    referral = answers("referral", case, uow, desk) or answers(EXISTING_CASE, case, uow, desk)
     incident, around = (
         answers(kind, case, uow, desk) or offer_from_referral(kind, referral)
         for kind in ("incident", "circumstances")

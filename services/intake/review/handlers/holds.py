@@ -6,6 +6,10 @@ from collections.abc import Sequence
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.documents import EditionNote, OwnDocument
+from services.intake.domain.earlier_steps import CONFIRMATION
+from services.intake.domain.facts import ClockFact, FactKind
+from services.intake.handlers.case_records import holding
+from services.intake.handlers.deadlines import timeline
 from services.intake.review.handlers import proceedings
 from shared.domain.audience import AudienceKind
 from shared.domain.document_names import REQUEST_ANSWER
@@ -19,6 +23,10 @@ IDENTIFIES = "somebody-can-be-identified"
 _RESTORED = (
     "Lockgate was restored from a backup, so publication is paused. The manager checks what can "
     "reopen, from Today."
+)
+_UNCONFIRMED = (
+    "The decision to review was taken outside Lockgate. A safeguarding partner must confirm it "
+    "first, from the case's page."
 )
 _TAKEN_DOWN = (
     "One of the documents was taken down from the public page because somebody could be "
@@ -43,7 +51,15 @@ def find_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str]
         return _TAKEN_DOWN
     if find_held(HoldKind.PUBLICATION, uow, case=case):
         return _RESTORED
-    return proceedings.holds(case, proceedings.PUBLICATION, uow)
+    held = proceedings.holds(case, proceedings.PUBLICATION, uow)
+    return held or (_UNCONFIRMED if find_unconfirmed_decision(case, uow) else "")
+
+
+def find_unconfirmed_decision(case: str, uow: UnitOfWork) -> ClockFact | None:
+    """The decision to review, while only a manager's word says that the partners took it."""
+    facts = (one for one in timeline(case, uow).holding if one.kind is FactKind.LCSPR_DECIDED)
+    fact = next((one for one in facts if one.is_from_elsewhere), None)
+    return None if fact and holding(CONFIRMATION, case, uow, about=fact.id) else fact
 
 
 def require_no_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str]) -> None:

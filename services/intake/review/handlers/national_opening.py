@@ -13,10 +13,10 @@ from services.intake.domain.case_records import (
     check_values,
 )
 from services.intake.domain.cases import Case, CaseState, Guidance
-from services.intake.domain.facts import WITH_THE_PANEL, ClockFact, FactKind
+from services.intake.domain.facts import FactKind
 from services.intake.domain.national import LinkedCase
 from services.intake.handlers.case_records import Kind, Recording, add_record
-from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.handlers.deadlines import NewFact, find_submitted, record_fact, timeline
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.national import is_national, linked
 from services.intake.log_entries import log_made_again
@@ -88,8 +88,7 @@ DECISION = Kind(
 
 def linkable(uow: UnitOfWork) -> list[Case]:
     """The cases whose pack the Panel has, newest first."""
-    facts = uow.tally(ClockFact, ("case", "kind"))
-    sent = tuple({case for case, kind in facts if kind in WITH_THE_PANEL})
+    sent = tuple(find_submitted(uow))
     return uow.find(Case, id=sent, state=CaseState.OPEN, order_by="reference", descending=True)
 
 

@@ -34,6 +34,8 @@ class AskedAgency:
     asked_on: date
     answer: str
     answered_on: date | None
+    is_brought_in: bool = False
+    """Then both days are only that on which it was brought in, and the Panel gets neither."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,9 +73,9 @@ def describe_for_panel(gaps: PackGaps, today: date) -> dict[str, Any]:
         "agencies": [
             {
                 "label": one.label,
-                "asked_on": one.asked_on.isoformat(),
+                "asked_on": "" if one.is_brought_in else one.asked_on.isoformat(),
                 "answer": one.answer,
-                "answered_on": str(one.answered_on or ""),
+                "answered_on": "" if one.is_brought_in else str(one.answered_on or ""),
             }
             for one in gaps.agencies
         ],
@@ -100,6 +102,7 @@ def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
                 asked_on=local_date(one.issued_at),
                 answer="Answered in part" if partial else _ANSWERS[one.state],
                 answered_on=local_date(one.answered_at) if one.answered_at else None,
+                is_brought_in=one.is_brought_in,
             )
         )
     return tuple(rows)

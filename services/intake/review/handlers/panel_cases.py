@@ -7,10 +7,9 @@ from datetime import date
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.facts import WITH_THE_PANEL, ClockFact
 from services.intake.domain.panel_answers import KINDS, Exchange
+from services.intake.handlers.deadlines import find_submitted
 from services.intake.review.handlers.progress import by
-from shared.domain.calendar import local_date
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -26,8 +25,7 @@ class PanelCase:
 
 def panel_cases(uow: UnitOfWork) -> list[PanelCase]:
     """Those without an answer first, then the newest first."""
-    facts = sorted(uow.tally(ClockFact, ("happened_at", "case", "kind")), reverse=True)
-    sent = {case: local_date(at) for at, case, kind in facts if kind in WITH_THE_PANEL}
+    sent = find_submitted(uow)
     records = by(
         "case", uow.find(CaseRecord, record_kind=KINDS, holds=True, order_by="recorded_at")
     )

@@ -112,6 +112,7 @@ class Progress:
         members = self.members.get(case, [])
         signing = {one.person for one in members if one.role == Role.SIGNATORY}
         appointed = [one for one in self.appointed.get(case, []) if one.person in signing]
+        sent = times.last({FactKind.PANEL_SENT})
         done = {
             "threshold": (case,) in self.decided,
             "notification": all((case, kind) in self.recorded for kind in _NOTIFICATION),
@@ -120,7 +121,8 @@ class Progress:
             "team": all((case, role) in self.roles for role in _TEAM),
             "safety": (case, "safety-action") in self.recorded,
             "signed": times.fact(FactKind.SIGNED_OFF),
-            "acknowledged": times.fact(FactKind.PANEL_RECEIVED),
+            "acknowledged": times.fact(FactKind.PANEL_RECEIVED)
+            or (sent and sent.is_from_elsewhere),
             "reviewer": (case, Role.REVIEWER.value) in self.roles,
             "family": self._family_told(case),
             "close": times.fact(FactKind.CASE_CLOSED),

@@ -35,6 +35,7 @@ from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
+DUPLICATE, PASSED_ON = "duplicate", "passed-on"
 _CHILDREN = Field(
     "children",
     "More about the child or children",
@@ -124,6 +125,7 @@ class Referral:
     sent_at: datetime
     sent_by: str
     state: ReferralState
+    closed_as: str = ""
 
 
 def refer(
@@ -171,7 +173,21 @@ def referrals_of(agency: str, uow: UnitOfWork, desk: Desk) -> list[Referral]:
 def _shown(record: CaseRecord, uow: UnitOfWork, desk: Desk) -> Referral:
     case = uow.get(Case, record.case)
     state = _state(case, uow, desk)
-    return Referral(record.id, case.reference, record.recorded_at, record.recorded_by, state)
+    return Referral(
+        record.id,
+        case.reference,
+        record.recorded_at,
+        record.recorded_by,
+        state,
+        find_closed_as(case.id, uow),
+    )
+
+
+def find_closed_as(case: str, uow: UnitOfWork) -> str:
+    """``DUPLICATE`` or ``PASSED_ON`` while the case is closed as that; else empty."""
+    closed = timeline(case, uow).fact(FactKind.CASE_CLOSED)
+    found = closed and uow.find(CaseRecord, id=closed.evidence, record_kind=(DUPLICATE, PASSED_ON))
+    return found[0].record_kind if found else ""
 
 
 def _state(case: Case, uow: UnitOfWork, desk: Desk) -> ReferralState:

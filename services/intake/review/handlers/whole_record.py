@@ -197,7 +197,10 @@ class _Reader:
         for shown in board.requests_of(case, uow=self._at.uow, desk=desk):
             one = shown.request
             rows = [
-                ("Issued", self.when(one.issued_at, one.issued_by)),
+                (
+                    "Brought in" if one.is_brought_in else "Issued",
+                    self.when(one.issued_at, one.issued_by),
+                ),
                 ("For", ", ".join(ReturnType(kind).called for kind in one.return_types)),
                 ("Asked", desk.open_text(case, requests.ASKED, one.sealed_asked)),
                 ("Period from", uk_date(one.period_from)),

@@ -13,7 +13,7 @@ from services.intake.domain.case_records import (
     WrongFields,
 )
 from services.intake.domain.next_step import Status
-from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.domain.requests import BROUGHT_IN, AgencyRequest, RequestState
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding, values_of
 from services.intake.handlers.naming import announce_if_final
@@ -107,6 +107,8 @@ def _tell_agencies(record: CaseRecord, values: Values, at: Recording) -> None:
     before = values_of(at.uow.find(CaseRecord, id=record.replaces), at.desk)
     same = [one for one in before if (one["draft"], one["by"]) == (values["draft"], values["by"])]
     new = sorted(set(values["agencies"]).difference(*(one["agencies"] for one in same)))
+    for unknown in at.uow.find(AgencyRequest, id=new, batch=BROUGHT_IN):
+        at.uow.save(replace(unknown, batch=record.id))
     asked = at.uow.find(AgencyRequest, id=new)
     people = [person for one in asked for person in officers_for(one, at.uow, at.desk)]
     send_notice("fact-check-asked", at.case, record.id, at.uow, people=people, due_on=record.due_on)

@@ -132,6 +132,11 @@ def open_screen(
     if offered.edition:
         source = _open_copy(offered.edition, person, vault)
         return released_screen(sandbox, source, offered.edition.file_type, number)
+    return open_source_screen(item, number, person, vault)
+
+
+def open_source_screen(item: Item, number: int, person: str, vault: Vault) -> Screen:
+    """One screen of a file as it was sent, with names; the opening is on the log first."""
     if not item.pages:
         return _flowing(open_reading(item, vault, Actor(person, WITH_NAMES)), number)
     number, count, pages = screen_of(number, item.pages, PAGES_AT_ONCE)

@@ -157,7 +157,7 @@ def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, 
     board = load_board(case, desk.units, desk.vault, with_typed=bool(role))
     work = [one.work for one in board.rows]
     summary = queue.summarise_case(desk, case, work)
-    names = find_names(case, with_files=may(Action.UPLOAD_SEE, Target(case=case)))
+    names = find_names(case, with_files=True)
     rows = [one for one in board.rows if asked.matches(one, names)]
     rows.sort(key=lambda one: _rank(one, me, role))
     pages = max(1, -(-len(rows) // ROWS_AT_ONCE))
@@ -166,6 +166,7 @@ def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, 
         "redaction/board.html",
         case=summary,
         role=role,
+        manages=may(Action.CASE_MANAGE, Target(case=case)),
         following=queue.choose_next(desk, work, role),
         board=board,
         rows=rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],

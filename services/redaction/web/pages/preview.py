@@ -15,6 +15,7 @@ from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.edition_plans import wanted_for
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.building.papers import add_paper
+from services.redaction.handlers.building.reader import open_source_screen
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import (
     audience_named,
@@ -55,6 +56,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             audiences=recipients_of(desk, sight.review),
             called=documents_named(desk, sight.review.case),
             screen=screen,
+            open_source=lambda part: open_source_screen(item, part, identity().actor, desk.vault),
             refusal=refusal,
             left_out=list_dropped(desk, item, audience),
             address=lambda part=None, **other: url_for(

@@ -1,0 +1,19 @@
+"""Answers to a command's questions, from a TOML file."""
+
+from __future__ import annotations
+
+import tomllib
+from pathlib import Path
+
+from shared.domain.encodings import decode_text
+from shared.domain.errors import Invalid
+
+
+def read_answers(file: Path | None) -> dict[str, str]:
+    """Each answer as text; none without a file. Raises Invalid ``answers-file``."""
+    try:
+        found = tomllib.loads(decode_text(file.read_bytes())) if file else {}
+    except tomllib.TOMLDecodeError as error:
+        said = f'Write each answer on a line, as name = "answer". {error}.'
+        raise Invalid("answers-file", said) from error
+    return {name: str(value) for name, value in found.items()}

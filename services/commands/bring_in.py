@@ -1,0 +1,146 @@
+"""``lockgate bring-in``: an existing case and its folder, through the API and as its manager."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import json
+import os
+import time
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+import click
+
+from services.commands.demo.client import NotNow, Player, StoryError
+from services.commands.demo.sending import send_to_folder
+from services.intake.handlers.folders import FileState
+from services.intake.people.records import AgencyKind
+from shared.domain.loopback import is_loopback
+from shared.web.paths import REFRESH
+
+
+class _Manager(Player):
+    """Signs in once with the code that she typed, and then renews that session."""
+
+    def code(self) -> str:
+        return self.totp
+
+    def _sign_in(self) -> None:
+        if self._cookie in self._web.cookies:
+            self._page("GET", REFRESH)
+            return
+        try:
+            super()._sign_in()
+        except NotNow as error:
+            raise StoryError(
+                "Not signed in. Check the address, the password and the code."
+            ) from error
+
+
+def bring_in(
+    url: str,
+    email: str,
+    folder: Path,
+    case: str,
+    values: Mapping[str, str],
+    chosen: Mapping[str, str],
+) -> bool:
+    """Send the folder to a new case with these ``values``, or to the ``case`` of that reference.
+
+    ``chosen`` are agencies by subfolder. Prints the account, and answers whether all was taken.
+    """
+    site = urlsplit(url)
+    if site.scheme != "https" and not is_loopback(site.hostname or ""):
+        raise click.UsageError("The address must begin with https://.")
+    entries = list(_list_entries(folder))
+    if all(one.endswith("/") for one in entries):
+        raise click.UsageError("That folder holds no files.")
+    password = click.prompt("Password", hide_input=True)
+    manager = _Manager(url.rstrip("/"), email, password, click.prompt("Six-digit code"))
+    try:
+        agencies = _choose_agencies(manager, entries, chosen)
+        found = _find_case(manager, case, values, folder)
+        click.echo(
+            f"Case {found['reference']}. If this is interrupted, run the same command again."
+        )
+        place, unread = f"/api/v1/cases/{found['id']}/folder", []
+        with click.progressbar(entries, label="Sending", show_pos=True) as bar:
+            for path in bar:
+                try:
+                    with io.BytesIO() if path.endswith("/") else (folder / path).open("rb") as file:
+                        send_to_folder(
+                            manager, place, path, agencies.get(_find_top(path), ""), file
+                        )
+                except OSError as error:
+                    unread.append(f"Not read: {path}: {error.strerror}")
+        return _print_account(manager, place, unread)
+    except (StoryError, NotNow) as error:
+        raise click.ClickException(str(error) or "Lockgate does not answer.") from error
+
+
+def _list_entries(folder: Path, inside: str = "") -> Iterator[str]:
+    """Files and empty folders. A folder that is a link, or is barred, stands as an unread file."""
+    for one in sorted(folder.iterdir()):
+        path = inside + one.name
+        if one.is_dir() and not one.is_symlink() and os.access(one, os.R_OK | os.X_OK):
+            yield from list(_list_entries(one, f"{path}/")) or [f"{path}/"]
+        else:
+            yield path
+
+
+def _find_top(path: str) -> str:
+    return path.partition("/")[0] if "/" in path else "."
+
+
+def _choose_agencies(
+    manager: Player, entries: Sequence[str], chosen: Mapping[str, str]
+) -> dict[str, str]:
+    """By subfolder, the id of its agency. New agencies are added once she has confirmed all."""
+    known = {one["name"].casefold(): one["id"] for one in manager.api("GET", "/api/v1/agencies")}
+    answers = {}
+    for top, files in Counter(_find_top(one) for one in entries if not one.endswith("/")).items():
+        name, _, kind = chosen.get(top, "" if top == "." else top).partition(":")
+        if name and name.casefold() not in known and kind not in set(AgencyKind):
+            raise click.UsageError(
+                f'No agency is called "{name}". Give --agency "{top}=NAME", "{top}=" to leave it '
+                f'out, or "{top}=NAME:KIND" to add one. The kinds: {", ".join(AgencyKind)}.'
+            )
+        click.echo(f"{top} ({files}): {name or 'left out'}")
+        answers[top] = name, kind
+    click.confirm("Is that whose records they are?", abort=True)
+    for name, kind in answers.values():
+        if name and name.casefold() not in known:
+            added = manager.api("POST", "/api/v1/agencies", json={"name": name, "kind": kind})
+            known[name.casefold()] = added["id"]
+    return {top: known.get(name.casefold(), "") for top, (name, _) in answers.items()}
+
+
+def _find_case(manager: Player, reference: str, values: Mapping[str, str], folder: Path) -> Any:
+    if reference:
+        found = manager.browser().get(
+            f"{manager.base}/cases/find", params={"reference": reference}, allow_redirects=False
+        )
+        if not found.is_redirect:
+            raise click.UsageError("No case has that reference.")
+        return {"id": found.headers["Location"].rpartition("/")[2], "reference": reference}
+    about = json.dumps([str(folder.resolve()), values], sort_keys=True)
+    key = {"Idempotency-Key": hashlib.sha256(about.encode()).hexdigest()}
+    return manager.api("POST", "/api/v1/existing-cases", json=values, headers=key)
+
+
+def _print_account(manager: Player, place: str, unread: Sequence[str]) -> bool:
+    """A file that waits with a reason, as for the antivirus, is listed and not waited for."""
+    click.echo("The files are being checked.")
+    lines = manager.api("GET", place)
+    while any(one["state"] == FileState.CHECKING.name and not one["words"] for one in lines):
+        time.sleep(1)
+        lines = manager.api("GET", place)
+    for one in reversed(lines):
+        click.echo(f"{FileState[one['state']]}: {one['path']}: {one['words']}")
+    counts = Counter(FileState[one["state"]] for one in reversed(lines))
+    click.echo("\n".join([*unread, " ".join(f"{one}: {n}." for one, n in counts.items())]))
+    return not unread and counts.keys() <= {FileState.TAKEN, FileState.REPEATED}

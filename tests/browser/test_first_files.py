@@ -1,0 +1,163 @@
+"""In Chromium: trying one file, and bringing in the folder of a finished case."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+
+import pytest
+from click.testing import CliRunner
+from playwright.sync_api import expect
+
+from services.cli import cli
+from services.commands.demo import files
+from services.commands.demo.people import present_code, sign_ins
+from tests.browser.visitor import arrive
+from tests.installations import Lockgate, fresh_settings
+
+pytestmark = [pytest.mark.server, pytest.mark.slow]
+KINDS = (
+    "police",
+    "health",
+    "education",
+    "housing",
+    "probation",
+    "voluntary",
+    "local-authority",
+    "other",
+)
+DAYS = {"aware_on": 4, "notified_on": 6, "sent_on": 25, "closed_on": 29}
+
+
+@pytest.fixture
+def trial(browser, tmp_path):
+    """An empty trial, and somebody on its first page."""
+    lockgate, faults = Lockgate(fresh_settings(tmp_path / "data")), []
+    try:
+        new = arrive(
+            browser, lockgate.settings.base_url, "manager", sign_ins(lockgate.settings), faults
+        )
+        new.page.goto("/")
+        yield lockgate, new
+        new.page.context.close()
+    finally:
+        lockgate.stop()
+    assert faults == []
+
+
+def _switch(visitor, person):
+    visitor.page.get_by_label("Trial role").select_option(person)
+    with visitor.page.expect_navigation():
+        visitor.page.get_by_role("button", name="Switch").click()
+
+
+def test_a_file_is_seen_redacted_in_three_presses(trial):
+    """The box, the name and the button. The bar then stays on its case."""
+    _, new = trial
+    page = new.page
+    new.look("first page")
+    page.set_input_files(
+        "#file", {"name": "a.pdf", "mimeType": "", "buffer": files.police_report()}
+    )
+    new.fill(child="Tilly Doyle", parent="Liam Doyle")
+    new.press("Try this file")
+    new.reads("Their copy")
+    source, copy = page.locator(".lockgate-beside > div").all_inner_texts()
+    assert ("Tilly" in source, "Tilly" in copy, "[Child A" in copy) == (True, False, True)
+    new.follow("Family: Parent", "beside")
+    new.press("Open the workbench")
+    new.reads("to decide")
+    new.look("workbench")
+    for person in ("reviewer", "manager"):
+        _switch(new, person)
+    assert "/cases/case-" in page.url
+    page.goto("/trial")
+    new.press("Take an example")
+    new.reads("[Sibling 1]")
+    new.look("example")
+    page.goto("/trial")
+    page.set_input_files("#file", {"name": "a.pdf", "mimeType": "", "buffer": b"%PDF-1.4 cut"})
+    new.fill(child="Tilly Doyle")
+    new.press("Try this file")
+    new.reads("This file cannot be read")
+    new.look("refused")
+
+
+def _make_folder(folder, count):
+    for name in (*KINDS, "Nursery"):
+        (folder / name).mkdir(parents=True)
+    for number in range(count):
+        (folder / KINDS[number % 8] / f"note {number}.txt").write_text(f"Tilly, visit {number}.")
+    (folder / "police/Thumbs.db").write_bytes(b"\0")
+    (folder / "police/cut.pdf").write_bytes(files.police_report()[:900])
+    (folder / "police/twice.txt").write_text("Tilly, visit 0.")
+    return folder
+
+
+def _drop(page, folder):
+    box, devtools = page.locator("#folder").bounding_box(), page.context.new_cdp_session(page)
+    data = {"items": [], "files": [str(folder)], "dragOperationsMask": 1}
+    for step in ("dragEnter", "dragOver", "drop"):
+        devtools.send(
+            "Input.dispatchDragEvent",
+            {"type": step, "x": box["x"] + 40, "y": box["y"] + 40, "data": data},
+        )
+
+
+@pytest.mark.parametrize("count", [8, pytest.param(300, marks=pytest.mark.long)])
+def test_a_finished_case_is_brought_in(trial, tmp_path, count):
+    """Without an email or a late clock. Given again, the folder adds nothing."""
+    lockgate, manager = trial
+    page, loads, folder = manager.page, [], _make_folder(tmp_path / "case", count)
+    manager.press("Partnership business manager")
+    page.on("load", lambda _: loads.append(page.url))
+    manager.navigate("Cases")
+    manager.follow("Bring in an existing case")
+    page.get_by_label("Working Together 2023").check()
+    page.get_by_label("It is finished").check()
+    for name, day in DAYS.items():
+        manager.day(name, datetime(2024, 11, day, tzinfo=UTC))
+    manager.fill(child_name="Tilly Doyle")
+    manager.press("Continue to the files")
+    _drop(page, folder)
+    for kind in KINDS[4:]:
+        page.get_by_label(f"{kind} (").select_option(f"new:{kind}")
+    manager.look("whose")
+    manager.press("Confirm and bring in")
+    account = f"Taken: {count}. Repeated: 1. Not taken: 3."
+    manager.reads(account)
+    assert len(loads) <= 6
+    for name in ("police/cut.pdf", "police/Thumbs.db", "Nursery/"):
+        expect(page.get_by_text(name)).to_be_visible()
+    manager.look("account")
+    page.set_input_files("#folder", folder)
+    manager.press("Confirm and bring in")
+    manager.reads(account)
+    manager.follow("the documents", "list")
+    manager.reads("Returns: 8 of 8 are in")
+    manager.reads("education/note 2.txt")
+    manager.back()
+    manager.follow("Clocks")
+    assert not page.locator(".govuk-tag").get_by_text("late").count()
+    assert not list(lockgate.settings.data_dir.rglob("*.eml"))
+
+
+def test_the_command_line_brings_in_a_case(trial, tmp_path):
+    """And the page's account is the same."""
+    lockgate, manager = trial
+    dates = tmp_path / "dates.toml"
+    dates.write_text('guidance = "WT2023"\nstage = "not-notified"\naware_on = 2024-11-04')
+    words = ["bring-in", "--url", lockgate.settings.base_url, "--email", "manager@example.org"]
+    words += [f"--agency={kind}=The {kind}:{kind}" for kind in KINDS]
+    words += ["--dates", str(dates), str(_make_folder(tmp_path / "case", 8))]
+    typed = f"{manager.password}\n{present_code(lockgate.settings, 'manager')}\ny\n"
+    done = CliRunner().invoke(cli, words, input=typed)
+    assert done.exit_code == 3, done.output
+    assert "Taken: 8. Repeated: 1. Not taken: 3." in done.output
+    manager.press("Partnership business manager")
+    manager.navigate("Cases")
+    manager.follow("CSPR-", "case")
+    for link in ("Close as a duplicate", "Pass to another area"):
+        manager.follow(link)
+        manager.back()
+    manager.page.goto(f"{manager.page.url.partition('#')[0]}/folder")
+    manager.reads("Taken: 8. Repeated: 1. Not taken: 3.")
