@@ -21,13 +21,14 @@ IN_GATE := not long
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
+IN_DOCKER := With Docker, run: docker compose -f deploy/compose/trial.yml up --build
+
 $(VENV)/.made:
+	@case "$$(uname -s 2>/dev/null)" in Linux|"") ;; *) echo "Lockgate needs Linux. $(IN_DOCKER)"; exit 1 ;; esac
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
-	  { echo "Lockgate needs Python 3.11 to 3.14; try: make PYTHON=python3.11 ..."; exit 1; }
-	@$(PYTHON) -c 'import os, sys; sys.exit(not hasattr(os, "memfd_create"))' || \
-	  { echo "This Python lacks os.memfd_create, so it cannot build copies. Use your Linux distribution's: make PYTHON=/usr/bin/python3 ..."; exit 1; }
+	  { echo "Lockgate needs Python 3.11 to 3.14; try: make PYTHON=python3.11 ... $(IN_DOCKER)"; exit 1; }
 	@echo "Making the virtual environment in $(VENV)"
-	@$(PYTHON) -m venv $(VENV)
+	@$(PYTHON) -m venv $(VENV) || { echo "Install python3-venv. $(IN_DOCKER)"; exit 1; }
 	@touch $@
 
 $(VENV)/.base: $(VENV)/.made requirements/base.txt deploy/launcher.py
@@ -114,7 +115,7 @@ bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside p
 	@$(BIN)/python -m benchmarks.clicks
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.case_counts)
 
-pictures: dev assets $(AXE) ## Make the pictures of the README and the guides from the real pages
+pictures: dev assets models $(AXE) ## Make the pictures of the README and the guides from the real pages
 	@$(BIN)/python -m tests.browser.pictures
 
 load: dev assets ## Load and growth on PostgreSQL and RabbitMQ (QUICK=1: shorter; an hour)

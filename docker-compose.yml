@@ -60,6 +60,7 @@ x-settings: &settings
   LOCKGATE_CASE_RECORD_YEARS:
   LOCKGATE_REQUIRE_LANDLOCK:
   LOCKGATE_WEB_THREADS:
+  LOCKGATE_CORES:
   LOCKGATE_INNER_CA_FILE:
   LOCKGATE_OTLP_URL:
 
@@ -129,6 +130,9 @@ x-notification: &notification
   LOCKGATE_PANEL_MAIL_MEGABYTES:
   LOCKGATE_MAIL_PASSWORD_FILE:
   LOCKGATE_MAIL_TOKEN_FILE:
+  LOCKGATE_MAIL_TOKEN_URL:
+  LOCKGATE_MAIL_CLIENT_ID:
+  LOCKGATE_MAIL_CLIENT_SECRET_FILE:
 
 x-servers-up: &servers-up
   prepare: {condition: service_completed_successfully}
@@ -216,7 +220,7 @@ services:
 
   broker:
     <<: *hardened
-    image: ${RABBITMQ_IMAGE:-rabbitmq:4.2}
+    image: ${RABBITMQ_IMAGE:-rabbitmq:4.2.5}
     user: "999:999"
     entrypoint: [rabbitmq-server]
     mem_limit: 1g

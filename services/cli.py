@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import gc
 import json
+import os
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -21,6 +22,7 @@ from services.commands.dead_letters import dead_letters
 from services.commands.keys import keys
 from services.commands.models.cli import models
 from services.commands.packages.cli import open_, recipient_key
+from shared.cores import ONE_THREAD, count_cores
 from shared.domain.errors import Invalid, LockgateError
 from shared.heap import collector_paused, share_heaps
 from shared.version import __version__
@@ -55,6 +57,8 @@ def cli() -> None:
 def main() -> int:
     """What the ``lockgate`` command calls; returns the exit status."""
     share_heaps()
+    for name, value in {**ONE_THREAD, "RAYON_NUM_THREADS": str(count_cores())}.items():
+        os.environ.setdefault(name, value)
     gc.set_threshold(10_000)  # at the default, a fifth of the time to load goes on collecting
     return int(cli.main(prog_name="lockgate", standalone_mode=True) or 0)
 
@@ -62,12 +66,16 @@ def main() -> int:
 # --- running --------------------------------------------------------------------------------------
 @cli.command()
 @click.option("--no-demo-people", is_flag=True, help="Add nobody; there must be people already.")
-def run(*, no_demo_people: bool) -> None:
+@click.option("--trial-link", is_flag=True, help="In a container: enter by a secret link.")
+def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
     """Start Lockgate: all four services, their workers and pages, on this machine."""
+    import secrets
+    from dataclasses import replace
     from urllib.parse import urlsplit
 
     from services.commands.demo.free_port import free_port
     from services.commands.demo.people import demo_people, sign_in_lines
+    from services.commands.demo.trial_link import KEY, require_link
     from services.commands.demo.trial_pages import open_trial
     from services.hosting.embedded import serve
     from shared.settings import load_settings
@@ -76,30 +84,46 @@ def run(*, no_demo_people: bool) -> None:
     if not settings.port:  # chosen before the start: the site's address stands in emails
         settings = load_settings(port=free_port())
 
-    trial = False
+    trial, secret = False, secrets.token_urlsafe(24)
+    entrance = f"{settings.base_url}/?{KEY}={secret}" if trial_link else settings.base_url
 
     def ready(_site: Any) -> None:
-        click.echo(f"\nLockgate answers on {settings.base_url}")
+        click.echo(f"\nLockgate answers on {entrance}")
         if urlsplit(settings.base_url).port != settings.port:
             click.echo(f"It listens on {settings.host}:{settings.port}")
         click.echo(f"Data lies in {settings.data_dir.resolve()}\n")
         if not no_demo_people:
             click.echo(sign_in_lines(settings))
         if trial:
-            click.echo(
-                f"New here? Open {settings.base_url} and try a file, or press 'Load example cases'."
-            )
+            click.echo(f"New here? Open {entrance} and try a file, or press 'Load example cases'.")
             click.echo("You pick a person there, and need no password or code.\n")
         click.echo("Press Ctrl-C to stop. Your data stays.")
         sys.stdout.flush()
 
     def prepare(site: Any) -> None:
         nonlocal trial
+        for service in site.services if trial_link else ():
+            require_link(service.web, secret)
         if not no_demo_people:
             demo_people(site.settings, site.people)
-            trial = open_trial(site, settings)
+            trial = open_trial(
+                site, replace(settings, host="127.0.0.1") if trial_link else settings
+            )
 
     serve(settings, prepare, ready)
+
+
+@cli.command()
+@click.option("--pilot", is_flag=True, help="For closed cases: no mail, and nothing to the Panel.")
+@click.option("--answers", type=_FILE, help="A TOML file of answers, and of any other settings.")
+@click.option("--yes", is_flag=True, help="Ask nothing.")
+@click.option("--no-start", is_flag=True, help="Start and restart no service.")
+def setup(answers: Path | None, *, pilot: bool, yes: bool, no_start: bool) -> None:
+    """Set a site up on this machine, as root. It overwrites no secret, and can be run again."""
+    from services.commands.answers_file import read_answers
+    from services.commands.setup.command import set_up_site
+
+    set_up_site(read_answers(answers), pilot=pilot, asks=not yes, starts=not no_start)
 
 
 @cli.command()
@@ -339,7 +363,6 @@ def detect(register: Path, file: Any, *, as_json: bool) -> None:
     from services.redaction.detectors.base import spans_to_json
     from services.redaction.engine.detection import detection
     from services.redaction.engine.register_import import register_in
-    from shared.cores import count_cores
     from shared.settings import load_settings
 
     settings = load_settings()
@@ -454,7 +477,6 @@ def _offline(
     from services.redaction.engine.register_import import register_in
     from shared.adapters import sandbox_landlock
     from shared.adapters.clock_system import SystemClock
-    from shared.cores import count_cores
     from shared.domain.audience import Audience
     from shared.domain.encodings import decode_text
     from shared.settings import load_settings

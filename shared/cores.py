@@ -4,17 +4,54 @@ from __future__ import annotations
 
 import os
 from collections import deque
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
+from pathlib import Path
 from typing import TypeVar
 
 _Given = TypeVar("_Given")
 _Made = TypeVar("_Made")
 
 
+_GROUPS, _OWN_GROUPS = Path("/sys/fs/cgroup"), Path("/proc/self/cgroup")
+_BASE_BYTES, _BYTES_PER_CORE = 1280 << 20, 768 << 20  # the site; a reader and the models it asks
+ONE_THREAD = dict.fromkeys(("OPENBLAS_NUM_THREADS", "OMP_NUM_THREADS"), "1")
+"""For libraries that would start a thread for each core of the host; pools do the sharing out."""
+
+
 def count_cores() -> int:
-    """The cores that this process may run on."""
-    return len(os.sched_getaffinity(0))
+    """LOCKGATE_CORES, or the cores that this process has the time and the memory to use."""
+    chosen = os.environ.get("LOCKGATE_CORES", "")
+    if chosen.isdecimal() and int(chosen):
+        return int(chosen)
+    cores = [len(os.sched_getaffinity(0))]
+    memory = [os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")]
+    for group in _list_groups():
+        match _read_numbers(group, "cpu.max", "cpu.cfs_quota_us", "cpu.cfs_period_us"):
+            case [quota, period]:
+                cores.append(-(-quota // period))
+        memory += _read_numbers(group, "memory.max", "memory.limit_in_bytes")
+    return max(1, min(*cores, (min(memory) - _BASE_BYTES) // _BYTES_PER_CORE))
+
+
+def _list_groups() -> Iterator[Path]:
+    """This process's control groups of either version, and those above them."""
+    for line in _read(_OWN_GROUPS).splitlines():
+        _, controllers, path = line.split(":", 2)
+        own = Path(path.lstrip("/"))
+        for controller in {"", "cpu", "memory"}.intersection(controllers.split(",")):
+            yield from (_GROUPS / controller / one for one in (own, *own.parents))
+
+
+def _read_numbers(group: Path, *names: str) -> list[int]:
+    return [int(one) for name in names for one in _read(group / name).split() if one.isdecimal()]
+
+
+def _read(file: Path) -> str:
+    try:
+        return file.read_text(encoding="utf-8")
+    except OSError:  # no such limit here
+        return ""
 
 
 def map_in_order(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import time
+from contextlib import suppress
 from pathlib import Path
 
 GIVES_WAY = 5
@@ -32,3 +33,9 @@ def pass_on_priority(leader: int) -> None:
             return
         else:
             return
+
+
+def raise_oom_score(process: int | str = "self") -> None:
+    """Have the kernel kill this process and its children first, when memory runs out."""
+    with suppress(OSError):  # without /proc, the kernel goes by size alone
+        Path(f"/proc/{process}/oom_score_adj").write_bytes(b"1000")

@@ -197,6 +197,14 @@ class Settings:
     """Where the name model is; by default in the Python environment, where every user finds it."""
     partnership_logo_file: Path | None = None
     """A picture of the partnership's logo, for its reports and letters."""
+    cores: int = 0
+    """Files and pages to work on at once; 0: by the limits. ``shared.cores`` reads it."""
+    mail_token_url: str = ""
+    """The OAuth token endpoint at which Lockgate gets Microsoft 365's token for mail."""
+    mail_client_id: str = ""
+    """What Lockgate is called there."""
+    mail_client_secret_file: Path | None = None
+    """Secret of that client."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""
@@ -416,6 +424,10 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "otlp_url": _url("", required_host=True),
     "log_json": _flag(default=False),
     "mail_token_file": _file,
+    "mail_token_url": _url("", required_host=True),
+    "mail_client_id": _text(""),
+    "mail_client_secret_file": _file,
+    "cores": _count,
     "blobs_use_role": _flag(default=False),
     "web_threads": _bounded(WEB_THREADS, _MOST_THREADS, _LEAST_THREADS),
     "require_landlock": _flag(default=False),

@@ -17,6 +17,7 @@ import os
 import re
 import runpy
 import shutil
+import ssl
 import subprocess
 import sys
 import tempfile
@@ -81,13 +82,24 @@ def install(folder: Path) -> Path:
     """Install the locked package into ``folder``; npm checks its integrity. Returns its dist."""
     for name in SOURCES[:2]:
         shutil.copy(HERE / name, folder / name)
-    command = [npm_command(), "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]
+    command = [
+        npm_command(),
+        "ci",
+        "--ignore-scripts",
+        "--no-audit",
+        "--no-fund",
+        "--loglevel=error",
+    ]
     path = f"{Path(command[0]).parent}{os.pathsep}{os.environ.get('PATH', '')}"
+    trusted = {"NODE_EXTRA_CA_CERTS": ssl.get_default_verify_paths().cafile or ""}
     done = subprocess.run(  # noqa: S603 - a fixed command, no input from outside
-        command, cwd=folder, env={**os.environ, "PATH": path}, check=False
+        command, cwd=folder, env={**trusted, **os.environ, "PATH": path}, check=False
     )
     if done.returncode:
-        sys.exit(f"npm could not install the front-end assets (exit {done.returncode}).")
+        sys.exit(
+            f"npm could not install the front-end assets (exit {done.returncode}). Behind a "
+            "proxy, set HTTPS_PROXY and SSL_CERT_FILE. A release has the assets built."
+        )
     return folder / PACKAGE / "dist" / "govuk"
 
 

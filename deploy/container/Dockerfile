@@ -7,6 +7,7 @@
 # BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans a
 # second time; libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
 # The name model comes from HF_ENDPOINT; MODEL=none leaves it out.
+# AUTHORITY is a further certificate authority to trust, as PEM. The target `trial` adds the examples.
 # numpy and OpenCV are not stripped: their OpenBLAS does not load afterwards.
 ARG BASE_IMAGE=debian:trixie-slim
 
@@ -16,8 +17,12 @@ RUN apt-get update -qq \
  && apt-get clean && rm -rf /var/lib/apt/lists/* /var/log/dpkg.log /var/log/apt /var/cache/apt/*.bin \
       /var/cache/ldconfig/aux-cache /usr/share/doc/* /usr/share/man/* \
  && for unused in test pydoc_data _pyrepl idlelib turtledemo; do rm -rf /usr/lib/python3.*/"$unused"; done
+ARG AUTHORITY=""
+RUN if [ -n "${AUTHORITY}" ]; then echo "${AUTHORITY}" > /usr/local/share/ca-certificates/own.crt \
+ && update-ca-certificates; fi
 
 FROM python AS tools
+ENV PIP_CERT=/etc/ssl/certs/ca-certificates.crt
 RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends python3-venv binutils >/dev/null
 WORKDIR /opt/lockgate
 
@@ -89,6 +94,17 @@ EXPOSE 8080 8081
 HEALTHCHECK --interval=5s --timeout=5s --start-period=120s \
   CMD ["python3", "-IS", "/usr/local/lib/lockgate/ready.py"]
 ENTRYPOINT ["lockgate"]
+
+FROM tools AS demo-requirements
+COPY requirements/demo.txt requirements/demo.txt
+RUN --mount=type=cache,target=/root/.cache/pip \
+    python3 -m venv /opt/pip \
+ && /opt/pip/bin/pip install -q --require-hashes --target /opt/demo -r requirements/demo.txt
+
+FROM lockgate AS trial
+COPY --from=demo-requirements /opt/demo /opt/demo
+ENV PYTHONPATH=/opt/lockgate:/opt/demo
+CMD ["run", "--trial-link"]
 
 FROM tools AS mail-requirements
 COPY requirements/mail.txt requirements/mail.txt

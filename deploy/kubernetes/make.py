@@ -115,7 +115,7 @@ BACKUPS = "/backups"
 MEMORY = {
     "api": ("256Mi", "768Mi"),
     "worker": ("512Mi", "3Gi"),
-    "redaction-worker": ("1Gi", "4Gi"),
+    "redaction-worker": ("2Gi", "4Gi"),
     "once": ("256Mi", "768Mi"),
 }
 LEAVING = {"preStop": {"exec": {"command": ["sleep", "5"]}}}

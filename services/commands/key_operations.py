@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from services.commands.packages.keeping import FEWEST_LETTERS
 from services.hosting.composition import storage_at_hand, system_clock
+from services.hosting.embedded import alone
 from services.hosting.identity import rewrap_secrets
 from services.storage.maintenance.key_jobs import KeyJobs
 from services.storage.sealing.vault import StorageVault
@@ -15,8 +19,8 @@ from shared.adapters.keys_file import read_passphrase
 from shared.adapters.migrate import migrate
 from shared.crypto.root import protect_root, root_key_id
 from shared.crypto.shares import Share, combine, split
-from shared.domain.errors import Conflict
-from shared.durable import keep_first
+from shared.domain.errors import Conflict, Invalid
+from shared.durable import keep_first, write_whole
 from shared.runtime.compose import (
     open_blobs,
     open_keyring,
@@ -72,6 +76,31 @@ def recover_root(out: Path, ask: Callable[[int], str]) -> str:
     passphrase = read_passphrase(load_settings().root_passphrase_file)
     keep_first(out, protect_root(root, passphrase))
     return f"{root_key_id(root)} is written"
+
+
+def change_passphrase(passphrase: str) -> str:
+    """Protect the root key anew, and say what is left to do. Killed anywhere, it still opens.
+
+    Raises Invalid ``passphrase-short``, Conflict ``already-running``, and as opening the key does.
+    """
+    if len(passphrase) < FEWEST_LETTERS:
+        raise Invalid("passphrase-short", f"Choose at least {FEWEST_LETTERS} characters.")
+    settings = load_settings()
+    file = settings.root_passphrase_file
+    with alone(settings):
+        had_one = file and file.exists()
+        root_files(
+            replace(settings, root_passphrase_file=file if had_one else None)
+        ).stage_passphrase(passphrase)
+        if file is None or not os.access(file.parent, os.W_OK):
+            return (
+                "The root key now opens with either. Put the new passphrase in "
+                f"{file or 'a file that LOCKGATE_ROOT_PASSPHRASE_FILE names'}, readable only by "
+                "Lockgate's user, and start Lockgate. That ends the old one."
+            )
+        write_whole(file, [f"{passphrase}\n".encode()])
+        root_files(settings).load()
+    return "Changed. Replace your copies of the key and the passphrase: the old pair still opens."
 
 
 def _in_lines(text: str) -> str:

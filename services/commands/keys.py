@@ -120,3 +120,13 @@ def recover(out: Path) -> None:
     from services.commands.key_operations import recover_root
 
     click.echo(recover_root(out, lambda number: str(click.prompt(f"Share {number}"))))
+
+
+@keys.command(name="set-passphrase")
+def set_passphrase() -> None:
+    """Give the root key a passphrase, or another one. Stop Lockgate first."""
+    from services.commands.key_operations import change_passphrase
+
+    click.echo(
+        change_passphrase(click.prompt("New passphrase", hide_input=True, confirmation_prompt=True))
+    )

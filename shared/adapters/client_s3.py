@@ -14,6 +14,7 @@ from minio.error import MinioException, S3Error
 from urllib3.exceptions import HTTPError
 
 from shared.adapters.http_client import unreachable
+from shared.adapters.tls import make_tls_context
 from shared.domain.errors import Unavailable
 
 FAILURES = (MinioException, HTTPError, OSError, ValueError, ParseError)
@@ -51,6 +52,7 @@ def http_pool(seconds: float, retries: int) -> urllib3.PoolManager:
             raise_on_status=False,
         ),
         maxsize=10,
+        ssl_context=make_tls_context(),
     )
 
 

@@ -11,30 +11,18 @@
 
 from __future__ import annotations
 
+import re
 import ssl
+from functools import cache
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
 import requests
 from requests.adapters import HTTPAdapter
 
+from shared.adapters.tls import explain_certificate, make_tls_context
 from shared.domain.errors import Unavailable
-
-_UNKNOWN = (
-    "unknown-authority",
-    (
-        "is from an authority that is not trusted. Add the authority to the machine's "
-        "certificates, to SSL_CERT_FILE, or to the CA file that is set for this server."
-    ),
-)
-_WRONG_HOST = ("wrong-host", "is for another host. Correct the address or the certificate.")
-_INVALID = ("invalid", "cannot be verified. Look at it with `openssl s_client`.")
-_FAULTS = {  # by OpenSSL's X509_V_ERR numbers
-    **dict.fromkeys((2, 7, 18, 19, 20, 21), _UNKNOWN),
-    **dict.fromkeys((62, 64), _WRONG_HOST),
-    9: ("not-yet-valid", "is not valid yet. Check this machine's clock."),
-    10: ("expired", "has expired. Have it renewed, or check this machine's clock."),
-}
 
 
 def open_session(ca: str | None = None, *, direct: bool = False) -> requests.Session:
@@ -49,25 +37,39 @@ def open_session(ca: str | None = None, *, direct: bool = False) -> requests.Ses
     return session
 
 
+class UnusableAuthorities(requests.RequestException):
+    """The file of certificates to trust cannot be read."""
+
+
 class _MachineTrust(HTTPAdapter):
     """Verifies every server, by the certificates that the module names."""
 
     def __init__(self, ca: str | None) -> None:
         super().__init__()
-        self._ca = ca
+        self._ca, self._find_context = ca, cache(make_tls_context)
 
     def cert_verify(self, conn: Any, url: str, verify: Any, cert: Any) -> None:
         """Tell a pool of connections what to trust; raises OSError for a file that is not there."""
         chosen = self._ca or verify
         super().cert_verify(conn, url, chosen, cert)  # type: ignore[no-untyped-call]
         if chosen is True and _machine_has_certificates():
-            conn.ca_certs = None  # without a file, urllib3 loads OpenSSL's defaults
+            conn.ca_certs = None  # the pool's context has OpenSSL's defaults
 
     def build_connection_pool_key_attributes(
         self, request: requests.PreparedRequest, verify: Any, cert: Any = None
     ) -> Any:
         """What a pool is made with: no folder of REQUESTS_CA_BUNDLE beside the CA file."""
-        return super().build_connection_pool_key_attributes(request, self._ca or verify, cert)
+        chosen = self._ca or verify
+        host, pool = super().build_connection_pool_key_attributes(request, chosen, cert)
+        if not chosen:
+            return host, pool
+        try:
+            return host, {
+                **pool,
+                "ssl_context": self._find_context(None if chosen is True else chosen),
+            }
+        except OSError as error:
+            raise UnusableAuthorities(request=request) from error
 
 
 def _machine_has_certificates() -> bool:
@@ -84,12 +86,32 @@ def unreachable(
     ``certificate`` names the fault, and the code is ``certificate_code`` if one is given. Takes
     the errors of ``requests`` and of ``urllib3``.
     """
+    if isinstance(error, UnusableAuthorities):
+        said = "Correct REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE or the CA file that is set for it."
+        return Unavailable(code, f"{who} cannot be verified: no certificates can be read. {said}")
+    if status := find_proxy_refusal(error):
+        return Unavailable(
+            code, f"{who} is barred by the proxy (HTTP {status}). {advise_on(status)}"
+        )
     failure = _verification_failure(error)
     if failure is None:
         return Unavailable(code, f"{who} does not answer.")
-    fault, advice = _FAULTS.get(failure.verify_code, _INVALID)
+    fault, advice = explain_certificate(failure)
     message = f"{who} shows a certificate that {advice}"
     return Unavailable(certificate_code or code, message, certificate=fault)
+
+
+def find_proxy_refusal(error: BaseException) -> int | None:
+    """The status with which a proxy refused to connect; the library has it only in words."""
+    found = re.search(r"Tunnel connection failed: (\d{3})", str(error))
+    return int(found[1]) if found else None
+
+
+def advise_on(status: int) -> str:
+    """What to do about a refusal that may be a proxy's."""
+    if status == HTTPStatus.PROXY_AUTHENTICATION_REQUIRED:
+        return "The proxy wants you to sign in: set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT."
+    return "Have the proxy allow that host: docs/runbooks/install.md#behind-a-proxy."
 
 
 def _verification_failure(error: BaseException | None) -> ssl.SSLCertVerificationError | None:

@@ -137,6 +137,8 @@ class RootFiles:
 
     def load(self) -> bytes:
         """The current root key as it is now."""
+        if self._list_staged():
+            self._finish_change()
         seen = self._stamp()
         root = roots.unprotect_root(read_key_file(self._path), self._passphrase)
         self._seen = seen
@@ -160,6 +162,7 @@ class RootFiles:
         with self._alone():
             root = roots.unprotect_root(read_key_file(self._path), self._passphrase)
             if roots.root_key_id(root) == source:
+                self._drop_staged()
                 root = new_key()
                 with suppress(FileExistsError):  # a rotation was killed here
                     self._path.with_name(f"{self._path.name}.{source}").hardlink_to(self._path)
@@ -170,11 +173,53 @@ class RootFiles:
     def retire(self) -> None:
         """Overwrite and remove the older root keys."""
         with self._alone():
+            self._drop_staged()
             for file in self._older():
                 if not file.samefile(self._path):  # else a rotation was killed before its end
                     _overwrite(file)
                 file.unlink()
             sync_folder(self._path.parent)
+
+    def stage_passphrase(self, passphrase: str) -> None:
+        """Let the root keys open with a new passphrase too. Its first use ends the old one."""
+        self.load()
+        with self._alone():
+            self._drop_staged()
+            for file in (*self._older(), self._path):
+                root = roots.unprotect_root(read_key_file(file), self._passphrase)
+                write_whole(
+                    self._name_staged(file), [roots.protect_root(root, passphrase, cost=self._cost)]
+                )
+
+    def _finish_change(self) -> None:
+        """The current key goes last, so that a change which was killed is finished by the next."""
+        with self._alone():
+            for file in (*self._older(), self._path):
+                staged = self._name_staged(file)
+                if not staged.exists():
+                    continue
+                try:
+                    root = roots.unprotect_root(read_key_file(staged), self._passphrase)
+                except Refused:  # the old passphrase is still in use
+                    return
+                if roots.root_key_id(root).encode() not in read_key_file(file):
+                    return  # another key was put there since
+                with file.open("rb") as old:
+                    staged.replace(file)
+                    sync_folder(file.parent)
+                    if not os.fstat(old.fileno()).st_nlink:
+                        os.fchmod(old.fileno(), 0o600)
+                        _overwrite(Path(f"/proc/self/fd/{old.fileno()}"))
+
+    def _name_staged(self, file: Path) -> Path:
+        return file.with_name(file.name.replace(self._path.name, f"{self._path.name}.next", 1))
+
+    def _list_staged(self) -> list[Path]:
+        return list(self._path.parent.glob(f"{self._path.name}.next*"))
+
+    def _drop_staged(self) -> None:
+        for file in self._list_staged():
+            file.unlink()
 
     def _older(self) -> list[Path]:
         return sorted(self._path.parent.glob(f"{self._path.name}.root-*"))

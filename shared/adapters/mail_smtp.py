@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import smtplib
 import ssl
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -18,8 +18,9 @@ from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from shared.adapters.mail_message import compose
-from shared.adapters.smtp_auth import sign_in_by_password, sign_in_by_token
+from shared.adapters.smtp_auth import present_token, sign_in_by_password, sign_in_by_token
 from shared.adapters.smtp_errors import smtp_error, smtp_errors
+from shared.adapters.tls import make_tls_context
 from shared.domain.errors import Invalid
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail
@@ -44,10 +45,13 @@ class SmtpPlace:
     user: str = ""
     password: str = field(default="", repr=False)
     token_file: Path | None = None
+    fetch_token: Callable[[], str] | None = None
 
     def __post_init__(self) -> None:
         """Refuse a token that would cross the network in the clear."""
-        if self.token_file and not (self.user and self.tls in {"smtps", "smtp+starttls"}):
+        if (self.token_file or self.fetch_token) and not (
+            self.user and self.tls in {"smtps", "smtp+starttls"}
+        ):
             raise Invalid(
                 "mail-url", "With a mail token, use smtp+starttls://USER@HOST or smtps://USER@HOST."
             )
@@ -84,7 +88,7 @@ class SmtpMail:
         self._clock = clock
         self._seconds = seconds
         self._data_seconds = data_seconds
-        self._context = context or ssl.create_default_context()
+        self._context = context or make_tls_context()
 
     def send(self, mail: Mail) -> None:
         """Return only when the next hop has accepted the message.
@@ -154,7 +158,9 @@ class SmtpMail:
     def _sign_in(self, connection: smtplib.SMTP) -> None:
         place = self._place
         try:
-            if place.token_file:
+            if place.fetch_token:
+                present_token(connection, place.user, place.fetch_token())
+            elif place.token_file:
                 sign_in_by_token(connection, place.user, place.token_file)
             elif place.user:
                 sign_in_by_password(connection, place.user, place.password)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import secrets
-import ssl
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -22,6 +21,7 @@ from pika.exceptions import (
 )
 
 from shared.adapters.routes import DELIVERY_LIMIT
+from shared.adapters.tls import make_tls_context
 from shared.domain.errors import Invalid, Unavailable
 
 CONNECTION_ERRORS = (AMQPError, OSError)
@@ -123,7 +123,7 @@ def _parameters(url: str, limits: Limits, ca: str | None) -> pika.URLParameters:
         raise Invalid("bus-url", "The bus URL cannot be read.") from error
     if parameters.ssl_options is not None:
         try:
-            trusted = ssl.create_default_context(cafile=ca)
+            trusted = make_tls_context(ca)
         except OSError as error:
             raise Invalid("bus-ca", "The file of the broker's certificates is unusable.") from error
         parameters.ssl_options = pika.SSLOptions(trusted, parameters.host)

@@ -7,6 +7,7 @@ from minio.credentials.credentials import Credentials
 from minio.credentials.providers import IamAwsProvider, Provider
 
 from shared.adapters.client_s3 import FAILURES
+from shared.adapters.tls import make_tls_context
 from shared.domain.errors import Unavailable
 
 _SECONDS = 5.0
@@ -21,6 +22,7 @@ class RoleCredentials(Provider):
 
     def __init__(self, region: str, *, endpoint: str | None = None) -> None:
         http = urllib3.PoolManager(
+            ssl_context=make_tls_context(),
             timeout=_SECONDS,
             retries=urllib3.Retry(
                 total=2,

@@ -20,6 +20,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from shared.adapters import sandbox_landlock, sandbox_seccomp
+from shared.priority import raise_oom_score
 
 _PR_SET_DUMPABLE, _PR_CAPBSET_DROP, _PR_SET_NO_NEW_PRIVS = 4, 24, 38
 _NEWIPC, _NEWUSER, _NEWNET = 0x08000000, 0x10000000, 0x40000000
@@ -72,6 +73,7 @@ def restrict(allowance: Allowance) -> dict[str, int | bool]:
     There is no way back from this, in this process or in any it starts.
     """
     libc = ctypes.CDLL(None, use_errno=True)
+    raise_oom_score()
     _set_limits(allowance)
     if libc.prctl(_PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0:
         raise IsolationFailed("no-new-privs")

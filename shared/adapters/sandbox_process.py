@@ -29,12 +29,14 @@ from typing import Any
 from shared.adapters import sandbox_fork_server, sandbox_landlock, sandbox_seccomp
 from shared.adapters import sandbox_wire as wire
 from shared.adapters.sandbox_scratch import Scratch
+from shared.cores import ONE_THREAD
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.refusals import refusal_message
 from shared.ports.program import is_machine_fault
 from shared.ports.sandbox import Answering, Frame, Limits
 from shared.ports.source import BytesSource, Source
 from shared.priority import pass_on_priority
+from shared.syscalls import open_pidfd
 
 _ROOT = str(Path(__file__).resolve().parents[2])
 _START = (
@@ -42,7 +44,7 @@ _START = (
     "from shared.adapters.sandbox_fork_server import main; "
     "sys.exit(main(int(sys.argv[1]), sys.argv[2]))"
 )
-_ENVIRONMENT = {"LANG": "C.UTF-8", "PATH": "/usr/local/bin:/usr/bin:/bin"}
+_ENVIRONMENT = {"LANG": "C.UTF-8", "PATH": "/usr/local/bin:/usr/bin:/bin", **ONE_THREAD}
 _MEMORY_SHARE = 0.6
 _GRACE_SECONDS = 2.0
 _WATCH_SECONDS = 0.1  # between two looks at a scratch folder
@@ -456,7 +458,7 @@ class _Child:
     def _gone_by_itself(self) -> bool:
         """Whether the child, whose end of the socket is closed, ends within a moment."""
         try:
-            handle = os.pidfd_open(self._process.pid)
+            handle = open_pidfd(self._process.pid)
         except ProcessLookupError:  # buried already, by whoever inherits from a lost fork server
             return True
         try:

@@ -28,7 +28,12 @@ def sign_in_by_token(connection: smtplib.SMTP, user: str, token_file: Path) -> N
 
     Raises as for a password, and Unavailable ``mail-token``.
     """
-    response = f"user={user}\x01auth=Bearer {_token(token_file)}\x01\x01"
+    present_token(connection, user, _token(token_file))
+
+
+def present_token(connection: smtplib.SMTP, user: str, token: str) -> None:
+    """Sign in with an OAuth access token; raises as for a password."""
+    response = f"user={user}\x01auth=Bearer {token}\x01\x01"
     _authenticate(connection, _offered(connection, "XOAUTH2"), response)
 
 

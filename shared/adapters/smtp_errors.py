@@ -12,6 +12,7 @@ import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from shared.adapters.tls import explain_certificate
 from shared.domain.errors import Invalid, LockgateError, Refused, Unavailable
 
 _MEANINGS: dict[str, tuple[type[LockgateError], str]] = {
@@ -47,7 +48,8 @@ def smtp_errors() -> Iterator[None]:
     except smtplib.SMTPResponseException as error:
         raise _refusal(error, error.smtp_code, error.smtp_error) from error
     except ssl.SSLCertVerificationError as error:
-        raise smtp_error("mail-certificate") from error
+        said = f"The mail server's certificate {explain_certificate(error)[1]}"
+        raise Unavailable("mail-certificate", said, answer=None, smtp_status="") from error
     except OSError as error:  # every SMTPException is one
         raise smtp_error("mail-unavailable") from error
 

@@ -29,8 +29,10 @@ from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
 from shared.adapters.keys_transit import TransitKeys, TransitPlace
 from shared.adapters.mail_folder import FolderMail
 from shared.adapters.mail_message import is_address
+from shared.adapters.mail_none import NO_MAIL, DiscardedMail
 from shared.adapters.mail_smime import read_certificate
 from shared.adapters.mail_smtp import SmtpMail, smtp_place
+from shared.adapters.mail_token import MailToken
 from shared.adapters.rabbit_nodes import Limits, Nodes
 from shared.adapters.rabbit_rights import excess_and_lack
 from shared.adapters.role_s3 import RoleCredentials
@@ -303,7 +305,14 @@ def open_mail(settings: Settings, clock: Clock) -> MailSender:
     if scheme in ("smtp", "smtps", "smtp+starttls"):
         password = read_secret(settings.mail_password_file)
         place = smtp_place(settings.mail_url, password, settings.mail_token_file)
+        if settings.mail_token_url:
+            token = MailToken(
+                settings.mail_token_url, settings.mail_client_id, settings.mail_client_secret_file
+            )
+            place = replace(place, fetch_token=token.fetch)
         return SmtpMail(place, settings.mail_from, clock)
+    if settings.mail_url == NO_MAIL:
+        return DiscardedMail()
     raise _unknown("mail_url")
 
 
@@ -349,7 +358,7 @@ def is_rehearsal(settings: Settings) -> bool:
 
 
 def _mail_stays(settings: Settings) -> bool:
-    return urlsplit(settings.mail_url).scheme in ("", "file")
+    return settings.mail_url == NO_MAIL or urlsplit(settings.mail_url).scheme in ("", "file")
 
 
 def open_scanner(settings: Settings) -> Scanner:

@@ -159,7 +159,7 @@ def ask_agencies(manager: Visitor) -> None:
     manager.refuses("agencies", says="Choose at least one agency")
     ask(manager, *(one.name for one in AGENCIES))
     manager.look("case with requests")
-    open_tab(manager, "Returns")
+    open_tab(manager, "Documents")
     manager.follow("Calder Homes", "a request as the manager sees it")
     manager.press("Take the request back")
     manager.reads("The request was taken back")

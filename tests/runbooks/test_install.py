@@ -11,6 +11,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import tomllib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -24,6 +25,7 @@ from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import answers
 from services.commands.demo.free_port import free_port
 from services.commands.demo.story import SEATS, Story
+from services.commands.setup.answers import LIVE, gather_variables
 from shared.adapters.keys_file import FileKeys, read_passphrase
 from tests.builders.ceremony import Ceremony, find_steps
 from tests.builders.deploy import systemd
@@ -51,40 +53,23 @@ def mail(tmp_path: Path) -> Iterator[Relay]:
 
 @pytest.fixture
 def shell(tmp_path: Path, mail: Relay) -> Iterator[dict[str, str]]:
-    """The variables after step 2: the example, with exactly what the page asks for filled in."""
+    """The variables that `lockgate setup` makes of the page's answers."""
     port, passphrase = free_port(), tmp_path / "root.passphrase"
     passphrase.write_text("some words\n")
     passphrase.chmod(0o400)
-    values = {
-        "BASE_URL": f"http://127.0.0.1:{port}",
-        "MAIL_URL": f"smtp://127.0.0.1:{mail.port}",
-        "MAIL_FROM": "lockgate@wharfe.internal",
-        "PARTNERSHIP_NAME": NAME,
-        "PARTNERSHIP_AREA": "Wharfedale",
-        "PARTNERSHIP_CONTACT": "office@wharfe.internal",
-        "CONTACT": "help@wharfe.internal",
-        "PRIVACY_NOTICE": "https://wharfe.example/privacy",
-        "ACCESSIBILITY_STATEMENT": "https://wharfe.example/accessibility",
-        "COOKIE_NOTICE": "https://wharfe.example/cookies",
-        "PANEL_MAILBOX": PANEL,
-        **{f"{body}_MAILBOX": "notices@body.internal" for body in ("DFE", "OFSTED", "NSPCC")},
-        "BACKUP_RECOVERY_KEY_FILE": str(tmp_path / "offline" / "recovery.key.public"),
-    }
-    example = systemd.HERE / "settings" / "lockgate.env"
-    table = "".join(re.findall(r"\n\|.*", (PROJECT / "docs" / PAGE).read_text()))
-    asked = re.findall(r"LOCKGATE_(\w+)", table)
-    assert set(asked) <= set(re.findall(r"LOCKGATE_(\w+)=", example.read_text()))
+    given = tomllib.loads(typed(PAGE, "2.", "toml").replace("Not asked for:", ""))
+    given |= dict.fromkeys(("certificate", "certificate_key"), str(tmp_path / "relay.pem"))
+    given["backup_recovery_key_file"] = str(tmp_path / "offline" / "recovery.key.public")
     with (
         FakeClamd() as clamd,
         tempfile.TemporaryDirectory(dir="/dev/shm") as second_disk,
     ):
         yield {
             **clear_settings(),
-            **systemd.given(example),
-            **{f"LOCKGATE_{name}": values[name] for name in asked},
+            **gather_variables(LIVE, given, {}, None),
             # The folders, ports and servers of this test, in place of the machine's.
-            "LOCKGATE_BASE_URL": values["BASE_URL"],
-            "LOCKGATE_MAIL_URL": values["MAIL_URL"],
+            "LOCKGATE_BASE_URL": f"http://127.0.0.1:{port}",
+            "LOCKGATE_MAIL_URL": f"smtp://127.0.0.1:{mail.port}",
             "LOCKGATE_DATA_DIR": str(tmp_path / "data"),
             "LOCKGATE_ROOT_PASSPHRASE_FILE": str(passphrase),
             "LOCKGATE_KEYRING_MIRRORS": f"file://{second_disk}",
@@ -185,7 +170,7 @@ def test_the_root_key_still_opens_after_the_ceremony(shell, tmp_path):
     passphrase = Path(shell["LOCKGATE_ROOT_PASSPHRASE_FILE"])
     made = FileKeys.load_or_create(key, read_passphrase(passphrase)).root_id
     server = Ceremony(tmp_path / "server", shell)
-    assert re.findall(r"root-\w+", server.follow(find_steps(PAGE, "4."))) == [made, made]
+    assert re.findall(r"root-\w+", server.follow(find_steps(PAGE, "3."))) == [made, made]
     assert server.read_paper().startswith(passphrase.read_text())
     assert FileKeys.load_or_create(key, read_passphrase(passphrase)).root_id == made
 
@@ -196,15 +181,16 @@ def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tm
     """Its links to the ceremony are followed, and the site starts again after them."""
     offline, server = Ceremony(tmp_path / "offline", shell), Ceremony(tmp_path / "server", shell)
     offline.follow(find_steps(PAGE, "2."))
-    first = follow_step("3.", shell)
+    first = subprocess.check_output(
+        [sys.executable, "-m", "services.commands.setup.first_start"], env=shell, text=True
+    )
     with run_unit(shell, tmp_path / "first.log"):
-        follow_step("4.", shell)
-        server.follow(find_steps(PAGE, "4."))
+        server.follow(find_steps(PAGE, "3."))
     with run_unit(shell, tmp_path / "second.log"):
-        group = follow_step("5.", shell).partition("\nready for real records\n")[2]
+        group = follow_step("4.", shell).partition("\nready for real records\n")[2]
         assert "ok        newest backup" in group
         assert set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE)) <= {"HEIC pictures"}
-        assert "whole and authentic" in offline.follow(find_steps(PAGE, "5."))
+        assert "whole and authentic" in offline.follow(find_steps(PAGE, "4."))
         story = set_up_people(accept_invitation(first, "pat@example.org"), mail)
         story.fill_register()
         story.write_decision()

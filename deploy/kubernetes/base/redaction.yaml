@@ -232,7 +232,7 @@ spec:
         resources:
           requests:
             cpu: 100m
-            memory: 1Gi
+            memory: 2Gi
           limits:
             cpu: '2'
             memory: 4Gi

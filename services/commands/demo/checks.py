@@ -16,6 +16,7 @@ from services.commands.demo.files import CUSTODY, POLICE
 from services.commands.demo.pack import arrivals
 from services.commands.demo.story import READERS, UPLOADS, Story
 from services.redaction.proof.verify import verify_files
+from shared.adapters.mail_none import NO_MAIL
 from shared.runtime.compose import database_url
 from shared.settings import Settings
 
@@ -214,6 +215,8 @@ def _panel(settings: Settings, story: Story) -> Verdict:
     if story.mailed and not story.rehearsed:
         said = f"{story.mailed} message taken by the mail server; the mailbox is not seen from here"
         return Verdict(promise, story.mailed == 1, said)
+    if settings.mail_url == NO_MAIL:
+        return Verdict(promise, story.mailed == 1, f"{story.mailed} message made, and discarded")
     where = "message in the mail folder" if story.mailed else "pack received, receipt on record"
     return Verdict(promise, copies == 1, f"{copies} {where}")
 

@@ -110,6 +110,8 @@ def _of_storage(settings: Settings, service: str) -> Iterator[Check]:
 
 
 def _outside(settings: Settings, service: str) -> Iterator[Check]:
+    if settings.proxies and _of("intake", service):
+        yield outside.try_public_address(settings)
     if _of("intake", service):
         do = "docs/runbooks/antivirus-down.md"
         engine = tried("antivirus", partial(outside.antivirus, settings), do)
@@ -119,6 +121,8 @@ def _outside(settings: Settings, service: str) -> Iterator[Check]:
     if _of("notification", service):
         do = "docs/runbooks/delivery-parked.md"
         yield tried("mail", partial(outside.mail, settings), do)
+        if settings.mail_url.startswith("smtp") and not settings.panel_mailbox:
+            yield tried("mail for packs", partial(outside.try_mail_for_packs, settings), do)
         if settings.panel_mailbox:
             yield tried("panel", partial(outside.mailbox, settings), do)
         elif settings.panel_key_file is None and not service:  # apart it would not start

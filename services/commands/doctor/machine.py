@@ -33,7 +33,7 @@ _PRIVATE = (
     "data_dir", "database_password_file", "bus_password_file", "blobs_secret_key_file",
     "keys_secret_file", "root_passphrase_file", "keyring_secret_key_file", "mail_password_file",
     "mail_token_file", "pdf_certificate_file", "pdf_certificate_password_file",
-    "oidc_client_secret_file", "notify_key_file",
+    "oidc_client_secret_file", "notify_key_file", "mail_client_secret_file",
 )  # fmt: skip
 _PROBE_WORDS = "Seen at school"
 _HEIC_PROBE = Path(__file__).with_name("probe.heic")
@@ -58,7 +58,7 @@ def root_passphrase(settings: Settings) -> Iterator[Check]:
             "root key's passphrase",
             ATTENTION,
             "none is given; the root key file opens without one",
-            "set LOCKGATE_ROOT_PASSPHRASE_FILE before the first start, or keep the root key in a "
+            "set LOCKGATE_ROOT_PASSPHRASE_FILE with `lockgate keys set-passphrase`, or use a "
             "key server: docs/formats/root-keys.md",
         )
 

@@ -6,6 +6,7 @@ import base64
 import secrets
 import tempfile
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -16,9 +17,10 @@ from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.hosting.identity import of_service
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.http_client import open_session, unreachable
+from shared.adapters.mail_none import NO_MAIL
 from shared.adapters.mail_smtp import SmtpMail
 from shared.adapters.vault_http import HttpVault
-from shared.domain.errors import Invalid, Unavailable
+from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.ports.scanner import ScanResult, SkippingScanner
 from shared.ports.source import BytesSource
 from shared.runtime import compose
@@ -26,6 +28,7 @@ from shared.settings import Settings
 from shared.web.tokens import service_token
 
 _SECONDS = 5.0
+_MOUNTS = ("/", "/redaction/", "/library/", "/deliveries/")
 _OUTSIDER = "postmaster@example.org"
 """An address outside every organisation, to ask whether mail is relayed; it is sent nothing."""
 _HARMLESS = b"a harmless line\n"
@@ -42,6 +45,9 @@ def mail(settings: Settings) -> Check | str:
     sender = compose.open_mail(settings, SystemClock())
     if isinstance(sender, SmtpMail):
         return _relay(sender)
+    if settings.mail_url == NO_MAIL:
+        do = "the administrator adds each person, and hands over their link"
+        return Check("mail", ATTENTION, "discarded, as in a pilot; nobody is sent anything", do)
     folder = Path(urlsplit(settings.mail_url).path or settings.under_data("mail"))
     try:
         # The first mail makes the folder; an empty one would say that all were lost.
@@ -64,6 +70,46 @@ def _relay(sender: SmtpMail) -> Check | str:
         found = f"takes no recipient at example.org: {error.message} [{error.code}]"
         return Check("mail", ATTENTION, found, "have it relay to the domain of every agency")
     return "the mail server lets us in and would relay for us"
+
+
+def try_mail_for_packs(settings: Settings) -> Check | str:
+    """That the relay has verified TLS, which nothing needs until there is a mailbox for packs."""
+    sender = compose.open_mail(settings, SystemClock())
+    assert isinstance(sender, SmtpMail)
+    try:
+        with suppress(Invalid):  # the sender's own address need not have a mailbox
+            sender.greet(confidential=True)
+    except LockgateError as error:
+        do = "in LOCKGATE_MAIL_URL, call the relay by the name on its certificate"
+        return Check("mail for packs", ATTENTION, f"{error.message} [{error.code}]", do)
+    return "the mail server would take a pack over verified TLS"
+
+
+def try_public_address(settings: Settings) -> Check:
+    """That each service answers through the proxy. If none does, Lockgate may just be stopped."""
+    name, faults = "public address", dict[str, str]()
+    for mount in _MOUNTS:
+        address = f"{settings.base_url}{mount}api/v1/health"
+        fault = _find_fault(address, None)
+        if fault and settings.inner_ca:
+            fault = _find_fault(address, settings.inner_ca)
+        faults |= {mount: fault} if fault else {}
+    if not faults:
+        return Check(name, OK, "all four services answer there")
+    if len(faults) == len(_MOUNTS):
+        return Check(
+            name, ATTENTION, faults["/"], "start Lockgate, and check the name and the proxy"
+        )
+    return Check(name, BROKEN, " ".join(faults.values()), "correct the proxy: lockgate setup")
+
+
+def _find_fault(address: str, ca: str | None) -> str:
+    try:
+        with open_session(ca, direct=True) as session:
+            status = session.get(address, timeout=_SECONDS, allow_redirects=False).status_code
+    except OSError as error:
+        return unreachable(error, "site-unreachable", address).message
+    return "" if status == requests.codes.ok else f"{address} answers {status}."
 
 
 def antivirus(settings: Settings) -> Check:
@@ -129,7 +175,7 @@ def mailbox(settings: Settings) -> Check | str:
     if box.certificate:
         box.certificate()
     if not isinstance(sender, SmtpMail):
-        found = "a rehearsal: packs are written to the mail folder; the Panel hears of nothing"
+        found = "a rehearsal: packs go to no mail server; the Panel hears of nothing"
         do = "set LOCKGATE_MAIL_URL to your mail server, or LOCKGATE_REHEARSAL for every service"
         return Check("panel", ATTENTION, found, do)
     sender.greet(box.address, confidential=True)

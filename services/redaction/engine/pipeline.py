@@ -52,6 +52,7 @@ from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.audience import Audience, AudienceKind
 from shared.heap import give_back
+from shared.syscalls import create_memfd
 
 DPI = 150
 _SHEETS = frozenset(("xlsx", "csv"))
@@ -167,7 +168,7 @@ def build(
     if witness is not None:
         witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
     # A buffer that grows moves through the heap and leaves half its size behind there.
-    with os.fdopen(os.memfd_create("edition", os.MFD_CLOEXEC), "w+b") as out:
+    with os.fdopen(create_memfd("edition"), "w+b") as out:
         build_page_edition(
             reading,
             made,
@@ -387,7 +388,7 @@ def _evidence(witness: Evidence | None, given: list[int]) -> dict[str, Any]:
 
 def _in_memory(content: bytes) -> int:
     """An anonymous file in memory, at its start."""
-    handle = os.memfd_create("edition", os.MFD_CLOEXEC)
+    handle = create_memfd("edition")
     with os.fdopen(os.dup(handle), "wb") as file:
         file.write(content)
     os.lseek(handle, 0, os.SEEK_SET)

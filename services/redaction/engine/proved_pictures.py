@@ -17,6 +17,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.encode import EncodedImage
 from services.redaction.editions.figures import Figure
+from shared.syscalls import create_memfd
 
 _DOTS_TO_A_POINT = 300 / 72
 _MOST_DOTS = 60_000_000  # of all the pictures in one copy
@@ -45,7 +46,7 @@ class ProvedPictures:
     """
 
     def __init__(self) -> None:
-        self._file = os.fdopen(os.memfd_create("pictures", os.MFD_CLOEXEC), "w+b")
+        self._file = os.fdopen(create_memfd("pictures"), "w+b")
         self.words: dict[str, int] = {}  # that the copy must have
         self._copies: dict[int, tuple[int, int]] = {}
         self._shown: dict[int, tuple[int, int]] = {}

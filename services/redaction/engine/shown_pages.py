@@ -23,6 +23,7 @@ from services.redaction.editions.pixels import as_image
 from services.redaction.engine.verifier_requests import ask_verifier
 from services.redaction.readers.host.client import RenderedPage
 from shared.ports.source import Source
+from shared.syscalls import create_memfd
 
 MOST_BYTES = 1024 * 1024 * 1024
 _TOGETHER = 48  # pages to one run of the verifier, which has a limit of time
@@ -58,7 +59,7 @@ class ShownPages:
         """The descriptor of the file in memory, which is closed with its last holder."""
         with self.lock:
             if self._handle is None:
-                self._handle = os.memfd_create("pages", os.MFD_CLOEXEC)
+                self._handle = create_memfd("pages")
                 weakref.finalize(self, os.close, self._handle)
             return self._handle
 

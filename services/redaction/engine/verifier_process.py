@@ -26,7 +26,8 @@ from services.redaction.proof.fork_wire import (
     NUMBER,
     REQUEST,
 )
-from shared.priority import pass_on_priority
+from shared.cores import count_cores
+from shared.priority import pass_on_priority, raise_oom_score
 
 _ENDING_SECONDS = 5.0
 _ENVIRONMENT = {
@@ -53,7 +54,11 @@ class _ForkServer:
                     stdout=subprocess.DEVNULL,
                     stderr=subprocess.DEVNULL,
                     cwd=Path(__file__).resolve().parents[3],
-                    env={"PATH": os.environ.get("PATH", os.defpath), **_ENVIRONMENT},
+                    env={
+                        "PATH": os.environ.get("PATH", os.defpath),
+                        "LOCKGATE_CORES": str(count_cores()),
+                        **_ENVIRONMENT,
+                    },
                     start_new_session=True,  # Ctrl-C is for the service, which finishes its work
                 )
             except OSError:
@@ -61,6 +66,7 @@ class _ForkServer:
                 raise
         weakref.finalize(self, _put_down, self.process, self._control, os.getpid())
         pass_on_priority(self.process.pid)
+        raise_oom_score(self.process.pid)
 
     def ask(self, order: bytes, handles: Sequence[int], seconds: float) -> int | None:
         """The server's answer; None, and the server is gone, when it gives none."""

@@ -42,7 +42,9 @@ from services.redaction.proof.search import View
 from services.redaction.proof.signature import signature_of
 from services.redaction.proof.specimen import Line, reads_alike
 from services.redaction.proof.views import Found, Unreadable
+from shared.cores import count_cores
 from shared.domain.errors import Unavailable
+from shared.syscalls import create_memfd
 
 DPI = 150
 _SPECIMEN_DPI = 150
@@ -266,7 +268,7 @@ def read_all(
 
     Each picture is read as it stands; a ``whole`` page that may lie askew in every position.
     """
-    lanes = 1 if engine == MODELS else os.cpu_count() or 1
+    lanes = 1 if engine == MODELS else count_cores()
     with ThreadPoolExecutor(lanes) as pool:
         waiting: deque[Future[list[list[Read] | None]]] = deque()
         while batch := list(islice(pictures, _TOGETHER)):
@@ -547,7 +549,7 @@ def _portable(picture: Image.Image) -> bytes:
 
 
 def _in_memory(data: bytes) -> int:
-    handle = os.memfd_create("page", os.MFD_CLOEXEC)
+    handle = create_memfd("page")
     with os.fdopen(os.dup(handle), "wb") as file:
         file.write(data)
     return handle

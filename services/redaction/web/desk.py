@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -49,6 +50,7 @@ from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.rules.case_secrets import get_version
 from services.redaction.handlers.rules.reconciling import catch_up
 from services.redaction.readers.host.client import RenderedPage, render_pages
+from shared.cores import count_cores
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -60,6 +62,8 @@ from shared.ports.vault import Actor, Vault
 from shared.web.guard import identity, may
 
 _CHANGED = "The decisions changed while you were reading. Look at what changed, then approve."
+
+_DRAWINGS = threading.Semaphore(count_cores() + 1)  # each can take 170 MB
 
 
 @dataclass(frozen=True, slots=True)
@@ -199,7 +203,8 @@ class Desk:
             raise Invalid("page-missing", "There is no such page.")
         actor = Actor(identity().actor, "review", str(page))
         source = self.vault.open(item.object, source_context(item), actor)
-        [drawn] = render_pages(self.sandbox, source, dpi, (page,))
+        with _DRAWINGS:
+            [drawn] = render_pages(self.sandbox, source, dpi, (page,))
         return drawn
 
     def preview(self, item: Item, reading: Reading, audience: Audience) -> list[Replacement]:

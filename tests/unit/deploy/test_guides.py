@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 import shutil
 import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -18,6 +20,7 @@ import pytest
 
 from services.commands.demo.free_port import free_port
 from services.commands.prepare.certificates import authority, certify
+from services.commands.setup.configuration import CLAMD
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings, load_settings
 from tests.builders.project import PROJECT, resolve_command, typed
@@ -153,6 +156,56 @@ def root(tmp_path: Path) -> Callable[[str], str]:
     return lambda script: act(OWN_LAYERS + script)
 
 
+SETUP = f"{sys.executable} -m services.cli setup --yes --no-start --answers /etc/answers.toml"
+
+
+@pytest.fixture
+def made(root: Callable[[str], str]) -> str:
+    """A script that sets a site up with the runbook's answers; its last line is the command."""
+    if not (CLAMD.exists() and shutil.which("nginx")):
+        pytest.skip("needs nginx and clamd")
+    if root(f"runuser -u nobody -- {sys.executable} -c 'import click' || echo no"):
+        pytest.skip("needs a Python that other users can run")
+    answers = typed("runbooks/install.md", "2.", "toml").partition("Not asked")[0]
+    return f"""touch /etc/ssl/site.pem /etc/ssl/site.key
+        echo {shlex.quote(answers)} > /etc/answers.toml
+        {SETUP} > /etc/said"""
+
+
+def test_a_pilot_sends_nothing_and_the_live_site_begins_empty(made, root):
+    """The proxy reaches the one port, clamd works in memory, and a live site takes no pilot."""
+    shown = (
+        "deploy/systemd/shell.sh lockgate -c 'env; cat $LOCKGATE_ROOT_PASSPHRASE_FILE'; echo ---"
+    )
+    pilot, live, rest = root(f"""unset SCRIPT; {made} --pilot; {shown}
+        printf 'https_proxy = "http://proxy:1"\\nssl_cert_file = "/etc/ssl/site.pem"' >> /etc/answers.toml
+        {SETUP}; {shown}
+        cat /etc/nginx/conf.d/lockgate.conf {CLAMD}; {SETUP} --pilot 2>&1 || true
+    """).split("---\n", 2)
+    assert {"LOCKGATE_MAIL_URL=none:", "LOCKGATE_DATA_DIR=/var/lib/lockgate-pilot"} <= set(
+        pilot.splitlines()
+    )
+    assert "reviews@panel" not in pilot
+    assert {
+        "HTTPS_PROXY=http://proxy:1",
+        "SSL_CERT_FILE=/etc/ssl/site.pem",
+        "LOCKGATE_DATA_DIR=/var/lib/lockgate",
+    } <= set(live.splitlines())
+    assert "/invitations/" in live
+    assert "REHEARSAL" not in live
+    assert pilot.split()[-1] != live.split()[-1]
+    assert set(re.findall(r"127.0.0.1:(\d+)", rest)) == {"8080"}
+    assert re.findall(r"TemporaryDirectory (.*)", rest) == ["/dev/shm"]
+    assert "has a live site" in rest
+
+
+def test_a_site_upgrades_from_a_release():
+    """It was unpacked, so it has nothing to pull."""
+    unpack = only(typed("runbooks/install.md", "1."), "tar ")
+    assert unpack
+    assert unpack in typed("runbooks/upgrade.md", "On one machine")
+
+
 def settings_in(said: str, monkeypatch: pytest.MonkeyPatch) -> Settings:
     """The settings that a shell has, by what `env` says there."""
     for name, value in re.findall(r"^(LOCKGATE_\w+)=(.*)$", said, re.MULTILINE):
@@ -161,10 +214,9 @@ def settings_in(said: str, monkeypatch: pytest.MonkeyPatch) -> Settings:
 
 
 def test_the_shell_of_the_runbooks_has_what_root_made(
-    root: Callable[[str], str], monkeypatch: pytest.MonkeyPatch
+    made: str, root: Callable[[str], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Lockgate's user there has the settings, reads the passphrase and writes to every folder."""
-    made = typed("runbooks/install.md", "2. User, folders and settings")
     looked = """
         id -un; pwd; env
         test "$(wc -c < "$LOCKGATE_ROOT_PASSPHRASE_FILE")" -gt 32
@@ -173,23 +225,23 @@ def test_the_shell_of_the_runbooks_has_what_root_made(
     said = root(f"{made}\ndeploy/systemd/shell.sh lockgate -euc '{looked}'")
     assert said.startswith("lockgate\n/opt/lockgate\n")
     settings = settings_in(said, monkeypatch)
-    assert settings.base_url == "https://lockgate.example"
+    assert settings.base_url == "https://reviews.wharfe.example"
     assert settings.data_dir == Path("/var/lib/lockgate")
 
 
-def test_following_the_runbook_again_keeps_the_secrets(root: Callable[[str], str]) -> None:
-    """A new passphrase would lock the root key. A person's shell goes on after an error."""
-    made = typed("runbooks/install.md", "2. User, folders and settings")
-    kept = "sha256sum /etc/lockgate/*"
-    said = root(f"{made}\necho >> /etc/lockgate/lockgate.env; {kept}; echo; set +e\n{made}\n{kept}")
+def test_following_the_runbook_again_keeps_the_secrets(
+    made: str, root: Callable[[str], str]
+) -> None:
+    """A new passphrase would lock the root key."""
+    kept = "sha256sum /etc/lockgate/* /var/lib/lockgate/keys/root.key"
+    said = root(f"{made}\n{kept}; echo\n{made}\n{kept}")
     before, after = said.strip().split("\n\n")
     assert "root.passphrase" in before
     assert after == before
 
 
-def test_an_overwritten_passphrase_is_put_back(root: Callable[[str], str]) -> None:
+def test_an_overwritten_passphrase_is_put_back(made: str, root: Callable[[str], str]) -> None:
     """From the copy that systemd holds for the running service, which a folder stands for here."""
-    made = typed("runbooks/install.md", "2. User, folders and settings")
     mended = typed("runbooks/lost-root-key.md", "The passphrase file was overwritten")
     said = root(f"""{made}
         mount -t tmpfs run /run
@@ -202,9 +254,10 @@ def test_an_overwritten_passphrase_is_put_back(root: Callable[[str], str]) -> No
     assert now == first
 
 
-def test_the_shell_reads_quoted_settings_as_systemd_does(root: Callable[[str], str]) -> None:
+def test_the_shell_reads_quoted_settings_as_systemd_does(
+    made: str, root: Callable[[str], str]
+) -> None:
     """One pair of quotes around a value is not part of it; any others are."""
-    made = typed("runbooks/install.md", "2. User, folders and settings")
     given = "LOCKGATE_A=\"a b\"\nLOCKGATE_B='c'\nLOCKGATE_C=d'e'\n"
     said = root(f"""{made}
         cat >> /etc/lockgate/lockgate.env <<'END'\n{given}END

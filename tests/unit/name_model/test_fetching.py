@@ -9,6 +9,7 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from types import SimpleNamespace
 
 import pytest
 from click.testing import CliRunner
@@ -49,12 +50,21 @@ class Hub(BaseHTTPRequestHandler):
         if isinstance(fault, int):
             self.send_error(fault)
             return
+        if isinstance(fault, tuple):
+            self.send_response(fault[0])
+            self.send_header(*fault[1:])
+            self.end_headers()
+            return
         start *= fault != "no-ranges"
         content = (self.server.source / name).read_bytes()[start:]
         self.send_response(206 if start else 200)
         self.send_header("Content-Length", str(len(content)))
         self.end_headers()
         self.wfile.write(content[: 1 << 20] if fault == "cut" else content)
+
+    def do_CONNECT(self):
+        """As a proxy, refuse with the next fault."""
+        self.send_error(self.server.faults[0])
 
     def log_message(self, *_):
         """Nothing is logged."""
@@ -173,3 +183,44 @@ def test_a_fetch_that_is_killed_leaves_the_model_whole_or_absent(hub, settings, 
     assert fetch().exit_code == 0
     assert find_installed(settings.models_dir)
     assert len(list(settings.models_dir.iterdir())) == 2
+
+
+_ONWARD = (302, "Location", "https://downloads.invalid/weights")
+
+
+@pytest.mark.parametrize(
+    ("faults", "said"),
+    [
+        ([_ONWARD, 407], ("downloads.invalid", "407", "sign in")),
+        ([_ONWARD, 403], ("downloads.invalid", "403", "allow")),
+        ([403], ("127.0.0.1", "403", "allow")),
+        ([(200, "Content-Type", "text/html")], ("127.0.0.1", "200", "web page")),
+    ],
+)
+def test_a_proxys_refusal_names_the_host_the_status_and_the_cure(
+    hub, settings, monkeypatch, faults, said
+):
+    """The hub is the proxy too."""
+    hub.faults = list(faults)
+    monkeypatch.setenv("https_proxy", hub.url)
+    output = fetch().output
+    assert all(one in output for one in said), output
+
+
+def test_it_waits_as_long_as_it_is_told(hub, settings, monkeypatch):
+    """By Retry-After."""
+    hub.faults, waited = [(429, "Retry-After", "10")], []
+    monkeypatch.setattr(fetching, "time", SimpleNamespace(sleep=waited.append))
+    assert (fetch().exit_code, waited) == (0, [10])
+
+
+def test_the_next_run_goes_on_after_an_outage(hub, settings):
+    """From the byte that was reached."""
+    hub.faults = ["cut", 503, 503]
+    assert [fetch().exit_code, fetch().exit_code, hub.asked[-1][1]] == [1, 0, 1 << 20]
+
+
+def test_a_mistyped_file_of_authorities_is_named(hub, settings, monkeypatch):
+    """It is no fault of the models' folder."""
+    monkeypatch.setenv("REQUESTS_CA_BUNDLE", "/no/such.pem")
+    assert "REQUESTS_CA_BUNDLE" in fetch("--hub", hub.url.replace("http", "https")).output

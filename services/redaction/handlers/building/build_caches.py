@@ -22,6 +22,7 @@ from services.redaction.handlers.documents.reviews import reading_context
 from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, Vault
+from shared.syscalls import create_memfd
 
 _ROOT = Path(__file__).resolve().parents[4]
 _CODE = ("services/redaction/**/*.py", "shared/*.py", "shared/domain/*.py")
@@ -48,7 +49,7 @@ class SealedBuildCache:
         self._sealed_proofs: set[str] = set()
         self._places: dict[str, tuple[int, int]] = {}
         self._fetched_size = 0
-        self._file = os.fdopen(os.memfd_create("built", os.MFD_CLOEXEC), "w+b")
+        self._file = os.fdopen(create_memfd("built"), "w+b")
 
     def __enter__(self) -> Self:
         """Itself."""

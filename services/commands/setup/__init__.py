@@ -1,0 +1,1 @@
+"""``lockgate setup``: a whole site on one Debian machine."""

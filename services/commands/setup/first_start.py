@@ -1,0 +1,35 @@
+"""Makes a site's databases and root key, and invites its administrator; run as Lockgate's user."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+import click
+
+from services.commands.add_administrator import front_desk, invite_administrator, reset_link
+from services.intake.people.handlers.colleagues import find_account
+from services.intake.people.records import Person
+from shared.domain.errors import LockgateError
+from shared.settings import Settings, load_settings
+
+
+def _invite(settings: Settings, name: str, email: str) -> str:
+    """A new link each time until somebody has used one. No account is ever reset."""
+    with front_desk(settings) as desk, desk.uow_factory() as uow:
+        people, is_known = uow.find(Person), find_account(email, uow, desk)
+    if any(one.password_hash for one in people):
+        return f"Sign in at {settings.base_url}"
+    link = reset_link(settings, email) if is_known else invite_administrator(settings, name, email)
+    return f"The administrator's invitation, which works once: {link}"
+
+
+if __name__ == "__main__":
+    try:
+        click.echo(
+            _invite(
+                load_settings(), os.environ["ADMINISTRATOR_NAME"], os.environ["ADMINISTRATOR_EMAIL"]
+            )
+        )
+    except LockgateError as error:
+        sys.exit(f"{error.message} [{error.code}]")
