@@ -77,7 +77,7 @@ def build() -> int:
         name = "lockgate" if target == "lockgate" else f"lockgate-{target}"
         extras = _given("EXTRAS", OCR)
         arguments = [f"--build-arg=EXTRAS={extras}"] if target == "lockgate" else []
-        passed = ("BASE_IMAGE", "MODEL", "HF_ENDPOINT") if target == "lockgate" else ("BASE_IMAGE",)
+        passed = ("BASE_IMAGE", "AUTHORITY", *(("MODEL", "HF_ENDPOINT") if arguments else ()))
         arguments += [f"--build-arg={one}={value}" for one in passed if (value := _given(one))]
         if not sys.stdout.isatty():  # a person sees how far the model's download is
             arguments.append("--quiet")
