@@ -8,6 +8,7 @@ from __future__ import annotations
 import atexit
 import os
 import threading
+import time
 import weakref
 from collections.abc import Callable, Generator, Iterator
 from typing import cast
@@ -19,7 +20,29 @@ from shared.ports.source import BytesSource, Source
 Start = Callable[[Source], Iterator[Frame]]
 """Runs the program in a sandbox, on a source that holds no bytes and hands out the questions."""
 
+_IDLE_SECONDS = 300.0
 _QUESTIONS = 500  # for one process, whose limits hold for all of them together
+
+
+class IdleTimer:
+    """Calls ``end`` when it has not been restarted for five minutes."""
+
+    def __init__(self, end: Callable[[], None]) -> None:
+        self._end, self._due = end, 0.0
+        self._thread: threading.Thread | None = None
+
+    def restart(self) -> None:
+        """Note that there was work."""
+        self._due = time.monotonic() + _IDLE_SECONDS
+        if not ((running := self._thread) and running.is_alive()):
+            self._thread = thread = threading.Thread(target=self._wait, name="idle", daemon=True)
+            thread.start()
+
+    def _wait(self) -> None:
+        while (left := self._due - time.monotonic()) > 0:
+            time.sleep(left)
+        self._thread = None
+        self._end()
 
 
 class _Questions(BytesSource):
@@ -93,6 +116,7 @@ class SandboxPool:
         answer = worker.ask(question)
         if worker.left:
             self._idle.append(worker)
+            _idle_timer.restart()
         else:
             worker.close()
         return answer
@@ -120,4 +144,5 @@ def _close_pools() -> None:
         pool.close()
 
 
+_idle_timer = IdleTimer(_close_pools)
 os.register_at_fork(after_in_child=_disown_workers)

@@ -12,6 +12,7 @@ A message whose consumers keep dying is claimed only when it is alone (``crash_i
 from __future__ import annotations
 
 import threading
+import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -39,6 +40,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects import postgresql, sqlite
 
+from shared.adapters._polling import choose_pause
 from shared.adapters.columns import TEXT
 from shared.adapters.crash_isolation import Isolation
 from shared.adapters.db import (
@@ -184,6 +186,7 @@ class SqlBus:
         self._poll = poll_seconds
         self._news = threading.Condition()
         self._changes = 0
+        self._last_news = time.monotonic()
         self._watchers: dict[str, Callable[[], None]] = {}
 
     # --- sending ------------------------------------------------------------------------------
@@ -305,7 +308,7 @@ class SqlBus:
 
         while True:
             with self._news:
-                self._news.wait_for(over, timeout=self._poll)
+                self._news.wait_for(over, choose_pause(self._engine, self._poll, self._last_news))
                 seen = self._changes
             if stop.is_set():
                 return
@@ -317,6 +320,7 @@ class SqlBus:
         """Wake this process's consumers: there may be a message for them."""
         with self._news:
             self._changes += 1
+            self._last_news = time.monotonic()
             self._news.notify_all()
 
     def _claim(self, queue: str, suspect: _Suspect | None = None) -> _Claim | _Suspect | None:

@@ -7,12 +7,14 @@ has lost its disk (``send_again``).
 from __future__ import annotations
 
 import threading
+import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
 
 from sqlalchemy import Connection, Engine, Table, bindparam, func, select, text, update
 
+from shared.adapters._polling import choose_pause
 from shared.adapters.db import read_committed, reading, writing
 from shared.adapters.statements import plain_insert
 from shared.contracts.envelope import Event, to_bytes
@@ -43,6 +45,7 @@ class SqlOutbox:
         )
         self._news = threading.Condition()
         self._committed = 0
+        self._last_news = time.monotonic()
         self._seen = 0
         self._watchers: list[Callable[[], None]] = []
 
@@ -64,6 +67,7 @@ class SqlOutbox:
         """Wake whoever waits: something was committed."""
         with self._news:
             self._committed += 1
+            self._last_news = time.monotonic()
             self._news.notify_all()
         for wake in self._watchers:
             wake()
@@ -73,9 +77,12 @@ class SqlOutbox:
         self._watchers.append(wake)
 
     def wait(self, seconds: float) -> None:
-        """Return when something was committed since the last wait, or after ``seconds``."""
+        """Return when something was committed since the last wait, or when it is time to look."""
         with self._news:
-            self._news.wait_for(lambda: self._committed != self._seen, timeout=seconds)
+            self._news.wait_for(
+                lambda: self._committed != self._seen,
+                choose_pause(self._engine, seconds, self._last_news),
+            )
             self._seen = self._committed
 
     @contextmanager

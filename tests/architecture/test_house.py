@@ -24,6 +24,10 @@ MAY_READ_ENVIRONMENT = {
     "services/redaction/readers/recognition/ppocr/program.py",
     "services/redaction/ner/program.py",
     "services/commands/demo/command.py",
+    "services/commands/setup/first_start.py",
+    "services/redaction/proof/_libtesseract.py",
+    "services/cli.py",
+    "shared/cores.py",
 }
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 

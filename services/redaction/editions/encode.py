@@ -35,17 +35,23 @@ class EncodedImage:
     filter: str
 
 
-def encode_image(image: Image.Image, *, drawn: bool = False) -> EncodedImage:
+def encode_image(image: Image.Image, *, drawn: bool = False, typed: bool = False) -> EncodedImage:
     """Pure black and white losslessly at one bit, anything else as a fresh JPEG.
 
     A page that was ``drawn`` from letters and lines, and has little else, is kept in four shades:
-    sharper than a JPEG and a quarter of its size.
+    sharper than a JPEG and a quarter of its size. A ``typed`` one of flat colours gets a palette.
 
     What is nearly black becomes black and what is nearly white white: a felt pen or correcting
     fluid on a scan leaves differences that nobody sees and a stretch of contrast brings back.
     """
     wide, high = image.size
     if image.mode == "RGB" and tinted(image):
+        from services.redaction.editions._palette import index_page  # noqa: PLC0415 - loads OpenCV
+
+        if typed and (indexed := index_page(image, image.point(_TRACELESS * 3))):
+            palette, points = indexed
+            colours = f"[/Indexed /DeviceRGB {len(palette) // 3 - 1} <{palette.hex().upper()}>]"
+            return EncodedImage(zlib.compress(points, 6), wide, high, colours, 8, "FlateDecode")
         return EncodedImage(_jpeg(image), wide, high, "/DeviceRGB", 8, "DCTDecode")
     grey = image.convert("L") if image.mode == "RGB" else image
     box = ImageChops.invert(grey).getbbox() or (0, 0, 1, 1)

@@ -128,7 +128,7 @@ def _build_pages(
         drawn = page.source is PageSource.TEXT and not _shows_picture(reading, page, regions)
         tagged = list(tag_layer(reading.blocks, placed))
         tags, words = [own for own, _ in tagged], [some for _, some in tagged]
-        image = encode_image(canvas.image, drawn=drawn)
+        image = encode_image(canvas.image, drawn=drawn, typed=page.source is PageSource.TEXT)
         built = BuiltPage(image, words, tags, canvas.list_changes(page.number))
         if cache:
             cache.put(keys[page.number], built.dump())

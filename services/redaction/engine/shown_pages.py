@@ -17,7 +17,9 @@ from dataclasses import asdict, dataclass, replace
 from itertools import chain
 from typing import Any
 
-from services.redaction.domain.reading import Page, PageSource, Reading
+from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.reading import Page, PageSource, Reading, Word
+from services.redaction.domain.recognised import overlaps
 from services.redaction.editions.faint import without_faint
 from services.redaction.editions.pixels import as_image
 from services.redaction.engine.verifier_requests import ask_verifier
@@ -97,14 +99,19 @@ class ShownPages:
         for one in drawn:
             if one.number in scanned:
                 self.add(show_page(one, scanned[one.number], reading))
-        self.read(list(scanned), models=may_use_models(reading))
+        self.read(list(scanned), models=may_use_models(reading), reading=reading)
 
-    def read(self, numbers: list[int], *, models: bool) -> None:
+    def read(self, numbers: list[int], *, models: bool, reading: Reading | None = None) -> None:
         """Have the verifier read those of these pages that are held and that it has not read."""
         with self.lock:
             due = [at for at in numbers if at in self and not self._pages[at].reading]
             for first in range(0, len(due), _TOGETHER):
                 pages = [self.describe(number) for number in due[first : first + _TOGETHER]]
+                if reading:
+                    pages = [
+                        one | {"words": _list_typed(reading, one["number"], one["dpi"])}
+                        for one in pages
+                    ]
                 request = {"read": {"fd": 0, "pages": pages, "models": models}}
                 answer = ask_verifier(request, [self.handle()], pages=True)
                 for number, read in answer["readings"].items():
@@ -137,6 +144,32 @@ class ShownPages:
             file.write(data)
         self._size += len(data)
         return at
+
+
+def _list_typed(reading: Reading, number: int, dpi: float) -> list[list[str | float]]:
+    """The words of the lines that are wholly the file's own text, and touch no picture."""
+    page = next(one for one in reading.pages if one.number == number)
+    if page.source is not PageSource.TEXT or reading.notes is None:  # older ones do not tell
+        return []
+    others = merge_ranges([*reading.recognised, *reading.notes, *reading.blacked_out])
+    spots = [one for one in reading.spots if one.page == number]
+    mixed = {
+        word.line
+        for word in page.words
+        if overlaps(others, word.start, word.end)
+        or any(
+            s.x0 < word.x1 and word.x0 < s.x1 and s.y0 < word.y1 and word.y0 < s.y1 for s in spots
+        )
+    }
+    return [
+        describe_word(reading.text, one, dpi / 72) for one in page.words if one.line not in mixed
+    ]
+
+
+def describe_word(text: str, word: Word, scale: float) -> list[str | float]:
+    """A word as the verifier's evidence has it."""
+    edges = (round(edge * scale, 1) for edge in (word.x0, word.y0, word.x1, word.y1))
+    return [text[word.start : word.end], *edges, word.line]
 
 
 def extract_readings(dumped: Source) -> dict[int, str]:

@@ -28,6 +28,7 @@ from services.redaction.proof.fork_wire import (
 )
 from shared.cores import count_cores
 from shared.priority import pass_on_priority, raise_oom_score
+from shared.sandbox_pool import IdleTimer
 
 _ENDING_SECONDS = 5.0
 _ENVIRONMENT = {
@@ -102,6 +103,7 @@ def run(
     """
     deadline = time.monotonic() + seconds
     server = _server()
+    _idle_timer.restart()
     channel, theirs = socket.socketpair()
     with channel:
         with theirs:
@@ -120,6 +122,9 @@ def close() -> None:
     """Ends the fork server once no verifier runs; the next run starts another."""
     with _lock:
         _current.clear()
+
+
+_idle_timer = IdleTimer(close)
 
 
 def _server() -> _ForkServer:

@@ -14,6 +14,7 @@ from services.redaction.domain.recognised import Range, overlaps
 from services.redaction.engine.shown_pages import (
     MOST_BYTES,
     ShownPages,
+    describe_word,
     list_scanned_pages,
     may_use_models,
 )
@@ -76,7 +77,7 @@ class Witness:
             return
         scale, scanned = self.shown.describe(number)["dpi"] / 72, number in self._scanned
         typed = () if scanned else (one for one in known.words if not is_note(one, self._notes))
-        words = [_noted(reading.text, word, scale) for word in typed]
+        words = [describe_word(reading.text, word, scale) for word in typed]
         self.pages.append({"number": number, "words": words})
         self._kept[number] = [
             _widen(word, scale)
@@ -106,11 +107,6 @@ class Witness:
     def close(self) -> None:
         """Forget everything."""
         self.pages, self._changes, self._known, self.shown = [], [], {}, ShownPages(0)
-
-
-def _noted(text: str, word: Word, scale: float) -> list[str | float]:
-    edges = (round(edge * scale, 1) for edge in (word.x0, word.y0, word.x1, word.y1))
-    return [text[word.start : word.end], *edges, word.line]
 
 
 def _widen(word: Word, scale: float) -> PixelBox:

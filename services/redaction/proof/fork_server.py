@@ -26,6 +26,7 @@ from PIL import Image
 
 from services.redaction.proof import ocr, planting
 from services.redaction.proof.__main__ import NEW_OBJECTS, main
+from services.redaction.proof._libtesseract import load_library
 from services.redaction.proof.control import run_pixel_control
 from services.redaction.proof.fork_wire import END, FORK_FOR_PAGES, FORK_FOR_PDF, HANDLE, NUMBER
 from services.redaction.proof.reference_glyphs import read_reference
@@ -49,6 +50,8 @@ def serve(control: socket.socket) -> None:
                 children.remove(pid)
                 control.send(NUMBER.pack(_end(pid)))
                 continue
+            if order in {FORK_FOR_PDF, FORK_FOR_PAGES} - prepared:
+                load_library(ocr.available())
             if order == FORK_FOR_PDF and order not in prepared:
                 known = _reference()
                 _warm_up()

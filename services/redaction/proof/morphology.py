@@ -3,17 +3,14 @@
 from __future__ import annotations
 
 import math
-import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from PIL import Image, ImageChops
+from PIL import Image
 
 Box = tuple[int, int, int, int]
-_Run = tuple[int, int, int]  # row, first column, column after the last
 _SMALL = 160  # points: enough to tell a degree
-_INKED = re.compile(rb"[^\0]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,12 +29,12 @@ def above(picture: Image.Image, level: float) -> Image.Image:
 
 def dilate(ink: Image.Image, across: int, down: int) -> Image.Image:
     """Each point as the lightest of those so far to either side of it."""
-    return _spread(ink, across, down, ImageChops.lighter)
+    return _spread(ink, across, down, lightest=True)
 
 
 def erode(ink: Image.Image, across: int, down: int) -> Image.Image:
     """Each point as the darkest of those so far to either side of it."""
-    return _spread(ink, across, down, ImageChops.darker)
+    return _spread(ink, across, down, lightest=False)
 
 
 def opening(ink: Image.Image, across: int, down: int) -> Image.Image:
@@ -57,34 +54,20 @@ def enlarged(small: Image.Image, by: tuple[int, int], size: tuple[int, int]) -> 
 
 def connected_components(ink: Image.Image, least: int) -> Iterator[Component]:
     """Every piece of ink that hangs together and is at least so many points high."""
-    pixels, wide = ink.tobytes(), ink.width
-    runs: list[_Run] = []
-    leader: list[int] = []
+    import cv2  # noqa: PLC0415 - most typeset copies need neither
+    import numpy as np  # noqa: PLC0415
 
-    def first(at: int) -> int:
-        while leader[at] != at:
-            leader[at] = leader[leader[at]]
-            at = leader[at]
-        return at
-
-    over = 0
-    for row in range(ink.height):
-        begun = len(runs)
-        for hit in _INKED.finditer(pixels[row * wide : (row + 1) * wide]):
-            start, end = hit.span()
-            leader.append(len(runs))
-            while over < begun and runs[over][2] < start:
-                over += 1
-            for other in range(over, begun):
-                if runs[other][1] > end:
-                    break
-                leader[first(len(runs))] = first(other)
-            runs.append((row, start, end))
-        over = begun
-    together: dict[int, list[_Run]] = {}
-    for at, run in enumerate(runs):
-        together.setdefault(first(at), []).append(run)
-    return (_component(own) for own in together.values() if own[-1][0] - own[0][0] + 1 >= least)
+    if ink.getbbox() is None:
+        return
+    _, labels, sizes, _ = cv2.connectedComponentsWithStatsWithAlgorithm(
+        np.asarray(ink), 8, cv2.CV_32S, cv2.CCL_SAUF
+    )
+    for label, (left, top, wide, high, _) in enumerate(sizes.tolist()):
+        if label and high >= least:
+            own = labels[top : top + high, left : left + wide] == label
+            yield _measure_axis(
+                (left, top, left + wide, top + high), cv2.moments(own.view(np.uint8))
+            )
 
 
 def spans(profile: Sequence[int], gap: int) -> Iterator[tuple[int, int]]:
@@ -112,10 +95,18 @@ def direction(ink: Image.Image) -> float:
     Roughly, where it crowds into the fewest rows; exactly, where these have the sharpest edges.
     Edges alone would settle on the stems of the letters.
     """
-    small = ink.reduce(max(1, max(ink.size) // _SMALL))
+    import cv2  # noqa: PLC0415 - as above
+    import numpy as np  # noqa: PLC0415
+
+    small = np.asarray(ink.reduce(max(1, max(ink.size) // _SMALL)))
+    size = np.array(small.shape[::-1])
 
     def rows(degrees: float) -> list[float]:
-        return [0, *profile(small.rotate(degrees, Image.Resampling.BILINEAR, expand=True)), 0]
+        turn = cv2.getRotationMatrix2D((size - 1) / 2, degrees, 1)
+        margin = np.ceil((np.abs(turn[:, :2]) @ size - size) / 2)
+        turn[:, 2] += margin
+        turned = cv2.warpAffine(small, turn, (size + 2 * margin).astype(int).tolist())
+        return [0, *turned.sum(axis=1).tolist(), 0]
 
     rough = max(range(-90, 90, 5), key=lambda degrees: math.hypot(*rows(degrees)))
     return max(
@@ -124,30 +115,22 @@ def direction(ink: Image.Image) -> float:
     )
 
 
-def _spread(
-    ink: Image.Image, across: int, down: int, choose: Callable[..., Image.Image]
-) -> Image.Image:
-    """By copies shifted ever further: the library's own filters take seconds for a page."""
-    made = ink.crop((-across, -down, ink.width + across, ink.height + down))
-    for reach, (x, y) in ((across, (1, 0)), (down, (0, 1))):
-        done = 1
-        while step := min(done, 2 * reach + 1 - done):
-            made = choose(made, made.crop((x * step, y * step, *made.size)))
-            done += step
-    return made
+def _spread(ink: Image.Image, across: int, down: int, *, lightest: bool) -> Image.Image:
+    """Beyond the edges there is no ink."""
+    import cv2  # noqa: PLC0415 - as above
+    import numpy as np  # noqa: PLC0415
+
+    if not all(ink.size):
+        return ink.copy()
+    cv2.setNumThreads(1)
+    reach = np.ones((2 * down + 1, 2 * across + 1), np.uint8)
+    how = cv2.MORPH_DILATE if lightest else cv2.MORPH_ERODE
+    return Image.fromarray(cv2.morphologyEx(np.asarray(ink), how, reach, borderValue=0)).copy()
 
 
-def _component(runs: list[_Run]) -> Component:
-    """The axis is that of least inertia."""
-    area = x = y = xx = yy = xy = 0.0
-    for row, start, end in runs:
-        size, middle = end - start, (start + end) / 2
-        area, x, y = area + size, x + size * middle, y + size * row
-        xx += size * (middle**2 + size**2 / 12)
-        yy += size * (row**2 + 1 / 12)
-        xy += size * middle * row
-    xx, yy, xy = xx - x * x / area, yy - y * y / area, xy - x * y / area
-    apart = math.hypot(xx - yy, 2 * xy)
-    box = (min(run[1] for run in runs), runs[0][0], max(run[2] for run in runs), runs[-1][0] + 1)
-    slant = abs(math.degrees(math.atan2(2 * xy, xx - yy))) / 2
+def _measure_axis(box: Box, moments: dict[str, float]) -> Component:
+    """The axis is that of least inertia, with each point as a square."""
+    xx, yy = (moments[name] + moments["m00"] / 12 for name in ("mu20", "mu02"))
+    apart = math.hypot(xx - yy, 2 * moments["mu11"])
+    slant = abs(math.degrees(math.atan2(2 * moments["mu11"], xx - yy))) / 2
     return Component(box, slant, math.sqrt((xx + yy + apart) / (xx + yy - apart)))

@@ -1,7 +1,7 @@
 """Reads rendered pages and pictures as an eye would: with tesseract, or else the PP-OCR models.
 
-Pictures go to tesseract through files in memory, several to a process, so that neither a disk nor
-a start for each page is in the way. What is read of a text file is explained in ``specimen``.
+Pictures go to tesseract's library where that is loaded, else to the program through files in
+memory, several at a time. What is read of a text file is explained in ``specimen``.
 
 The engine reads a page that lies upside down as other words, of most of which it is unsure. Such a
 page, and one of a few letters, is read in every position, and a name found in any of them is found.
@@ -29,7 +29,7 @@ from typing import Any
 import pypdfium2
 from PIL import Image, ImageOps
 
-from services.redaction.proof import model_client
+from services.redaction.proof import _libtesseract, model_client
 from services.redaction.proof.fold import unconfused
 from services.redaction.proof.pdf_bytes import PdfBytes, pdf_bytes
 from services.redaction.proof.pdf_pages import own_reader
@@ -67,6 +67,8 @@ _OTHER_INK = frozenset({b"Type3", b"Pattern", b"Shading", b"Annots", b"AcroForm"
 
 DONE, BY_SPECIMEN, SHARED = "done", "by-specimen", "shared"
 SPECIMEN, READ = "file/ocr-specimen", "file/ocr"
+UNBLANKED = "unblanked"
+"""In the ``info`` of a page with blanked words: the page itself, since a watermark crosses them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -398,9 +400,14 @@ def _read(
         found[index] = None if answer is None or more is None else [answer[at], *more[at]]
     for at, reads in enumerate(found):
         if whole and reads is not None:  # also where nothing is dark enough to count as ink
-            astray = read_astray(pictures[at], engine, dpi)
+            astray = read_astray(_find_unblanked(pictures[at]), engine, dpi)
             found[at] = None if astray is None else [*reads, *astray]
     return found
+
+
+def _find_unblanked(picture: Image.Image) -> Image.Image:
+    page = picture.info.get(UNBLANKED)  # a PNG file can put a text there
+    return page if isinstance(page, Image.Image) else picture
 
 
 def _turned(
@@ -471,6 +478,10 @@ def _ask(
 def _answer(pages: Sequence[bytes], engine: str, dpi: int, layout: str) -> list[Read] | None:
     if engine == MODELS:
         return _ask_models(pages, layout)
+    if library := _libtesseract.loaded.get(engine):
+        tables = [library.read_table(page, dpi, int(layout), _SECONDS) for page in pages]
+        found = _by_page(b"\n".join([b"", *tables]).decode("utf-8", "replace"))
+        return found if len(found) == len(pages) else None
     handles = [_in_memory(page) for page in pages]
     try:
         listed = "".join(f"/proc/self/fd/{handle}\n" for handle in handles).encode()

@@ -1,13 +1,15 @@
 """The verifier's one reading of a source's pages: every word with the box of its ink.
 
 Pages are read as a whole file's are (``ocr``), writing that is turned or pale included. A page with
-a planted name is read with them, and each part of it must be found at its place.
+a planted name is read with them, and each part of it must be found at its place. Lines that
+come with a page as typed are only sampled; if the sample says otherwise, the page is read whole.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import count
 
 import cv2
@@ -16,6 +18,7 @@ from numpy.typing import NDArray
 from PIL import Image
 
 from services.redaction.proof import model_client, ocr, planting
+from services.redaction.proof._typed_lines import TypedLines
 from services.redaction.proof.control import require_read_in_place
 from services.redaction.proof.evidence import Evidence
 from services.redaction.proof.morphology import spans
@@ -38,28 +41,41 @@ def read_source(evidence: Evidence) -> dict[int, PageReading]:
     engine = ocr.choose_engine() if evidence.models else ocr.available()
     if engine is None:
         return {}
-    numbers: list[int] = []
+    asked: list[tuple[int, TypedLines]] = []
 
     def list_pictures() -> Iterator[Image.Image]:
         yield planting.page_to_read()
         for number in evidence.pages:
             if (picture := evidence.picture(number)) is not None:
-                numbers.append(number)
-                yield picture
+                key = evidence.hash_page(number).encode()
+                typed = TypedLines(picture, evidence.pages[number].words, key)
+                asked.append((number, typed))
+                yield typed.blank(picture) if typed.words else picture
 
     name, readings = ocr.name_engine(engine), {}
     try:
         found = ocr.read_all(list_pictures(), engine, ocr.DPI, whole=True)
         control = next(found)
         require_read_in_place(_list_words(control or [], planting.page_to_read())[0])
+        disagree = {}
         for at, reads in enumerate(found):
-            picture = evidence.picture(numbers[at])
-            if reads is not None and picture is not None:
-                digest, words = evidence.hash_page(numbers[at]), _list_words(reads, picture)
-                readings[numbers[at]] = PageReading(name, digest, picture.size, *words)
+            number, typed = asked[at]
+            if reads is None or (picture := evidence.picture(number)) is None:
+                continue
+            if typed.agree_with(reads[0]):
+                sure, doubtful = _list_words(reads, picture)
+                readings[number] = PageReading(
+                    name,
+                    evidence.hash_page(number),
+                    picture.size,
+                    typed.list_words() + sure,
+                    doubtful,
+                )
+            else:
+                disagree[number] = replace(evidence.pages[number], words=())
     finally:
         model_client.close()
-    return readings
+    return readings | (read_source(replace(evidence, pages=disagree)) if disagree else {})
 
 
 def _list_words(reads: Sequence[ocr.Read], page: Image.Image) -> list[tuple[Word, ...]]:

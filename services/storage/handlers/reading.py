@@ -81,6 +81,10 @@ class ReleaseView:
         A relative's report follows the letters. Those without a date come last, and an attachment
         follows the file that it came in.
         """
+        return self.sort_items(report_first=self.for_family)
+
+    def sort_items(self, *, report_first: bool) -> list[ReleaseItem]:
+        """``in_order``; programs get the report in its place among the records."""
         orders, dates, latest = self.open_order(), dict[str, str](), dict[str, str]()
         for item in self.items:
             if (order := orders.get(item.edition, "")) != ATTACHED:
@@ -90,7 +94,7 @@ class ReleaseView:
         def place(item: ReleaseItem) -> tuple[int, bool, str, str, int, str]:
             title, date = self._title(item), dates[item.id]
             reference = title.reference
-            is_report = self.for_family and title.purpose in {REPORT, IMPROVEMENTS}
+            is_report = report_first and title.purpose in {REPORT, IMPROVEMENTS}
             later = 0 if self.is_letter(item) else 1 if is_report else 2
             return later, not date, date, reference[:1], len(reference), reference
 

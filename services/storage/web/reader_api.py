@@ -161,7 +161,7 @@ def add(api: Any, reader: Reader) -> None:
                 "pages": pages.get(one.id),
                 "same_as": repeats.get(one.id),
             }
-            for one in view.in_order
+            for one in view.sort_items(report_first=False)
         ]
         kept = place and {"item": place.id, "page": place.page, "passage": place.passage}
         return {"items": items, "downloads": view.downloads, "place": kept}

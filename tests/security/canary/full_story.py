@@ -36,8 +36,24 @@ class FullStory(Story):
         self.ask_about_a_passage()
         self.answer_public_request()
         self.answer_subject_access(self.share_twin_scans())
+        self.bring_in_case()
         self.appoint_deputies()
         self.site.run_timers()
+
+    def bring_in_case(self) -> None:
+        """The other manager brings a case in with a file, and passes it to another area."""
+        manager, steps = self.second.manager, {"stage": "not-notified", "aware_on": self.day(0)}
+        made = self.fill(
+            manager,
+            "/api/v1/existing-cases",
+            "second",
+            guidance="WT2023",
+            reference="SIN-{}",
+            **steps,
+        )
+        case = f"/api/v1/cases/{made['id']}"
+        self.fill(manager, f"{case}/folder", "second", path="{}.txt", size=0, agency="")
+        self.fill(manager, f"{case}/passed-on", "second", accepted_on=self.day(0))
 
     def ask_about_a_passage(self) -> None:
         """The reviewer asks the hospital. The manager pastes secrets into the first question."""

@@ -55,6 +55,8 @@ UNMARKED = {
     "Another way into a field that the story marks": """
         decision/edit.national_reason,rapid_review,rationale,improvements-reason,themes-reason
         decision/edit.panel-concluded-reason,working-together-reason details.contact
+        existing-case.child_name,parents,reference,siblings
+        cases/existing.child_name,parents,reference,siblings
         facts.how,reference,who invitations.audience people/family.email,mobile,name
         questions.answer refer.agencies,agreed_by,children,contact,safety,what,why
         refer.child_address,child_name,parents,siblings

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from hashlib import sha256
 
 from PIL import Image, ImageDraw, ImageStat
 
@@ -18,11 +19,17 @@ _LEAST_CONTRAST = 64
 
 
 def recognise_around(
-    pictures: list[Box], shapes: list[Box], written: Sequence[RawWord], image: GreyImage, dpi: float
+    pictures: list[Box],
+    shapes: list[Box],
+    written: Sequence[RawWord],
+    image: GreyImage,
+    dpi: float,
+    known: dict[object, list[RawWord] | None] | None = None,
 ) -> list[RawWord] | None:
     """The words from the highest box to the lowest, but for written ones that touch no box.
 
-    They are placed as on the whole page. None when no engine can answer.
+    They are placed as on the whole page. None when no engine can answer. Pixels that are
+    ``known`` from an earlier page are not read again.
     """
     boxes, scale = pictures + shapes, dpi / 72
     page = _on_paper(image.picture(), pictures, scale)
@@ -37,7 +44,10 @@ def recognise_around(
             x0 <= right and left <= x1 and y0 <= low and high <= y1 for x0, y0, x1, y1 in boxes
         ):
             pen.rectangle([edge * scale for edge in (left, high, right, low)], fill=_PAPER)
-    found = recognise(GreyImage.of(page.crop((0, top, page.width, bottom))), dpi)
+    strip = GreyImage.of(page.crop((0, top, page.width, bottom)))
+    key = sha256(strip.pixels).digest(), strip.width, dpi
+    known = {} if known is None else known
+    found = known[key] = known[key] if key in known else recognise(strip, dpi)
     down = top / scale
     return found and [replace(word, y0=word.y0 + down, y1=word.y1 + down) for word in found]
 

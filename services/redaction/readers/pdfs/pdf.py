@@ -114,6 +114,7 @@ class _Shared:
     distrusted: bool = False
     dated: DatedTables = field(default_factory=DatedTables)
     ligatures: Ligatures = field(default_factory=Ligatures)
+    strips: dict[object, list[RawWord] | None] = field(default_factory=dict)
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
@@ -512,7 +513,9 @@ class _PageReader:
             return None
         images, outlines = self._drawn.images, self._drawn.outlines
         page = self._drawn_to_read()
-        if (found := recognise_around(images, outlines, written, *page)) is None:
+        if (
+            found := recognise_around(images, outlines, written, *page, self._shared.strips)
+        ) is None:
             return None
         drawn = [word for word in found if _inside(word, images) or _touches(word, outlines)]
         logos = [box for box in images if mark.is_letterhead(box, written, self._view.height)]

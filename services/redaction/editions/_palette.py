@@ -1,0 +1,96 @@
+"""Puts a page of letters, lines and flat fills into a palette. A photograph does not go in."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+from PIL import Image
+
+_GREYS = (255, 0, 72, 145, 218)  # paper, ink, the soft edges of letters, the ground of labels
+_FLATS, _TINTS = 48, 16  # colours of fills; others, for logos and coloured letters
+_BLOCK, _MOST_COLOURS = 8, 50_000
+_MOST_TONED = 0.005  # of a page, in continuous tones: less than a passport photograph
+_OFF, _OFF_MEAN = 64, 14  # levels by which a point and a block of a coloured page may change
+_WHITE = 0xFFFFFFFF
+
+
+def index_page(page: Image.Image, cleared: Image.Image) -> tuple[bytes, bytes] | None:
+    """The palette and each point's index, or None if they would not be true to the page.
+
+    Both are RGB; ``cleared`` has what is nearly white as white, and nearly black as black.
+    """
+    codes = _pack(cleared)
+    _restore_fills(_pack(page), codes)
+    inked = codes != _WHITE
+    colours, where = np.unique(codes[inked], return_inverse=True)
+    flats, counts = np.unique(_find_flat(codes), return_counts=True)
+    flats = flats[counts.argsort()[::-1][:_FLATS]]
+    toned = inked.copy()
+    toned[inked] = ~np.isin(colours, flats)[where]
+    if (
+        not 0 < colours.size <= _MOST_COLOURS
+        or _list_blocks(toned).all(axis=(1, 3)).mean() > _MOST_TONED
+    ):
+        return None
+    palette = np.array([*([one] * 3 for one in _GREYS), *_unpack(flats)], np.int32)
+    own = _unpack(colours)
+    if (others := own[where[(np.ptp(own, axis=1) > _OFF_MEAN)[where] & toned[inked]]]).size:
+        tints = Image.fromarray(others[None]).quantize(_TINTS, Image.Quantize.FASTOCTREE)
+        palette = np.vstack([palette, np.reshape(tints.getpalette() or [], (-1, 3))])
+    far = (palette**2).sum(axis=1) - 2 * (own @ palette.T)
+    far[np.ix_(np.ptp(own, axis=1) == 0, np.ptp(palette, axis=1) > _OFF_MEAN)] = 1 << 20  # no tint
+    nearest = far.argmin(axis=1)
+    indexes = np.zeros(codes.shape, np.uint8)
+    indexes[inked] = nearest[where]
+    made, table = Image.fromarray(indexes), palette.astype(np.uint8).tobytes()
+    made.putpalette(table)
+    shown, first, second = (np.asarray(one.convert("L"), np.int16) for one in (made, page, cleared))
+    off = shown - shown.clip(np.minimum(first, second), np.maximum(first, second))
+    if max(np.abs(palette[nearest] - own).max(), np.abs(off).max()) > _OFF:
+        return None
+    is_true = np.abs(_list_blocks(off).mean(axis=(1, 3))).max() <= _OFF_MEAN
+    return (table, indexes.tobytes()) if is_true else None
+
+
+def _restore_fills(source: NDArray[Any], cleared: NDArray[Any]) -> None:
+    """A pale fill comes back as a plain rectangle, in which nothing nearly white can hide.
+
+    A white cell in it stays white.
+    """
+    white, square = cleared == _WHITE, np.ones((_BLOCK + 1,) * 2, np.uint8)
+    flats, counts = np.unique(_find_flat(np.where(white, source, _WHITE)), return_counts=True)
+    for colour in flats[counts.argsort()[::-1][:_BLOCK]]:
+        own = (source == colour).view(np.uint8)
+        broad = cv2.morphologyEx(own, cv2.MORPH_OPEN, square)
+        for outline in cv2.findContours(own, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0]:
+            left, top, wide, high = cv2.boundingRect(outline)
+            box = np.s_[top : top + high, left : left + wide]
+            if broad[box].any() and own[box].mean() > 1 / 2:
+                paper = (source[box] == _WHITE).view(np.uint8)
+                cells = cv2.morphologyEx(paper, cv2.MORPH_OPEN, square, iterations=2, borderValue=0)
+                cells = cv2.morphologyEx(cells, cv2.MORPH_CLOSE, square, iterations=4)
+                cleared[box][white[box] & (cells == 0)] = colour
+
+
+def _find_flat(codes: NDArray[Any]) -> NDArray[Any]:
+    """The colour of each block that has only one, apart from the paper."""
+    blocks = _list_blocks(codes)
+    first = blocks[:, :1, :, :1]
+    found = first[:, 0, :, 0][(blocks == first).all(axis=1).all(axis=2)]
+    return np.asarray(found[found != _WHITE])
+
+
+def _list_blocks(points: NDArray[Any]) -> NDArray[Any]:
+    high, wide = (size // _BLOCK for size in points.shape)
+    return points[: high * _BLOCK, : wide * _BLOCK].reshape(high, _BLOCK, wide, _BLOCK)
+
+
+def _pack(picture: Image.Image) -> NDArray[Any]:
+    return np.array(picture.convert("RGBA")).view(np.uint32)[:, :, 0]
+
+
+def _unpack(codes: NDArray[Any]) -> NDArray[Any]:
+    return codes.view(np.uint8).reshape(-1, 4)[:, :3]

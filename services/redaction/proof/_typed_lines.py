@@ -1,0 +1,69 @@
+"""The typed lines of a page with pictures, which are taken from the file, apart from a sample."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PIL import Image, ImageOps
+
+from services.redaction.proof import ocr
+from services.redaction.proof.evidence import Seen
+from services.redaction.proof.morphology import Box, above, connected_components, opening
+from services.redaction.proof.ocr import _put_on_white
+from services.redaction.proof.placed_words import Word
+from services.redaction.proof.sameness import _around, _sound, lines_of, sample
+from services.redaction.proof.sharing import _ALIKE, _is_short
+from services.redaction.proof.specimen import likeness
+
+_SHADED = 24  # levels darker than paper
+_STROKE, _LEAST_HIGH, _LEAST_WIDE = 3, 20, 80  # pixels: half of a bold stroke, and a name
+
+
+class TypedLines:
+    """Has no ``words`` if they are too few for a sample to vouch for them."""
+
+    def __init__(self, page: Image.Image, given: Sequence[Seen], key: bytes) -> None:
+        lines = [line for line in lines_of(given) if all(_sound(one, page) for one in line)]
+        self.words = [one for line in lines for one in line]
+        long = [line for line in lines if len(line) * len(lines) >= len(self.words)]
+        self._sample = sample(lines, key, 0) + sample(long, key, 1)[:1]
+        if _is_short(self.words):
+            self.words, self._sample = [], []
+
+    def blank(self, page: Image.Image) -> Image.Image:
+        """The page with only the sample, and the ink that these lines do not explain."""
+        rest = page.copy()
+        for box in map(_around, self.words):
+            counts = page.crop(box).histogram()
+            rest.paste(counts.index(max(counts)), box)
+        for box in (_around(one) for line in self._sample for one in line):
+            rest.paste(page.crop(box), box)
+        # An engine takes a shaded block for a picture, and passes over the words in it.
+        shaded = opening(above(ImageOps.invert(rest), _SHADED), _STROKE, _STROKE)
+        for block in connected_components(shaded, _LEAST_HIGH):
+            if block.box[2] - block.box[0] > _LEAST_WIDE:  # else it may be a large letter
+                rest.paste(_put_on_white(rest.crop(block.box)), block.box)
+        rest.info[ocr.UNBLANKED] = page
+        return rest
+
+    def agree_with(self, read: ocr.Read) -> bool:
+        """Whether the sample was read, at its place, as the file has it."""
+        said, seen = list[str](), list[str]()
+        for line in self._sample:
+            boxes = list(map(_around, line))
+            there = (one for one in read.words if any(_holds(box, one) for box in boxes))
+            said += (one.text for one in line)
+            seen += (one.text for one in sorted(there, key=lambda one: one.box))
+        return likeness(" ".join(said), " ".join(seen)) >= _ALIKE
+
+    def list_words(self) -> tuple[Word, ...]:
+        """The file's words, on lines below zero, which an engine's words never share."""
+        return tuple(
+            Word(text, (round(left), round(top), round(right), round(bottom)), -1 - line)
+            for text, left, top, right, bottom, line in self.words
+        )
+
+
+def _holds(box: Box, word: Word) -> bool:
+    left, top, right, bottom = word.box
+    return box[0] < right and left < box[2] and box[1] <= (top + bottom) / 2 <= box[3]
