@@ -102,7 +102,7 @@ def direction(ink: Image.Image) -> float:
     size = np.array(small.shape[::-1])
 
     def rows(degrees: float) -> list[float]:
-        turn = cv2.getRotationMatrix2D((size - 1) / 2, degrees, 1)
+        turn = cv2.getRotationMatrix2D(((size - 1) / 2).tolist(), degrees, 1)
         margin = np.ceil((np.abs(turn[:, :2]) @ size - size) / 2)
         turn[:, 2] += margin
         turned = cv2.warpAffine(small, turn, (size + 2 * margin).astype(int).tolist())

@@ -24,14 +24,14 @@ def _read(page, words):
 def test_names_in_pictures_are_read_and_typed_lines_only_sampled():
     """In a logo, white on dark, upside down, and pale across the print."""
     page, words = printed(10)
-    page = ImageOps.expand(page, (0, 0, 0, 200), 255)
+    page = ImageOps.expand(stamped(page, "Adeyemi", (400, 250), 90, 35, 215), (0, 0, 0, 200), 255)
     for at, (name, ground, turn) in enumerate(
         [("Amelia", 215, 0), ("Okafor", 40, 0), ("Mensah", 255, 180)]
     ):
         logo = Image.new("L", (200, 80), ground)
         ImageDraw.Draw(logo).text((40, 20), name, 255 * (ground < 128), font_size=32)
         page.paste(logo.rotate(turn), (40 + 280 * at, page.height - 140))
-    found = _read(stamped(page, "Adeyemi", (400, 250), 90, 35, 215), words)
+    found = _read(page, words)
     read = [one.text for one in found if one.line >= 0]
     assert {"Amelia", "Okafor", "Mensah", "Adeyemi"} <= set(read)
     assert [one.text for one in found if one.line < 0] == [one.text for one in words]
