@@ -116,16 +116,15 @@ def find_95th_percentile(seconds: Sequence[float]) -> float:
 def list_rows(idle: Times, busy: Times) -> Iterator[Row]:
     """The 95th percentile of each kind of request, and the median and the slowest of all."""
 
-    def make_row(what: str, name: str, of: Callable[[Sequence[float]], float], aim: str) -> Row:
+    def make_row(what: str, name: str, of: Callable[[Sequence[float]], float]) -> Row:
         own, other = of(busy[what]) * 1000, of(idle[what]) * 1000
         ratio = f"{own / other:.1f}"
-        return Row(f"{what}, {name}", f"{own:,.0f} ms", f"idle: {other:,.0f}", ratio, aim)
+        return Row(f"{what}, {name}", f"{own:,.0f} ms", f"idle: {other:,.0f}", ratio)
 
     for what in busy:
-        aim = "below 300 ms" if what == _ALL else ""
-        yield make_row(what, "95th percentile", find_95th_percentile, aim)
-    yield make_row(_ALL, "median", statistics.median, "")
-    yield make_row(_ALL, "slowest", max, "")
+        yield make_row(what, "95th percentile", find_95th_percentile)
+    yield make_row(_ALL, "median", statistics.median)
+    yield make_row(_ALL, "slowest", max)
 
 
 def main() -> int:

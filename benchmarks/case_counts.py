@@ -150,9 +150,9 @@ class CaseCounts:
             wait_until_idle()
 
 
-def compare(what: str, own: int, old: int, aim: str = "") -> Row:
+def compare(what: str, own: int, old: int) -> Row:
     """A count beside the release's."""
-    return Row(what, f"{own:,}", f"{old:,}", f"{own / old:.2f}" if old else "", aim)
+    return Row(what, f"{own:,}", f"{old:,}", f"{own / old:.2f}" if old else "")
 
 
 def count_decisions(officer: Counter[str]) -> int:
@@ -163,15 +163,15 @@ def count_decisions(officer: Counter[str]) -> int:
 def list_counts(counts: CaseCounts) -> Iterator[Row]:
     """Each count of a case, for each reader."""
     own, old = counts.officer, counts.old_officer
-    yield compare("officer: decisions", count_decisions(own), count_decisions(old), "0.2 or less")
+    yield compare("officer: decisions", count_decisions(own), count_decisions(old))
     yield compare("of them doubtful", own["doubtful"], old["doubtful"])
     yield compare("marks undecided on opening a document", own["open marks"], old["open marks"])
     yield from (compare(what, own[key], old[key]) for what, key in _MOVES)
     rows, old = counts.confirmations["rows"], counts.old_everybody
     yield Row("second reader: rows to confirm", f"{rows:,}")
-    for whom, own, aim in (("all", counts.everybody, 0.5), ("a tenth", counts.tenth, 0.1)):
+    for whom, own in (("all", counts.everybody), ("a tenth", counts.tenth)):
         asked = f"questions, if relatives get {whom}"
-        yield compare(asked, own["questions"], old["questions"], f"{aim} or less")
+        yield compare(asked, own["questions"], old["questions"])
         yield compare("with the rows", own["questions"] + rows, old["questions"])
         yield from (compare(what, own[key], old[key]) for what, key in _MOVES)
         yield compare("documents approved", own["approved"], old["approved"])
@@ -179,9 +179,9 @@ def list_counts(counts: CaseCounts) -> Iterator[Row]:
 
 def format_cases(lot: Iterable[Row], notes: Iterable[Row]) -> str:
     """One table with the counts of both cases side by side."""
-    heads = ("what", "lot", NAME, "ratio", "notes", NAME, "ratio", "aim")
+    heads = ("what", "lot", NAME, "ratio", "notes", NAME, "ratio")
     pairs = zip(lot, notes, strict=True)
-    return format_cells([heads, *((*one.cells()[:-1], *other.cells()[1:]) for one, other in pairs)])
+    return format_cells([heads, *((*one.cells(), *other.cells()[1:]) for one, other in pairs)])
 
 
 def main() -> int:

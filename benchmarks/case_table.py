@@ -77,10 +77,10 @@ def time_decision(officer: Player, api: str, row: dict[str, Any]) -> tuple[float
     return took
 
 
-def make_median_row(what: str, runs: list[tuple[float, float]], aim: int) -> Row:
+def make_median_row(what: str, runs: list[tuple[float, float]]) -> Row:
     """The median by the clock, beside that of CPU."""
     clock, cpu = (statistics.median(one) for one in zip(*runs, strict=True))
-    return Row(what, f"{clock:.2f} s", f"CPU: {cpu:.2f} s", aim=f"below {aim} s")
+    return Row(what, f"{clock:.2f} s", f"CPU: {cpu:.2f} s")
 
 
 def measure_table(officer: Player) -> dict[str, object]:
@@ -91,7 +91,7 @@ def measure_table(officer: Player) -> dict[str, object]:
     rows = officer.api("GET", f"{api}/table")
     for what, page in (("the table opens", "people"), ("the board opens", "board")):
         fetch = partial(open_page, officer, f"/redaction/cases/{case}/{page}")
-        lines.append(make_median_row(what, [time_work(fetch) for _ in range(_RUNS)], 1))
+        lines.append(make_median_row(what, [time_work(fetch) for _ in range(_RUNS)]))
     undecided = [one for one in rows if one["undecided"] == one["places"]]
     largest = sorted(undecided, key=lambda one: -one["places"])[:_RUNS]
     decisions = [time_decision(officer, api, one) for one in largest]
@@ -101,7 +101,7 @@ def measure_table(officer: Player) -> dict[str, object]:
         "places": sum(one["places"] for one in rows),
         "most": largest[0]["undecided"],
         "least": largest[-1]["undecided"],
-        "table": table([*lines, make_median_row("a decision shows", decisions, 2)]),
+        "table": table([*lines, make_median_row("a decision shows", decisions)]),
     }
 
 

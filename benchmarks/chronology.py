@@ -115,7 +115,6 @@ def _merge_rows(rows: int) -> list[Row]:
             many,
             f"{FILES // 4} files: {few}",
             f"{ratio:.2f} per file",
-            "below 5 s and 500 MB; ratio near 1",
         )
     ]
 
@@ -146,18 +145,18 @@ def _view_rows(folder: Path, rows: int) -> list[Row]:
         wait_for("every row", lambda: reviewer.api("GET", listed)["total"] == FILES * rows)
         season = {"from": "January 2024", "to": "March 2024"}
         asked = (
-            (f"the view of {FILES * rows:,} rows", "", _RUNS, {}, "below 1 s"),
-            ("filtered by a person and a period", "", _RUNS, season | {"person": "Child A"}, ""),
-            ("the timeline", "/timeline", _RUNS, {}, ""),
-            ("likely duplicates", "/duplicates", _RUNS, {}, ""),
-            ("gaps", "/gaps", _RUNS, {}, ""),
-            ("downloading all as CSV", "/download", 1, {"type": "csv"}, ""),
-            ("downloading all as XLSX", "/download", 1, {"type": "xlsx"}, ""),
-            ("downloading three months as PDF", "/download", 1, season | {"type": "pdf"}, ""),
+            (f"the view of {FILES * rows:,} rows", "", _RUNS, {}),
+            ("filtered by a person and a period", "", _RUNS, season | {"person": "Child A"}),
+            ("the timeline", "/timeline", _RUNS, {}),
+            ("likely duplicates", "/duplicates", _RUNS, {}),
+            ("gaps", "/gaps", _RUNS, {}),
+            ("downloading all as CSV", "/download", 1, {"type": "csv"}),
+            ("downloading all as XLSX", "/download", 1, {"type": "xlsx"}),
+            ("downloading three months as PDF", "/download", 1, season | {"type": "pdf"}),
         )
         return [
-            Row(what, f"{_timed(reviewer, here + path, runs, **query):.2f} s", aim=aim)
-            for what, path, runs, query, aim in asked
+            Row(what, f"{_timed(reviewer, here + path, runs, **query):.2f} s")
+            for what, path, runs, query in asked
         ]
     finally:
         lockgate.stop()

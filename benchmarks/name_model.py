@@ -64,10 +64,10 @@ def measure_model(model: Scorer, texts: Sequence[str]) -> list[Row]:
     statuses = "".join(Path(f"/proc/{one}/status").read_text() for one, _ in list_descendants())
     peak = max(map(int, re.findall(r"VmHWM:\s+(\d+)", statuses))) * 1024
     return [
-        Row(f"{_PAGE} words", f"{first:.2f} s", "", "", "0.9 or less"),
-        Row("the same words again", f"{again:.2f} s", "", "", "0.01 or less"),
+        Row(f"{_PAGE} words", f"{first:.2f} s", "", ""),
+        Row("the same words again", f"{again:.2f} s", "", ""),
         Row("starting a process", f"{start:.2f} s", "", ""),
-        Row("peak memory of a process", f"{peak / 1e6:.0f} MB", "", "", "below 400 MB"),
+        Row("peak memory of a process", f"{peak / 1e6:.0f} MB", "", ""),
     ]
 
 

@@ -35,6 +35,13 @@ Written by `make bench`; do not edit. Each section says on which commit it was m
 measures on less. Compare figures by their ratios within one section. [Load](load.md) has the
 services under many people.
 """
+_DETAILS = re.compile(
+    r"^\| (limit:|SHA-256|\w+ a buffer|open a file|log (entries in|written|verified)|consistency"
+    r"|presses of Next|page loads|pages shown|documents approved|search, (three|a phrase)"
+    r"|all marks and|its marks|a register of|detection, \w+, 60 .*default).*\n",
+    re.MULTILINE,
+)
+"""Rows that a run prints, but that help nobody to choose or size an installation."""
 _MEASURED = ("services", "shared", "benchmarks", "tests", "requirements")
 
 
@@ -43,7 +50,7 @@ def write_section(page: Path, section: str) -> None:
     before = page.read_text(encoding="utf-8") if page.exists() else ""
     parts = [*re.split(r"^(?=## )", before, flags=re.MULTILINE), section]
     found = {part.partition("\n")[0]: part.rstrip() + "\n" for part in parts}
-    kept = [found[f"## {name}"] for name in SECTIONS if f"## {name}" in found]
+    kept = [_DETAILS.sub("", found[f"## {name}"]) for name in SECTIONS if f"## {name}" in found]
     page.write_text("\n".join([_HEAD, *kept]), encoding="utf-8")
 
 

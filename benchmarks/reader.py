@@ -90,13 +90,13 @@ def _indexed(room: Room, site: Site, edition: bytes, pages: int) -> tuple[int, i
     return len(indexes), sum(one.done for one in indexes)
 
 
-def _timed(what: str, ask: Callable[[], object], aim: str = "") -> Row:
+def _timed(what: str, ask: Callable[[], object]) -> Row:
     taken = []
     for _ in range(_RUNS):
         began = time.perf_counter()
         ask()
         taken.append(1000 * (time.perf_counter() - began))
-    return Row(what, f"{statistics.median(taken):,.0f} ms", f"slowest: {max(taken):,.0f}", "", aim)
+    return Row(what, f"{statistics.median(taken):,.0f} ms", f"slowest: {max(taken):,.0f}", "")
 
 
 def _requests(site: Site, base: str) -> list[Row]:
@@ -114,7 +114,7 @@ def _requests(site: Site, base: str) -> list[Row]:
     for what, words in _SEARCHES.items():
         total = get(f"{api}/search", words=words).json()["total"]
         ask = partial(get, f"{bundle}/search", words=words)
-        rows.append(_timed(f"search, {what} ({total:,} found)", ask, "below 1,000 ms"))
+        rows.append(_timed(f"search, {what} ({total:,} found)", ask))
     document = f"{bundle}/read/{get(f'{api}/contents').json()['items'][-1]['id']}"
     return [
         *rows,
@@ -148,7 +148,7 @@ def measure(folder: Path, pages: int) -> list[Row]:
     return [
         Row(f"indexing {pages:,} pages in {documents} documents, once", f"{indexing:.0f} s"),
         *rows,
-        Row("memory above idle", f"{above:.0f} MB", f"idle: {idle:.0f}", "", "200 MB at most"),
+        Row("memory above idle", f"{above:.0f} MB", f"idle: {idle:.0f}", ""),
     ]
 
 

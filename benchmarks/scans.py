@@ -52,10 +52,10 @@ second reader approves it again.
 {table}
 """
 _STEPS = (
-    ("read, decided and submitted", "read", ""),
-    ("the first recipient", "first", ""),
-    ("each further recipient", "each", "0.25 or less"),
-    ("a page for five recipients", "five", "1 or less"),
+    ("read, decided and submitted", "read"),
+    ("the first recipient", "first"),
+    ("each further recipient", "each"),
+    ("a page for five recipients", "five"),
 )
 
 
@@ -70,9 +70,8 @@ def compare_with_release() -> list[Row]:
             f"{own[key]:.2f} s",
             f"{NAME}: {old[key]:.2f} s",
             f"{own[key] / old[key]:.2f}",
-            aim,
         )
-        for what, key, aim in _STEPS
+        for what, key in _STEPS
     ]
 
 
@@ -80,7 +79,7 @@ def measure_long_scan() -> list[Row]:
     """The peak of memory, and the CPU seconds a page."""
     own = measure_scan(PROJECT, _LONG)
     return [
-        Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "", "below 2,000 MB"),
+        Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", ""),
         Row(_STEPS[-1][0], f"{own['five']:.2f} s", "", ""),
     ]
 
@@ -92,7 +91,7 @@ def measure_changed_scan() -> list[Row]:
         again, first = own[f"again{unit}"], own[f"first{unit}"]
         for since, other in (("submission", first), ("upload", first + own[f"read{unit}"])):
             beside = f"first, from {since}: {other:,.0f} s"
-            rows.append(Row(what, f"{again:,.0f} s", beside, f"{again / other:.2f}", "below 0.1"))
+            rows.append(Row(what, f"{again:,.0f} s", beside, f"{again / other:.2f}"))
     return rows
 
 

@@ -187,17 +187,17 @@ def measure(lockgate: Lockgate, pages: int) -> list[Row]:
     return [
         Row(f"marks on {pages} pages", f"{much.marks:,}", f"{SHORT} pages: {little.marks:,}"),
         *(
-            _row(what, getattr(much, name), getattr(little, name), aim)
-            for name, what, aim in (
-                ("first_page", "first page visible", "below 2,000 ms"),
-                ("marked", "its marks visible", ""),
-                ("shown", "a decision shown", "below 100 ms"),
-                ("answered", "a decision answered", "below 100 ms"),
-                ("everything", "all marks and groups fetched again", ""),
-                ("search", "search", ""),
+            _row(what, getattr(much, name), getattr(little, name))
+            for name, what in (
+                ("first_page", "first page visible"),
+                ("marked", "its marks visible"),
+                ("shown", "a decision shown"),
+                ("answered", "a decision answered"),
+                ("everything", "all marks and groups fetched again"),
+                ("search", "search"),
             )
         ),
-        Row("memory above idle", f"{above:.0f} MB", f"idle: {idle:.0f}", "", "200 MB at most"),
+        Row("memory above idle", f"{above:.0f} MB", f"idle: {idle:.0f}", ""),
     ]
 
 
@@ -228,15 +228,15 @@ def measure_secrets(lockgate: Lockgate, count: int) -> list[Row]:
     return [
         Row(
             f"{what}, {count * _DOCUMENT:,} pages", f"{max(times) * 1000:,.0f} ms",
-            f"plain search: {search * 1000:,.0f}", f"{max(times) / search:.2f}", "below 2,000 ms",
+            f"plain search: {search * 1000:,.0f}", f"{max(times) / search:.2f}",
         )
         for what, times in taken.items()
     ]  # fmt: skip
 
 
-def _row(what: str, long: float, short: float, aim: str) -> Row:
+def _row(what: str, long: float, short: float) -> Row:
     other = f"{SHORT} pages: {short * 1000:,.0f}"
-    return Row(what, f"{long * 1000:,.0f} ms", other, f"{long / short:.2f}", aim)
+    return Row(what, f"{long * 1000:,.0f} ms", other, f"{long / short:.2f}")
 
 
 def main() -> int:

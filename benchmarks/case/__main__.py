@@ -17,18 +17,19 @@ from benchmarks.case.floor import measure_floor
 from benchmarks.case.measure import make_case, measure_case
 from benchmarks.case.papers import LOT_PAGES
 from benchmarks.page import PAGE, PROJECT, describe_run, write_section
-from benchmarks.scans import COMMIT, NAME
 from benchmarks.speed import release
 from benchmarks.speed.report import Row, table
 
+COMMIT, NAME = "bf2a59d7", "0.4.0"
 _LOTS = 10
 _TEXT = """\
 ## A whole case
 
 {run}
 
-Eight agencies send {pages:,} pages in {files} files, made from a seed: typed PDFs, Word files, mail
-chains and sheets. A tenth is scanned, a quarter of that by fax. A quarter is repeated. One
+Eight agencies send {pages:,} pages in {files} files, made from a seed: typed PDFs with a logo
+and a ruled table on each page, Word files, mail chains and sheets.
+A tenth is scanned, a quarter of that by fax. A quarter is repeated. One
 `lockgate run`, with both recognition engines and the name model, takes them from upload to five
 recipients' downloads. People never pause, take out all that is proposed, mend what comes back and
 approve every document for all five.
@@ -36,8 +37,7 @@ approve every document for all five.
 {table}
 
 Each figure is of one run. CPU and memory are of all the service's processes. The floor is PP-OCR,
-tesseract, pdfium and the name model, bare, once on each distinct page. Release {name} has neither
-PP-OCR nor the model.
+tesseract, pdfium and the name model, bare, once on each distinct page.
 """
 _TENTH = "a tenth of the case"
 
@@ -46,32 +46,32 @@ Figures = dict[str, float]
 
 def list_costs(own: Figures, old: Figures) -> Iterator[Row]:
     """What one case cost, beside the release on the same case."""
-    for what, key, unit, size, aim in (
-        ("first document on the workbench", "first", " s", 1, ""),
-        ("all submitted", "submitted", " s", 1, ""),
-        ("all downloaded", "whole", " s", 1, ""),
-        ("CPU after submission", "after", " s", 1, "0.25 or less"),
-        ("CPU", "cpu", " s", 1, ""),
-        ("peak memory", "peak", " MB", 1e6, "below 3,000 MB"),
-        (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", " pages", 1, ""),
-        ("documents sent back", "sent_back", "", 1, ""),
+    for what, key, unit, size in (
+        ("first document on the workbench", "first", " s", 1),
+        ("all submitted", "submitted", " s", 1),
+        ("all downloaded", "whole", " s", 1),
+        ("CPU after submission", "after", " s", 1),
+        ("CPU", "cpu", " s", 1),
+        ("peak memory", "peak", " MB", 1e6),
+        (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", " pages", 1),
+        ("documents sent back", "sent_back", "", 1),
     ):
         other = f"{NAME}: {old[key] / size:,.0f}{unit}"
         ratio = f"{own[key] / old[key]:.2f}" if old[key] else ""
-        yield Row(what, f"{own[key] / size:,.0f}{unit}", other, ratio, aim)
+        yield Row(what, f"{own[key] / size:,.0f}{unit}", other, ratio)
 
 
-def list_ratios(own: Figures, name: str, other: Figures, aim: str) -> Iterator[Row]:
+def list_ratios(own: Figures, name: str, other: Figures) -> Iterator[Row]:
     """The time and the CPU of the whole case beside those of something else."""
     for what, key in (("all downloaded", "whole"), ("CPU", "cpu")):
         beside = f"{name}: {other[key]:,.0f} s"
-        yield Row(what, f"{own[key]:,.0f} s", beside, f"{own[key] / other[key]:.2f}", aim)
+        yield Row(what, f"{own[key]:,.0f} s", beside, f"{own[key] / other[key]:.2f}")
 
 
 def describe_large(own: Figures, tenth: Figures) -> str:
     """The paragraph and the table of the case at ten times the size."""
-    peak = Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "", "below 3,000 MB")
-    rows = table([*list_ratios(own, _TENTH, tenth, "11 or less"), peak])
+    peak = Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "")
+    rows = table([*list_ratios(own, _TENTH, tenth), peak])
     return f"\nThe same with {_LOTS * LOT_PAGES:,} pages:\n\n{rows}\n"
 
 
@@ -107,8 +107,8 @@ def main() -> int:
             NAME,
             lambda: measure_case(Path(release.unpacked(Path(folder), COMMIT)), register, papers),
         )
-    lines = table([*list_costs(own, old), *list_ratios(own, "the floor", floor, "1.3 or less")])
-    text = _TEXT.format(run=run, pages=LOT_PAGES, files=len(papers), table=lines, name=NAME)
+    lines = table([*list_costs(own, old), *list_ratios(own, "the floor", floor)])
+    text = _TEXT.format(run=run, pages=LOT_PAGES, files=len(papers), table=lines)
     if not options.quick:
         large = measure("large", lambda: measure_case(PROJECT, *make_case(_LOTS, faxes=True)))
         text += describe_large(large, own)

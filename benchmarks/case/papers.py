@@ -21,8 +21,9 @@ import docx
 import numpy as np
 import openpyxl
 import pypdfium2
-from PIL import Image, ImageFilter
+from PIL import Image, ImageDraw, ImageFilter
 from reportlab.lib.pagesizes import A4
+from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 
 from benchmarks.speed.material import SEED, prose
@@ -101,11 +102,11 @@ def make_lot(
 ) -> Iterator[Paper]:
     """The files of one lot, each copy after its original; without ``scans`` those stay typed.
 
-    With ``faxes``, every fourth scanned page is a fax.
+    With ``faxes``, every fourth scanned page is a fax, and typed PDFs have letterheads and rules.
     """
     faxed = cycle((False, False, False, faxes))
     scan = partial(_scan, faxed=faxed) if scans else lambda typed, _rng: typed
-    typed = [_type(family.write_pages(size)) for size in (36, 20, 8, 4, 4, 2)]
+    typed = [_type(family.write_pages(size), headed=faxes) for size in (36, 20, 8, 4, 4, 2)]
     yield from typed
     texts = [family.write_pages(size) for size in (20, 10, 4, 2)]
     words = [_write_word(pages) for pages in texts]
@@ -155,7 +156,7 @@ def _repeat(paper: Paper) -> Paper:
     return Paper(paper.name, paper.content, paper.pages, paper.pdf, paper.pages, paper.scanned)
 
 
-def _type(pages: Sequence[Page], *, flow: bool = False) -> Paper:
+def _type(pages: Sequence[Page], *, flow: bool = False, headed: bool = False) -> Paper:
     """A typed PDF; with ``flow`` its pages end where they are full, as a printer's do."""
     lines = [[line for one in page for line in (*wrap(one, _LINE), "")] for page in pages]
     if flow:
@@ -169,9 +170,19 @@ def _type(pages: Sequence[Page], *, flow: bool = False) -> Paper:
         step = min(16.0, 16.0 * _PAGE_LINES / len(page))
         for row, line in enumerate(page):
             canvas.drawString(50, 790 - row * step, line)
+        if headed:
+            canvas.drawImage(_draw_logo(), 450, 806, 100, 30)
+            gaps = [793 - row * step for row, line in enumerate(page) if not line]
+            canvas.grid([44, 556], gaps[-4:])
         canvas.showPage()
     canvas.save()
     return Paper("report.pdf", out.getvalue(), len(lines), out.getvalue())
+
+
+def _draw_logo() -> ImageReader:
+    logo = Image.new("RGB", (400, 120), (0, 94, 184))
+    ImageDraw.Draw(logo).text((30, 30), "caring for you", "white", font_size=52)
+    return ImageReader(logo)
 
 
 def _write_word(pages: Sequence[Page]) -> Paper:

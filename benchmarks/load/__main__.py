@@ -10,6 +10,7 @@ import argparse
 import json
 import sys
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -44,7 +45,17 @@ _FEW = 30
 _SOAK = {"quick": 120, "whole": 1800}
 Found = dict[str, dict[str, Any]]
 """The figures of each scenario by their names."""
-SCENARIOS = ("board", "cost", "uploads", "growth", "dashboard", "backlog", "soak", "receipts")
+SCENARIOS = (
+    "partnership",
+    "board",
+    "cost",
+    "uploads",
+    "growth",
+    "dashboard",
+    "backlog",
+    "soak",
+    "receipts",
+)
 """In the order in which they are played: the last leaves thousands of files to be read."""
 RATES = {"receipts": 4.0, "uploads": 3.0}
 """Files a second without and with the reading of them; at 6, two cores make receipts wait 3 s."""
@@ -92,11 +103,22 @@ def _play(
     def look() -> dict[str, float]:
         return board.run(running, people, seconds=size["seconds"] / 4, cases=cases)
 
+    def work() -> dict[str, float]:
+        seconds = size["seconds"] / 4
+        with ThreadPoolExecutor(1) as beside:
+            sending = beside.submit(
+                uploads.run, running, rate=soak.RATE, seconds=seconds, workers=8
+            )
+            found = board.run(running, people[: soak.PEOPLE], seconds=seconds, cases=cases)
+        sent = sending.result().row()
+        return found | {"files": sent["sent"], "lost": sent["lost"] + sent["failed"]}
+
     def drain() -> dict[str, float]:
         some = documents[: max(1, size["events"] // 50)]
         return backlog.run(running, some, events=size["events"])
 
     plays: dict[str, Callable[[], dict[str, Any]]] = {
+        "partnership": work,
         "board": look,
         "cost": lambda: cost.run(running, count=size["files"]),
         "uploads": lambda: send("uploads"),
@@ -108,7 +130,7 @@ def _play(
     }
     for name in (one for one in SCENARIOS if one in chosen):
         with keep_signed_in(running.lockgate.settings.base_url, people):
-            if name == "board":
+            if name in {"partnership", "board"} and not cases:
                 growth.fill(running, cases=_FEW, documents=_FEW * 100)
                 cases += give_cases(running.lockgate, len(people))
             if name in {"growth", "dashboard", "backlog"} and not documents:
@@ -123,7 +145,13 @@ def _play(
 
 def _people(chosen: list[str], most: int) -> int:
     """How many must be signed in for these scenarios."""
-    needed = {"board": most, "growth": most, "soak": soak.PEOPLE, "dashboard": 1}
+    needed = {
+        "partnership": soak.PEOPLE,
+        "board": most,
+        "growth": most,
+        "soak": soak.PEOPLE,
+        "dashboard": 1,
+    }
     return max(needed.get(name, 0) for name in chosen)
 
 

@@ -24,25 +24,11 @@ Machine: {cores} cores, Python {python}.
 """
 _DETAILS = ("CPU seconds, ", "of these, ", "requests to ", "transactions", "disk waits", "stored ")
 """How the figures begin that only explain a total; load.json has them, and the page the totals."""
-_AIMS = {
-    ("cost", "CPU seconds"): "at most 0.1",
-    ("receipts", "sent a second"): "20",
-    ("receipts", "receipt p99"): "below 1",
-    ("receipts", "lost"): "0",
-    ("uploads", "receipt p99"): "below 1",
-    ("uploads", "lost"): "0",
-    ("board", "p95"): "below 0.3",
-    ("board", "Today p95"): "below 0.3",
-    ("board", "case page p95"): "below 0.3",
-    ("growth", "p95"): "at most 1.5 times that with 30 cases",
-    ("dashboard", "seconds, the first time"): "below 1",
-    ("dashboard", "seconds, slowest after that"): "below 1",
-    ("backlog", "drained a second"): "800 or more",
-}
 _CALLED = {
     "cost": "What one file of 500 KB costs, without reading it",
     "receipts": "Files of 500 KB for ten minutes, from due to the signed receipt",
     "uploads": "Files of 500 KB for ten minutes, while each is read for redaction",
+    "partnership": "A large partnership: 50 people at their cases, while files are read",
     "board": "People looking at a list of 30 cases, a page every 10 s each, one in five a case",
     "growth": "The same, with 2,000 cases and 200,000 documents more in the database",
     "dashboard": "One person opening the dashboard; half of the cases had a local review",
@@ -78,11 +64,11 @@ def _section(name: str, found: dict[str, Any]) -> str:
         )
         return head + _SOAK.format(failed=found["failed"]) + "".join(lines)
     rows = (
-        f"| {what} | {_number(value)} | {_AIMS.get((name, what), '')} |\n"
+        f"| {what} | {_number(value)} |\n"
         for what, value in found.items()
         if what not in {OBJECTS, COMMIT} and not what.startswith(_DETAILS)
     )
-    return head + "| what | figure | aim |\n|---|---|---|\n" + "".join(rows)
+    return head + "| what | figure |\n|---|---|\n" + "".join(rows)
 
 
 def _number(value: float) -> str:

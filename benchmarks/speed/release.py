@@ -11,6 +11,7 @@ from pathlib import Path
 
 COMMIT = "76543d53"
 NAME = "0.2.0"
+_MODEL = "services/redaction/ner"
 _PROJECT = Path(__file__).resolve().parents[2]
 
 
@@ -26,14 +27,14 @@ def lacks(commit: str = "") -> str:
 
 
 def choose_rules_alone(tree: Path) -> dict[str, str]:
-    """The variables with which a tree works without the name model, which no release has."""
-    return {"LOCKGATE_NER": "false"} if tree.resolve() == _PROJECT else {}
+    """The variables with which a tree works without the name model."""
+    return {"LOCKGATE_NER": "false"} if (tree / _MODEL).is_dir() else {}
 
 
 def choose_model(tree: Path) -> dict[str, str]:
     """The variables with which a tree uses the name model that this process would, if it can."""
     folder = os.environ.get("LOCKGATE_MODELS_DIR")
-    return {"LOCKGATE_MODELS_DIR": folder} if folder and tree.resolve() == _PROJECT else {}
+    return {"LOCKGATE_MODELS_DIR": folder} if folder and (tree / _MODEL).is_dir() else {}
 
 
 def unpacked(folder: Path, commit: str = "") -> str:

@@ -14,7 +14,7 @@ from benchmarks.speed.jobs import AUDIENCES, KINDS, RELEASE, STAGES
 from benchmarks.speed.release import COMMIT
 
 Results = dict[str, dict[str, Any]]
-_HEADS = ("what", "Lockgate", "compared with", "ratio", "aim")
+_HEADS = ("what", "Lockgate", "compared with", "ratio")
 _MIB = 1 << 20
 _LIBRARIES = ("presidio-analyzer", "spacy", "pypdfium2", "typst", "pyahocorasick")
 
@@ -49,11 +49,10 @@ class Row:
     own: str
     other: str = ""
     ratio: str = ""
-    aim: str = ""
 
     def cells(self) -> tuple[str, ...]:
         """The line's cells in order."""
-        return (self.what, self.own, self.other, self.ratio, self.aim)
+        return (self.what, self.own, self.other, self.ratio)
 
 
 def rows(results: Results) -> list[Row]:
@@ -92,7 +91,7 @@ def format_cells(cells: Sequence[Sequence[str]]) -> str:
 def _detection(results: Results) -> Iterator[Row]:
     for kind in KINDS:
         own = results.get(f"lockgate {kind}")
-        for which, aim in (("uk", "3 or more"), ("default", "")):
+        for which in ("uk", "default"):
             peer = results.get(f"presidio {which} {kind}")
             if own and peer:
                 yield Row(
@@ -100,7 +99,6 @@ def _detection(results: Results) -> Iterator[Row]:
                     f"{own['rate']:,.0f} characters/s",
                     f"Presidio {which}, {peer['recognisers']:.0f} recognisers: {peer['rate']:,.0f}",
                     f"{own['rate'] / peer['rate']:.2f}",
-                    aim,
                 )
 
 
@@ -112,7 +110,6 @@ def _growth(results: Results) -> Iterator[Row]:
             f"{many['rate']:,.0f} characters/s",
             f"10 entries: {few['rate']:,.0f}",
             f"{few['rate'] / many['rate']:.2f} times the cost",
-            "below 2",
         )
         yield Row(
             "a register of 1,000 entries made ready, once a process",
@@ -127,12 +124,10 @@ def _growth(results: Results) -> Iterator[Row]:
             f"{large['rate']:,.0f} characters/s",
             f"a text 1/{times} of that: {small['rate']:,.0f}",
             f"{small['rate'] / large['rate']:.2f} times the cost a character",
-            "about 1",
         )
 
 
 def _quality(results: Results) -> Iterator[Row]:
-    aims = {"register": "1.000", "direct": ".98 or more", "keep": ".97 or more", "quasi": ""}
     names = {
         "register": "register values found", "direct": "other direct identifiers found",
         "quasi": "quasi-identifiers found", "keep": "must-keep phrases kept",
@@ -141,24 +136,24 @@ def _quality(results: Results) -> Iterator[Row]:
     for group, share in (held_out or tuned).items():
         what = f"UK case files, {'held-out' if held_out else 'open'} half: {names[group]}"
         other = f"open half: {tuned[group]:.4f}" if held_out and tuned else ""
-        yield Row(what, f"{share:.4f}", other, aim=aims[group])
+        yield Row(what, f"{share:.4f}", other)
     for what, figure in results.get("quality tab", {}).items():
         yield Row(f"court judgments: {what}", f"{figure:.4f}")
 
 
 def _documents(results: Results) -> Iterator[Row]:
-    for name, what, aim in (
-        ("pdf text", "typed PDF to text edition, verified", "50 or more"),
-        ("pdf text ocr", "the same with OCR", ""),
-        ("pdf page", "typed PDF to page edition at 150 dpi, verified", "15 or more"),
-        ("pdf page ocr", "the same with OCR", ""),
+    for name, what in (
+        ("pdf text", "typed PDF to text edition, verified"),
+        ("pdf text ocr", "the same with OCR"),
+        ("pdf page", "typed PDF to page edition at 150 dpi, verified"),
+        ("pdf page ocr", "the same with OCR"),
     ):
         if one := results.get(name):
-            yield Row(f"{what}, {one['pages']:.0f} pages", f"{one['rate']:.1f} pages/s", aim=aim)
+            yield Row(f"{what}, {one['pages']:.0f} pages", f"{one['rate']:.1f} pages/s")
     for name, what in (("docx", "DOCX, {} pages"), ("eml", "e-mail, {} attachments")):
         if one := results.get(name):
             own = f"{one['seconds']:.2f} s ({one['state']}, files: {one['files']:.0f})"
-            yield Row(f"{what}, to certificate".format(int(one["asked"])), own, aim="below 2 s")
+            yield Row(f"{what}, to certificate".format(int(one["asked"])), own)
 
 
 def _pages(results: Results) -> Iterator[Row]:
@@ -171,41 +166,39 @@ def _pages(results: Results) -> Iterator[Row]:
             f"{each['read']:.2f} s a page",
             f"bare tesseract: {each['bare']:.2f}",
             f"{each['bare'] / each['read']:.2f}",
-            "0.85 or more",
         )
 
 
 def _casework(results: Results) -> Iterator[Row]:
-    for name, what, aim in (
-        ("case first", "a typed PDF of four pages, the whole command", "0.5 or less"),
-        ("case letter", "a further two-page letter", ""),
-        ("case recipient", "a further recipient of that letter", ""),
-        ("case scan", "a scan of four pages, the whole command", ""),
+    for name, what in (
+        ("case first", "a typed PDF of four pages, the whole command"),
+        ("case letter", "a further two-page letter"),
+        ("case recipient", "a further recipient of that letter"),
+        ("case scan", "a scan of four pages, the whole command"),
     ):
         if one := results.get(name):
             old = results.get(f"{name} {RELEASE}")
             beside = ("", "")
             if old:
                 beside = f"{RELEASE}: {old['each']:.2f} s", _times(one["each"], old["each"])
-            yield Row(what, f"{one['each']:.2f} s", *beside, aim)
+            yield Row(what, f"{one['each']:.2f} s", *beside)
     one, bare = results.get("case scan"), results.get("case scan bare")
     if one and bare:
         other = f"bare tesseract: {bare['bare']:.2f} s"
-        yield Row("the same scan", "", other, _times(one["each"], bare["bare"]), "2 or less")
+        yield Row("the same scan", "", other, _times(one["each"], bare["bare"]))
     if one := results.get("case jobs"):
         yield Row(
             f"eight scans of two pages on {one['cores']:.0f} cores",
             f"{one['all']:.1f} s",
             f"`--jobs 1`: {one['one']:.1f} s",
             f"{one['one'] / one['all']:.2f} times as fast",
-            "1.7 or more",
         )
     for audience, made in AUDIENCES.items():
         if one := results.get(f"case workbook {audience}"):
             old = results.get(f"case workbook {audience} {RELEASE}")
             other = f"{RELEASE}: {_fate(old)}" if old else ""
             what = f"a workbook of {one['rows']:,.0f} rows to {made}"
-            yield Row(what, _fate(one), other, aim="below 600 MB")
+            yield Row(what, _fate(one), other)
 
 
 def _times(own: float, other: float) -> str:
@@ -236,7 +229,7 @@ def _memory(results: Results) -> Iterator[Row]:
         if one := results.get(name):
             own = f"{one['peak'] / _MIB:.0f} MiB"
             pages = "1 page" if one["pages"] == 1 else f"{one['pages']:.0f} pages"
-            yield Row(f"{what}, {pages}", own, aim="below 300")
+            yield Row(f"{what}, {pages}", own)
 
 
 def page(results: Results, *, quick: bool) -> str:

@@ -35,7 +35,7 @@ def _memory(found: Figures) -> Iterator[Row]:
     for way in ("seal", "open"):
         own, bare = found[way], found[f"bare {way}"]
         other = f"bare AES-256-GCM, chunks of 16 KiB: {_rate(bare)}"
-        yield Row(f"{way} a buffer", _rate(own), other, f"{own / bare:.2f}", "0.85 or more")
+        yield Row(f"{way} a buffer", _rate(own), other, f"{own / bare:.2f}")
     yield Row("SHA-256, for comparison", _rate(found["sha256"]))
 
 
@@ -43,7 +43,6 @@ def _footprint(found: Figures) -> Iterator[Row]:
     yield Row(
         "memory beyond idle, seal and open of a stream",
         f"{found['bytes'] / _MIB:.0f} MiB",
-        aim="below 32 MiB",
     )
 
 
@@ -54,13 +53,11 @@ def _files(found: Figures) -> Iterator[Row]:
             peer = name.removeprefix(f"{way} ")
             if not name.startswith(way) or peer == "Lockgate":
                 continue
-            aim = "0.8 or more" if peer == "cp" else "4 or more" if "AWS" in peer else "above 1"
             yield Row(
                 f"{way} a file",
                 _rate(own),
                 f"{peer}: {_rate(figure)}",
                 f"{own / figure:.2f}",
-                aim,
             )
     for peer in ("age 1", "pyrage", "Tink", "AWS"):
         if not any(peer in name for name in found):
@@ -75,7 +72,6 @@ def _clock(found: Figures) -> Iterator[Row]:
             _rate(own),
             f"cp: {_rate(plain)}",
             f"{own / plain:.2f}",
-            "0.8 or more",
         )
 
 
@@ -83,7 +79,6 @@ def _ranges(found: Figures) -> Iterator[Row]:
     yield Row(
         f"1 MiB from the middle of a sealed file of {found['size'] / _GIB:g} GiB",
         f"{found['seconds'] * 1000:.1f} ms",
-        aim="below 10 ms",
     )
 
 
@@ -109,7 +104,6 @@ def _through(place: str, found: Figures, peer: str = "unsealed") -> Row:
         _rate(found["sealed"]),
         f"{peer}: {_rate(found['bare put'])}",
         f"{found['sealed'] / found['bare put']:.2f}",
-        "0.7 or more",
     )
 
 
@@ -117,24 +111,22 @@ def _accounts(found: Figures) -> Iterator[Row]:
     yield Row(
         f"fsck over {found['documents']:,} documents, with the log",
         f"{found['seconds'] + found['log seconds']:.1f} s of CPU, {found['elapsed']:.1f} s elapsed",
-        aim="below 60 s",
     )
     yield Row(
         "fsck, hashing all objects",
         _rate(found["deep"]),
         f"only reading them from the cache: {_rate(found['read'])}",
         f"{found['deep'] / found['read']:.2f}",
-        "0.5 of the disk",
     )
 
 
 def _appending(found: Figures) -> Iterator[Row]:
     disk = f"bare fdatasync: {found['sync']['wall']:,.0f}/s"
     in_memory = found["in memory"]
-    for name, what, aim in (
-        ("single", "one by one", "1,000 or more"),
-        ("together", "one by one, from 16 threads", "1,000 or more"),
-        ("batched", "1,000 a transaction", "15,000 or more"),
+    for name, what in (
+        ("single", "one by one"),
+        ("together", "one by one, from 16 threads"),
+        ("batched", "1,000 a transaction"),
     ):
         wall, used = found[name]["wall"], found[name]["cpu"]
         yield Row(
@@ -142,13 +134,11 @@ def _appending(found: Figures) -> Iterator[Row]:
             f"{wall:,.0f}/s by the clock, {used:,.0f}/s of CPU",
             disk,
             f"{1 - wall / used:.0%} disk wait",
-            aim,
         )
     yield Row(
         "log entries in memory",
         f"{in_memory['single']['wall']:,.0f}/s one by one, "
         f"{in_memory['batched']['wall']:,.0f}/s at 1,000 a transaction",
-        aim="1,000 and 15,000",
     )
 
 
@@ -158,7 +148,6 @@ def _proving(found: Figures) -> Iterator[Row]:
             f"{name} proof from a log of {found['size']:,} entries",
             f"{found[name]['median']:.1f} ms (median)",
             f"slowest of 200: {found[name]['slowest']:.1f} ms",
-            aim="below 5 ms",
         )
 
 

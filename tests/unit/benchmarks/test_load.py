@@ -94,7 +94,7 @@ def test_what_waits_is_read_from_a_workers_figures():
     assert waiting(seen.render()) == {"outbox_waiting": 3, "queue_depth": 7, "deliveries": 4}
 
 
-def test_the_page_shows_every_scenario_with_its_aim():
+def test_the_page_shows_every_scenario():
     """A figure stands beside what it should be; memory has a table of its own."""
     level = asdict(slope([(0, 1), (1, 1), (2, 1)], 1))
     found = {
@@ -109,7 +109,7 @@ def test_the_page_shows_every_scenario_with_its_aim():
     }
     written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
     assert "`uploads` on commit 0123abcd, objects in SeaweedFS." in written
-    assert "| receipt p99 | 0.812 | below 1 |" in written
+    assert "| receipt p99 | 0.812 |" in written
     assert "| CPU seconds | 0.200 |" in written
     assert "proxy" not in written
     assert "| intake web | 80.0 | 81.0 | 0 | 0 | no |" in written
