@@ -43,6 +43,7 @@ class FullStory(Story):
     def bring_in_case(self) -> None:
         """The other manager brings a case in with a file, and passes it to another area."""
         manager, steps = self.second.manager, {"stage": "not-notified", "aware_on": self.day(0)}
+        steps |= dict.fromkeys(("child_name", "parents", "siblings"), "{}")  # they are registered
         made = self.fill(
             manager,
             "/api/v1/existing-cases",

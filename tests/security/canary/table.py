@@ -68,9 +68,10 @@ READERS = {
     "foi-request information-answer.*": f"{_STAFF} requester",
     # With agencies.
     "*uploads.media_type, idempotency key": "",
-    "papers.name": "manager",  # on the case's board
-    "uploads.name": "manager school",
-    "scan uploads.name": "manager hospital",
+    "papers.name": f"manager {_REDACTORS}",  # on the case's board
+    "uploads.name": f"manager {_REDACTORS} school",
+    "scan uploads.name": f"manager {_REDACTORS} hospital",
+    "second uploads.name": "manager-2 officer-2 police",
     "requests.*": f"manager {_AGENCIES}",
     "extension.*": "manager",
     "nil-return.*": "manager housing-guest",
