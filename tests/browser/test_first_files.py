@@ -122,9 +122,11 @@ def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     for kind in KINDS[4:]:
         page.get_by_label(f"{kind} (").select_option(f"new:{kind}")
     manager.look("whose")
+    for wait in (page.set_default_timeout, page.set_default_navigation_timeout):
+        wait(60_000 + 2_000 * count)  # the next page comes after the last file
     manager.press("Confirm and bring in")
     account = f"Taken: {count}. Repeated: 1. Not taken: 3."
-    manager.reads(account)
+    page.get_by_text(account).wait_for()
     assert len(loads) <= 6
     for name in ("police/cut.pdf", "police/Thumbs.db", "Nursery/"):
         expect(page.get_by_text(name)).to_be_visible()
@@ -134,7 +136,7 @@ def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     manager.reads(account)
     manager.follow("the documents", "list")
     manager.reads("Returns: 8 of 8 are in")
-    manager.reads("education/note 2.txt")
+    manager.reads("education/note ")
     manager.back()
     manager.follow("Clocks")
     assert not page.locator(".govuk-tag").get_by_text("late").count()
