@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 from services.cli import cli
 from services.commands.demo import files
 from services.commands.demo.people import present_code, sign_ins
+from services.commands.demo.story import Story
 from tests.browser.visitor import arrive
 from tests.installations import Lockgate, fresh_settings
 
@@ -163,3 +164,22 @@ def test_the_command_line_brings_in_a_case(trial, tmp_path):
         manager.back()
     manager.page.goto(f"{manager.page.url.partition('#')[0]}/folder")
     manager.reads("Taken: 8. Repeated: 1. Not taken: 3.")
+
+
+@pytest.mark.long
+def test_a_partner_confirms_the_earlier_decision(trial):
+    """The case's page leads there."""
+    lockgate, partner = trial
+    story = Story(lockgate.players(), lambda _line: None)
+    days = dict.fromkeys(("aware_on", "notified_on", "sent_on", "decided_on"), "2024-11-04")
+    sent = {"guidance": "WT2023", "stage": "local-review", **days}
+    story.case = story.players["manager"].api("POST", "/api/v1/existing-cases", json=sent)["id"]
+    story.invite()
+    partner.press("Partnership business manager")
+    _switch(partner, "la-partner")
+    partner.page.goto(f"/cases/{story.case}")
+    partner.page.locator("a[href$=earlier-decision]").click()
+    partner.page.get_by_label("4 November 2024").check()
+    partner.look("earlier decision")
+    partner.press("Confirm")
+    partner.reads("Your confirmation is on the record")

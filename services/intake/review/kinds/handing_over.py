@@ -37,7 +37,8 @@ _OF = Field(
 def _ask_case(at: Recording) -> tuple[Field, ...]:
     own = {one.case for one in at.subject.memberships if one.role is Role.MANAGER} - {at.case}
     cases = at.uow.find(Case, id=tuple(own), state=CaseState.OPEN, order_by="reference")
-    return (replace(_OF, options=[(one.id, one.reference) for one in cases]),)
+    hint = _OF.hint if cases else "You manage no other open case. Ask its manager to add you."
+    return (replace(_OF, hint=hint, options=[(one.id, one.reference) for one in cases]),)
 
 
 def _refuse_closed(at: Recording) -> str:
