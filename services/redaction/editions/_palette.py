@@ -14,6 +14,7 @@ _FLATS, _TINTS = 48, 16  # colours of fills; others, for logos and coloured lett
 _BLOCK, _MOST_COLOURS = 8, 50_000
 _MOST_TONED = 0.005  # of a page, in continuous tones: less than a passport photograph
 _OFF, _OFF_MEAN = 64, 14  # levels by which a point and a block of a coloured page may change
+_FAINT = 18  # levels: half of the step from the paper to the next grey
 _WHITE = 0xFFFFFFFF
 
 
@@ -47,12 +48,18 @@ def index_page(page: Image.Image, cleared: Image.Image) -> tuple[bytes, bytes] |
     indexes[inked] = nearest[where]
     made, table = Image.fromarray(indexes), palette.astype(np.uint8).tobytes()
     made.putpalette(table)
+    is_true = np.abs(palette[nearest] - own).max() <= _OFF and _keeps_shades(made, page, cleared)
+    return (table, indexes.tobytes()) if is_true else None
+
+
+def _keeps_shades(made: Image.Image, page: Image.Image, cleared: Image.Image) -> bool:
+    """Whether the greys are as near as the verifier wants, and no stroke sank into its ground."""
     shown, first, second = (np.asarray(one.convert("L"), np.int16) for one in (made, page, cleared))
     off = shown - shown.clip(np.minimum(first, second), np.maximum(first, second))
-    if max(np.abs(palette[nearest] - own).max(), np.abs(off).max()) > _OFF:
-        return None
-    is_true = np.abs(_list_blocks(off).mean(axis=(1, 3))).max() <= _OFF_MEAN
-    return (table, indexes.tobytes()) if is_true else None
+    means = np.asarray(Image.fromarray(off.astype(np.float32)).reduce(_BLOCK))
+    plain = cv2.morphologyEx(shown, cv2.MORPH_GRADIENT, np.ones((5, 5), np.uint8)) == 0
+    limits = (off, _OFF), (means, _OFF_MEAN), (off * plain, _FAINT)
+    return all(np.abs(one).max() <= most for one, most in limits)
 
 
 def _restore_fills(source: NDArray[Any], cleared: NDArray[Any]) -> None:

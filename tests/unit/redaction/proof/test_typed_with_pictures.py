@@ -88,3 +88,12 @@ def test_a_photograph_keeps_its_tones():
         Image.blend(Image.new("RGB", (8, 8), "tan"), noise, 0.1).resize((150, 150)), (60, 560)
     )
     assert encode_image(page, typed=True).filter == "DCTDecode"
+
+
+def test_faint_words_do_not_merge_with_their_fill():
+    """The palette has no shade between the two, so the page does not get one."""
+    page = _draw_form()
+    pen = ImageDraw.Draw(page)
+    pen.rectangle((40, 600, 760, 700), (218,) * 3)
+    pen.text((60, 630), "2.5 ml", (192,) * 3, font_size=18)
+    assert encode_image(page, typed=True).filter == "DCTDecode"
