@@ -63,9 +63,12 @@ def no_work_under_way() -> None:
 
 
 @pytest.fixture(autouse=True)
-def _seed_case_salts() -> Iterator[None]:
-    """A case's salt samples its texts, so by chance two short ones would count as near copies."""
-    seeded = SimpleNamespace(token_bytes=random.Random(0).randbytes)
+def _seed_case_salts(request: pytest.FixtureRequest) -> Iterator[None]:
+    """A case's salt samples its texts, so by chance two short ones would count as near copies.
+
+    Each test has its own seed: cases in a site that tests share must not have the same salt.
+    """
+    seeded = SimpleNamespace(token_bytes=random.Random(request.node.nodeid).randbytes)
     with patch("services.redaction.handlers.reading.registers.secrets", seeded):
         yield
 

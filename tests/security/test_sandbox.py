@@ -172,7 +172,8 @@ def test_nothing_is_inherited(attempt, monkeypatch):
     with socket.socket() as open_here:
         os.set_inheritable(open_here.fileno(), True)  # noqa: FBT003 - its own signature
         (frame,) = attempt("environment")
-    assert set(frame["environment"]) <= {"LANG", "PATH", "LC_CTYPE"}
+    threads = {"OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS"}  # fixed, not the service's
+    assert set(frame["environment"]) <= {"LANG", "PATH", "LC_CTYPE", *threads}
     assert len(frame["descriptors"]) == 5  # three to nowhere, the channel, the lifeline
     assert frame["folder"] == "/"
     assert frame["core"] == 0

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+import re  # noqa: F401 - a released name
+from collections.abc import Callable, Iterator, Sequence  # noqa: F401 - a released name
 from dataclasses import dataclass
 from itertools import pairwise
 
-from PIL import Image
+from PIL import Image, ImageChops  # noqa: F401 - a released name
 
 Box = tuple[int, int, int, int]
 _SMALL = 160  # points: enough to tell a degree

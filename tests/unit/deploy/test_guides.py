@@ -195,7 +195,7 @@ def test_a_pilot_sends_nothing_and_the_live_site_begins_empty(made, root):
     assert "REHEARSAL" not in live
     assert pilot.split()[-1] != live.split()[-1]
     assert set(re.findall(r"127.0.0.1:(\d+)", rest)) == {"8080"}
-    assert re.findall(r"TemporaryDirectory (.*)", rest) == ["/dev/shm"]
+    assert re.findall(r"(?m)^TemporaryDirectory (.*)", rest) == ["/dev/shm"]
     assert "has a live site" in rest
 
 

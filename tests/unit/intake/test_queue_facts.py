@@ -40,8 +40,8 @@ def test_the_queue_may_ask_who_redacts_and_who_sent_and_learns_of_nobody_else(si
     path = f"/cases/{case}/queue-names"
     names = site.browser("per-redacts").api("GET", path).json["names"]
     assert names.pop("per-redacts") == "Name of per-redacts"
-    assert len(names) == 1
-    assert set(names) < set(site.agencies)
+    assert sorted(one[:3] for one in names) == ["agy", "doc"]  # the sender, and the file's name
+    assert min(names) in site.agencies
     assert site.browser("per-reviews").api("GET", path).status_code == 404
 
 

@@ -169,7 +169,7 @@ def test_links_that_do_not_fit_the_navigation_go_under_more(site):
     page = site.browser(MANAGER, Role.MANAGER, Role.SIGNATORY, Role.AUDITOR).get("/today")
     row = select(page, "//*[@id='navigation']/li/a")
     assert (row[0], row[-1], len(row)) == ("Today", "Sign out", 7)
-    assert {"Agencies", "Log"} <= set(select(page, "//*[@id='navigation']//details//a"))
+    assert {"Dashboard", "Log"} <= set(select(page, "//*[@id='navigation']//details//a"))
 
 
 def test_the_queries_of_today_do_not_grow_with_the_cases(site, manager, monkeypatch):

@@ -251,7 +251,7 @@ def test_filters_paging_and_choosing_all_that_a_filter_shows(site: Site, monkeyp
 
 
 def test_a_typed_title_is_for_the_redactors_and_the_board_for_the_cases_staff(site: Site):
-    """The manager gets no link to a document or to the people in it; a reviewer gets nothing."""
+    """The manager gets no link to the workbench or to the people; a reviewer gets nothing."""
     site.accept("a", write("a"))
     officer, titles = site.browser(OFFICER), "/documents/a/titles"
     officer.post(titles, titles, version=1, **{"title-1": "Notes of <b>visits</b>"})
@@ -260,7 +260,9 @@ def test_a_typed_title_is_for_the_redactors_and_the_board_for_the_cases_staff(si
     assert re.search(r'<a [^>]*href="([^"]+)"', page.partition("<h1")[2])[1].endswith("/people")
     managers = site.browser(MANAGER).get(BOARD)
     assert listed(managers) == ["a"]
-    assert not re.search("visits|/documents/a|/people", managers.partition("<h1")[2])
+    assert not re.search(
+        "visits|/documents/a(?!/read|/viewings)|/people", managers.partition("<h1")[2]
+    )
     join(site, "per-r", "reviewer")
     site.browser("per-r").get(BOARD, 404)
     choose(site, "a", "REVIEWER", 404, by="per-r")

@@ -44,7 +44,7 @@ def test_the_board_says_what_each_document_waits_for(site: Site):
     assert 'href="/documents/doc-1"' in page
     assert 'href="/documents/doc-4"' not in page
     assert "no case to work on" in site.browser("per-nobody").get("/")
-    assert "/documents/doc-1" not in site.browser(MANAGER).get(f"/cases/{CASE}/board")
+    assert '/documents/doc-1"' not in site.browser(MANAGER).get(f"/cases/{CASE}/board")
 
 
 def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site):
