@@ -9,7 +9,6 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from flask import Blueprint
 
 from services.commands.demo import extra
 from services.commands.demo.people import PLAYERS, WORK, demo_people
@@ -35,7 +34,6 @@ def site(make_database, clock, settings: Settings, monkeypatch) -> Site:
     """A front desk with the demo people alone."""
     monkeypatch.setattr(kit, "PEOPLE", ())
     made = Site(make_database("intake", Site.RECORDS), clock)
-    made.app.register_blueprint(Blueprint("parts", "services.intake", template_folder="templates"))
     demo_people(settings, made.desk)
     return made
 

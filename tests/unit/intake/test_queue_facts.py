@@ -45,7 +45,7 @@ def test_the_queue_may_ask_who_redacts_and_who_sent_and_learns_of_nobody_else(si
     assert site.browser("per-reviews").api("GET", path).status_code == 404
 
 
-def test_only_the_manager_is_told_the_names_of_files_in_force(site):
+def test_only_the_names_of_files_in_force_are_told(site):
     """A withdrawn file may be another child's."""
     case = site.open_case()
     request = site.ask(case, *site.agencies)[0]
