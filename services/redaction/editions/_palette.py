@@ -11,6 +11,7 @@ from PIL import Image
 
 _GREYS = (255, 0, 72, 145, 218)  # paper, ink, the soft edges of letters, the ground of labels
 _FLATS, _TINTS = 48, 16  # colours of fills; others, for logos and coloured letters
+_PALE_FILLS = 8
 _BLOCK, _MOST_COLOURS = 8, 50_000
 _MOST_TONED = 0.005  # of a page, in continuous tones: less than a passport photograph
 _OFF, _OFF_MEAN = 64, 14  # levels by which a point and a block of a coloured page may change
@@ -27,8 +28,7 @@ def index_page(page: Image.Image, cleared: Image.Image) -> tuple[bytes, bytes] |
     _restore_fills(_pack(page), codes)
     inked = codes != _WHITE
     colours, where = np.unique(codes[inked], return_inverse=True)
-    flats, counts = np.unique(_find_flat(codes), return_counts=True)
-    flats = flats[counts.argsort()[::-1][:_FLATS]]
+    flats = _rank_flat_colours(codes)[:_FLATS]
     toned = inked.copy()
     toned[inked] = ~np.isin(colours, flats)[where]
     if (
@@ -68,8 +68,7 @@ def _restore_fills(source: NDArray[Any], cleared: NDArray[Any]) -> None:
     A white cell in it stays white.
     """
     white, square = cleared == _WHITE, np.ones((_BLOCK + 1,) * 2, np.uint8)
-    flats, counts = np.unique(_find_flat(np.where(white, source, _WHITE)), return_counts=True)
-    for colour in flats[counts.argsort()[::-1][:_BLOCK]]:
+    for colour in _rank_flat_colours(np.where(white, source, _WHITE))[:_PALE_FILLS]:
         own = (source == colour).view(np.uint8)
         broad = cv2.morphologyEx(own, cv2.MORPH_OPEN, square)
         for outline in cv2.findContours(own, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0]:
@@ -82,12 +81,13 @@ def _restore_fills(source: NDArray[Any], cleared: NDArray[Any]) -> None:
                 cleared[box][white[box] & (cells == 0)] = colour
 
 
-def _find_flat(codes: NDArray[Any]) -> NDArray[Any]:
-    """The colour of each block that has only one, apart from the paper."""
+def _rank_flat_colours(codes: NDArray[Any]) -> NDArray[Any]:
+    """The colours that fill a whole block, apart from the paper, the commonest first."""
     blocks = _list_blocks(codes)
     first = blocks[:, :1, :, :1]
     found = first[:, 0, :, 0][(blocks == first).all(axis=1).all(axis=2)]
-    return np.asarray(found[found != _WHITE])
+    flats, counts = np.unique(found[found != _WHITE], return_counts=True)
+    return np.asarray(flats[counts.argsort()[::-1]])
 
 
 def _list_blocks(points: NDArray[Any]) -> NDArray[Any]:
