@@ -8,7 +8,7 @@ from itertools import accumulate
 from operator import sub
 from typing import cast
 
-from PIL import Image, ImageChops, ImageFilter, ImageStat
+from PIL import Image, ImageChops, ImageStat
 
 DARK_GROUND = 100
 """The shade below which a ground carries light letters."""
@@ -96,7 +96,7 @@ def opened(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
     cells = mask.reduce((reach[0] + 1, reach[1] + 1))  # any such box holds one of them whole
     if _most(cells) < _WHITE:
         return Image.new("L", mask.size)
-    return grown(ImageChops.invert(grown(ImageChops.invert(mask), reach)), reach)
+    return _spread(mask, reach, eroded_first=True)
 
 
 def closed(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
@@ -105,8 +105,30 @@ def closed(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
 
 
 def grown(mask: Image.Image, reach: tuple[int, int]) -> Image.Image:
-    """White so many pixels further to either side, and up and down; 100 at most."""
-    for way in ((reach[0], 0), (0, reach[1])):
-        if any(way) and mask.getbbox():
-            mask = above(mask.filter(ImageFilter.BoxBlur(way)), 0)
-    return mask
+    """White so many pixels further to either side, and up and down."""
+    return _spread(mask, reach) if any(reach) and mask.getbbox() else mask
+
+
+def _spread(
+    mask: Image.Image, reach: tuple[int, int], *, eroded_first: bool = False
+) -> Image.Image:
+    """Dilate a mask as one long integer, a bit to a pixel: a reader's sandbox has no OpenCV."""
+    row = (mask.width + 2 * reach[0]) // 8 + 1  # bytes, with a margin that parts it from the next
+    inside = int.from_bytes((2**mask.width - 1).to_bytes(row, "little") * mask.height, "little")
+
+    def dilate(bits: int) -> int:
+        for far, unit in zip(reach, (1, 8 * row), strict=True):
+            done = 0
+            while step := min(done + 1, 2 * far - done):
+                bits |= bits << step * unit
+                done += step
+            bits >>= far * unit
+        return bits & inside
+
+    packed = Image.frombytes("1", mask.size, mask.tobytes(), "raw", "1;8").tobytes(
+        "raw", "1;R", row
+    )
+    bits = int.from_bytes(packed, "little") & inside
+    bits = dilate(inside ^ dilate(inside ^ bits) if eroded_first else bits)
+    spread = bits.to_bytes(row * mask.height, "little")
+    return Image.frombytes("1", mask.size, spread, "raw", "1;R", row).convert("L")

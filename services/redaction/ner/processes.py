@@ -21,12 +21,12 @@ PROGRAM = "services.redaction.ner.program"
 LIMITS = Limits(wall_seconds=14_400.0, cpu_seconds=14_400, frame_bytes=1 << 20)
 FAILED = "model-failed"
 MOST_PROCESSES = 4
-_AT_ONCE = 8  # passages of one question: about a second, for which another text may have to wait
+_AT_ONCE = 16  # passages of one question: about a second, for which another text may have to wait
 _CERTAIN = 1.001  # a sum of rounded chances
 
 
 class ModelProcesses:
-    """Up to ``jobs`` processes of one thread each, started at first use; safe to share.
+    """Up to ``jobs`` threads, two to a copy of the model, started at first use; safe to share.
 
     The ``sandbox`` must let its programs read the graph.
     """
@@ -36,9 +36,10 @@ class ModelProcesses:
             "graph": str(installed.graph),
             "sha256": installed.sha256,
             "labels": installed.labels,
+            "threads": min(jobs, 2),
         }
         self._start = partial(sandbox.run, PROGRAM, request, limits=LIMITS)
-        self._jobs = min(jobs, MOST_PROCESSES)
+        self._jobs = min(max(jobs // 2, 1), MOST_PROCESSES)
         self._pool = SandboxPool(self._jobs)
 
     def ask(self, sequences: Sequence[Sequence[int]]) -> list[Answer]:

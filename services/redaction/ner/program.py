@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any, cast
 
 from services.redaction.ner.installed import hash_file
+from shared.cores import map_in_order
 from shared.ports.program import Asking, Emit, ProgramRefusal, ProgramSource
 
 KINDS = ("PER", "LOC", "ORG", "MISC")
@@ -32,12 +33,13 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
 
     session = open_session(request["graph"])
     kinds = np.array([[one[2:] == kind for kind in KINDS] for one in request["labels"]], np.float32)
+
+    def score(tokens: list[int]) -> bytes:
+        chances = session.run(None, {"ids": np.array([tokens], np.int64)})[0][0]
+        return bytes((chances @ kinds).tobytes())
+
     while question := cast("Asking", source).ask(b""):
-        chances = (
-            session.run(None, {"ids": np.array([tokens], np.int64)})[0][0]
-            for tokens in json.loads(question)
-        )
-        emit(b"".join((one @ kinds).tobytes() for one in chances))
+        emit(b"".join(map_in_order(score, json.loads(question), request.get("threads", 1))))
 
 
 def open_session(graph: str) -> Any:

@@ -24,7 +24,8 @@ PROGRAM = "services.redaction.readers.recognition.ppocr.program"
 LIMITS = Limits(wall_seconds=14_400.0, cpu_seconds=14_400, memory_bytes=3 << 30)
 _DPI = (10.0, 2400.0)
 
-_pool = SandboxPool(min(count_cores(), MOST_JOBS))
+_pool = SandboxPool(min(math.ceil(count_cores() / 2), MOST_JOBS))
+"""Each process holds the models, and reads a page's lines on several cores."""
 
 
 class RecognisingSource:
