@@ -17,6 +17,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import partial
 from typing import Any, Protocol, TypeGuard
 
@@ -104,6 +105,8 @@ DEFAULT: tuple[Detector, ...] = (
     LearnedDetector(),
 )
 
+_asks_model = ContextVar("asks_model", default=True)
+
 
 def detect(
     text: str,
@@ -115,7 +118,7 @@ def detect(
 
     They are ``Findings``. Raises what the ``model`` raises.
     """
-    scores = model(text, register.case) if model else None
+    scores = model(text, register.case) if model and _asks_model.get() else None
     with _one_text():
         found = list(split_names(text, _proposals(text, register, detectors)))
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
@@ -132,6 +135,16 @@ def detect(
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)
+
+
+@contextmanager
+def _skip_model() -> Iterator[None]:
+    """Have ``detect`` use the rules alone in this thread, for a caller that wants no guesses."""
+    token = _asks_model.set(False)
+    try:
+        yield
+    finally:
+        _asks_model.reset(token)
 
 
 def _list_outranked(found: Sequence[Span], spans: Sequence[Span]) -> list[Span]:

@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import accumulate, pairwise
 
+from services.redaction.detectors.base import _skip_model
 from services.redaction.domain.checked_pages import hides_from_everybody
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.overlap import PEOPLE, SURE
@@ -116,7 +117,9 @@ class _PageSearch:
             if any(_prepare(register).near.fragments(_split(word.text) - said)):
                 yield [word]
         starts = list(accumulate((len(word.text) + 1 for word in words), initial=0))
-        for span in detect(write_lines(words), register) if detect else ():
+        with _skip_model():  # it is never certain, and changes nothing of which a rule is
+            spans = detect(write_lines(words), register) if detect else []
+        for span in spans:
             known = span.entry or span.category not in PEOPLE
             if known and span.reason is Reason.DIRECT_ID and span.confidence >= CERTAIN:
                 row = [
