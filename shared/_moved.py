@@ -3,6 +3,7 @@
 # (old package, new package): its modules, as ``name`` or as ``old name>new name``.
 # What lies inside a package moves with it, and a module that moved twice has two rows.
 MODULES = {
+    ("services.redaction.handlers.reading", "services.redaction"): "caches>_cache",
     ("services", "services.commands"): (
         "backup demo doctor packages prepare dead_letters scrub witness "
         "first_person>add_administrator keys_cli>keys key_work>key_operations record>audit"
@@ -60,7 +61,7 @@ MODULES = {
         "chronology_views"
     ),
     ("services.redaction.handlers.reading", "services.redaction.handlers.documents"): (
-        "caches by_document parsed_readings reviews"
+        "by_document parsed_readings reviews"
     ),
     ("services.redaction.handlers.approving", "services.redaction.handlers.documents"): (
         "authorship requesters relatives withdrawals outdated decision_hashes kept_values"
@@ -265,6 +266,7 @@ _HANDLERS = {
     ("rules.found_names", "released"): "announce_reopened",
     ("rules.name_search", "released"): "on_names_changed spread_and_follow spread_names",
     ("rules.role_changes", "released"): "note_roles",
+    ("deciding.case_decisions", "rules.older_decisions"): "WORDS",
     ("rules.secret_origins", "released"): "list_secrets",
     ("rules.secret_search", "documents.case_files"): "find_files list_files",
     ("rules.secret_search", "released"): "apply_secrets on_secrets_changed",
@@ -273,4 +275,32 @@ _HANDLERS = {
 for (_old, _new), _names in _HANDLERS.items():
     NAMES.setdefault(f"services.redaction.handlers.{_old}", {}).update(
         {name: f"services.redaction.handlers.{_new}:{name}" for name in _names.split()}
+    )
+
+# What a service no longer calls itself, by the module that had it. It is in that one's `_released`.
+_UNUSED = {
+    "intake.domain.decisions": "missing_seats",
+    "intake.review.handlers.taking_part": "on_release_recalled",
+    "redaction.chronology.when": "strip_remarks",
+    "redaction.domain.decisions": "whole_words",
+    "redaction.domain.reader_notes": "find_notes strip_notes",
+    "redaction.domain.terms": "make_named_term",
+    "redaction.engine.page_cache": "share_page_cache",
+    "redaction.handlers.approving.second_reading": "remembered",
+    "redaction.handlers.approving.work_queue": "progress_of",
+    "redaction.handlers.building.editions": "case_labels",
+    "redaction.handlers.deciding.case_decisions": "remember_words selected_words remember",
+    "redaction.handlers.deciding.proposals": "decide_value decide_label",
+    "redaction.proof.rotated_and_faint": "cuts_astray",
+    "redaction.readers.office.cell_values": "plain_number",
+    "redaction.readers.office.sheet_parts": "merged_down",
+    "redaction.readers.recognition.scans": "read_scan",
+    "redaction.readers.recognition.turned_words": "with_turned",
+    "redaction.web.pages.named": "meant_for",
+    "storage.handlers.edition_titles": "copy_title",
+    "storage.handlers.reading": "readable_item",
+}
+for _old, _names in _UNUSED.items():
+    NAMES.setdefault(f"services.{_old}", {}).update(
+        {name: f"services.{_old.partition('.')[0]}._released:{name}" for name in _names.split()}
     )

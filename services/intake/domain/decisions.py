@@ -354,12 +354,6 @@ def check_signable(decision: Decision, version: int, content_hash: str) -> None:
         )
 
 
-def missing_seats(signatures: Iterable[Signature]) -> tuple[Seat, ...]:
-    """The partners whose first seat has no signature that stands and is checked."""
-    firsts = [CaseSeat("", "", partner) for partner in Seat]
-    return tuple(one.partner for one in unsigned(firsts, signatures))
-
-
 def unsigned(seats: Iterable[CaseSeat], signatures: Iterable[Signature]) -> tuple[CaseSeat, ...]:
     """Those of a case's seats without a signature that stands and is checked."""
     signed = {one.seat_code for one in signatures if one.state is SignatureState.SIGNED}

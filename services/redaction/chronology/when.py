@@ -13,7 +13,6 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from services.redaction.domain.dates import MONTHS, WELSH_MONTHS, full_year, month_number
-from services.redaction.domain.reader_notes import strip_notes
 
 
 class When(NamedTuple):
@@ -99,11 +98,6 @@ _AFTER_DATE = re.compile(r"[-\u2013\u2014:,.|\s]*")
 _WORD_END = re.compile(r"(?<=[\w\])?])(?=[:,.]?(?:\s|$)|[\u2013\u2014])")
 _OPENS = re.compile(rf"(?i)\W*(?:\d|{_NAME}|{_WEEKDAY.pattern})")
 _SERIALS, _SERIAL_ZERO = range(25_569, 54_789), date(1899, 12, 30)  # 1970 to 2049
-
-
-def strip_remarks(text: str) -> str:
-    """A text without what reads like a reader's notes. A reading says where they are."""
-    return strip_notes(text).strip()
 
 
 def normalise_date(cell: str, *, month_first: bool = False) -> str:

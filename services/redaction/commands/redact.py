@@ -41,7 +41,7 @@ from services.redaction.domain.recognised import (
     list_mostly_unread,
     overlaps,
 )
-from services.redaction.domain.register import Register
+from services.redaction.domain.register import Register, dump_register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import Detect, Findings, Span
 from services.redaction.editions.page_edition import Region
@@ -158,6 +158,7 @@ class _Job:
     after: threading.Event
     labelled: threading.Event
     on_progress: Progress
+    is_alone: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -319,7 +320,14 @@ def redact(
         advance(number, _READING_SHARE * done / max(total, 1))
 
     jobs = [
-        _Job(number, path, labelled[number - 1], labelled[number], partial(report_pages, number))
+        _Job(
+            number,
+            path,
+            labelled[number - 1],
+            labelled[number],
+            partial(report_pages, number),
+            len(files) == 1,
+        )
         for number, path in enumerate(files, start=1)
     ]
     rows, names, together = [], RunNames(), min(run.jobs, len(jobs))
@@ -408,7 +416,7 @@ def _one(run: Run, names: RunNames, job: _Job, read: _Read) -> _Outcome:
             }
             made, lines = _made(run, job, parts, wishes, witnesses, pictures)
             evidence = [pictures.get(at) or one for at, one in enumerate(witnesses)]
-            certificates = _proved(run, parts, made, evidence, lines)
+            certificates = _proved(run, parts, made, evidence, lines, once=job.is_alone)
     except LockgateError as refusal:
         return {**row, "reason": refusal.code}, refusal.message, ()
     said = [*map(str, held), *(remark for part in parts for remark in remarks(part.reading))]
@@ -529,6 +537,7 @@ def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
     unread = any(page.source is PageSource.NONE for page in reading.pages)  # it will be refused
     if reading.edition is EditionKind.TEXT or unread or not numbers:
         return part
+    shown.sample_key = dump_register(run.register)
     shown.draw_and_read(
         reading, render_pages(run.sandbox, part.source, choose_dpi(reading, run.dpi), numbers)
     )
@@ -614,9 +623,11 @@ def _proved(
     made: Sequence[tuple[str, bytes]],
     witnesses: Sequence[pipeline.Evidence],
     lines: Sequence[Lines],
+    *,
+    once: bool,
 ) -> list[tuple[str, bytes]]:
     """A signed certificate for each output; raises Invalid ``verifier-found``."""
-    report = pipeline.prove_all(made, run.register, run.audience, (), witnesses)
+    report = pipeline.prove_all(made, run.register, run.audience, (), witnesses, once=once)
     if not report.clean:
         paths = [part.path for part in parts]
         raise Invalid("verifier-found", where_found(report.findings, paths, run.register))

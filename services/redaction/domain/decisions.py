@@ -323,15 +323,6 @@ def places_of(text: str, words: str) -> list[tuple[int, int]]:
     return [found.span() for found in pattern.finditer(text)]
 
 
-def whole_words(text: str, words: str) -> list[tuple[int, int]]:
-    """The same where they are no piece of a longer word."""
-    return [
-        (start, end)
-        for start, end in places_of(text, words)
-        if not any(at and _WITHIN.match(text, at - 1) for at in (start, end))
-    ]
-
-
 def span_of(proposal: Proposal) -> Span:
     """The span a proposal was made from; words that a person chose elsewhere count as added."""
     added = proposal.from_all or is_given(proposal.detector, proposal.entry)

@@ -65,16 +65,6 @@ def blank_pictures(text: str) -> str:
     return _PICTURE.sub(lambda note: " " * len(note[0]), text)
 
 
-def find_notes(text: str) -> Iterator[Range]:
-    """The ranges of a text without pages that read like notes, in order."""
-    return _guess_notes(text, _NOTE)
-
-
-def strip_notes(text: str) -> str:
-    """The text without the ranges of ``find_notes``."""
-    return _NOTE.sub(r"\g<words>", text) if "[" in text else text
-
-
 def _guess_notes(text: str, pattern: re.Pattern[str]) -> Iterator[Range]:
     for note in pattern.finditer(text):
         if note["words"] is None:

@@ -185,12 +185,6 @@ def derive_id(*parts: object) -> str:
     return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
 
 
-def make_named_term(fingerprint: str, label: str) -> Term:
-    """The term that a name will have which an officer took out under a label."""
-    key = MarkKey("", fingerprint, Category.PERSON, label, label, BY_HAND, 1.0, -1)
-    return Terms(b"", Labeller()).meet_value(key, "")
-
-
 class Terms:
     """The terms of some files. People who are new to the ``labeller`` get their labels in it."""
 

@@ -27,7 +27,7 @@ def index_page(page: Image.Image, cleared: Image.Image) -> tuple[bytes, bytes] |
     codes = _pack(cleared)
     _restore_fills(_pack(page), codes)
     inked = codes != _WHITE
-    colours, where = np.unique(codes[inked], return_inverse=True)
+    colours, where = _number_colours(codes[inked])
     flats = _rank_flat_colours(codes)[:_FLATS]
     toned = inked.copy()
     toned[inked] = ~np.isin(colours, flats)[where]
@@ -50,6 +50,13 @@ def index_page(page: Image.Image, cleared: Image.Image) -> tuple[bytes, bytes] |
     made.putpalette(table)
     is_true = np.abs(palette[nearest] - own).max() <= _OFF and _keeps_shades(made, page, cleared)
     return (table, indexes.tobytes()) if is_true else None
+
+
+def _number_colours(codes: NDArray[Any]) -> tuple[NDArray[Any], NDArray[Any]]:
+    """The distinct colours, and which each point has. Only the first of each run is sorted."""
+    starts = np.flatnonzero(np.diff(codes, prepend=~codes[:1]))
+    colours, where = np.unique(codes[starts], return_inverse=True)
+    return colours, where.repeat(np.diff(starts, append=codes.size))
 
 
 def _keeps_shades(made: Image.Image, page: Image.Image, cleared: Image.Image) -> bool:
@@ -96,7 +103,7 @@ def _list_blocks(points: NDArray[Any]) -> NDArray[Any]:
 
 
 def _pack(picture: Image.Image) -> NDArray[Any]:
-    return np.array(picture.convert("RGBA")).view(np.uint32)[:, :, 0]
+    return cv2.cvtColor(np.asarray(picture), cv2.COLOR_RGB2RGBA).view(np.uint32)[:, :, 0]
 
 
 def _unpack(codes: NDArray[Any]) -> NDArray[Any]:

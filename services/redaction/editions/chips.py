@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 import json
+import threading
 from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import islice
@@ -115,6 +116,7 @@ class Chips:
     def __init__(self, dpi: float) -> None:
         self._dpi = dpi
         self._made: dict[ChipKey, Chip] = {}
+        self._lock = threading.Lock()
 
     def draw(self, keys: list[ChipKey]) -> dict[ChipKey, Chip]:
         """A picture for every key.
@@ -122,6 +124,10 @@ class Chips:
         Raises:
             Invalid: ``text-not-typesettable`` when the typesetter refuses a text.
         """
+        with self._lock:
+            return self._draw(keys)
+
+    def _draw(self, keys: list[ChipKey]) -> dict[ChipKey, Chip]:
         made = self._made
         wanted = list(dict.fromkeys(key for key in keys if key not in made))
         drawn = {key: made.pop(key) for key in keys if key in made}

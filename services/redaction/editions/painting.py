@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import groupby, pairwise
 from operator import attrgetter
 from statistics import median
 
 import numpy as np
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.guesses import HANDWRITING
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Reading
@@ -36,6 +38,9 @@ _LARGE = 0.03  # of a page: a larger box has only its frame dark, or OCR misread
 _COVER_LABEL, _LARGEST, _OF_WRITING = 10.0, 96.0, 0.8  # points, and of the words' height
 _SLIVER = 0.5  # points: no pen or type is so thin
 _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
+
+_chips = Cache[Chips](None, MINUTE, 2, sliding=True)
+"""By document and resolution: its recipients need much the same words."""
 
 
 def paint_pages(
@@ -117,7 +122,9 @@ def _blanked(
         image, dpi = as_image(pixels, page), pixels.dpi
         rules = Rules(image, dpi, _AROUND[page.source])
         boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
-        own, least = chips.setdefault(dpi, Chips(dpi)), round(page.width * _IN_FIGURE) * is_figure
+        if dpi not in chips:
+            chips[dpi] = _chips.get((reading.text, dpi), partial(Chips, dpi))
+        own, least = chips[dpi], round(page.width * _IN_FIGURE) * is_figure
         painter = PagePainter(
             page, image, dpi, own, rules, boxes, max(least, _measure_large_writing(page))
         )

@@ -30,6 +30,7 @@ from PIL import Image, ImageDraw
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Word
 from services.redaction.domain.recognised import Range
+from services.redaction.editions._line_cache import LineCache
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import (
     LABEL_SHADE,
@@ -60,7 +61,7 @@ from services.redaction.editions.strip_places import (
     strips_of,
     usual_size,
 )
-from services.redaction.editions.strip_room import Room, find_room
+from services.redaction.editions.strip_room import Room
 from services.redaction.editions.styles import Colour, LineStyle, PageStyles, is_alike
 from services.redaction.editions.turned_strips import keep_in_cell, set_turned
 from services.redaction.imaging.pixels import above
@@ -197,12 +198,13 @@ class PagePainter:
         turned = [segment for segment in blanks if is_turned(segment, usual)]
         blanks.update({one: keep_in_cell(self.canvas, one, blanks[one]) for one in turned})
         styles = PageStyles(self.page, self.image, self._scale, text, whole, matcher)
+        cache = LineCache(
+            self.page, text, self.canvas, self._kept.neighbours, watermarked=self._watermarked
+        )
         for strip in strips:
-            self._styles[strip.segment.words[0]] = styles.fit(
-                strip.segment, watermarked=self._watermarked
-            )
+            self._styles[strip.segment.words[0]] = cache.fit_style(styles, strip.segment)
         rules = {one: self._find_rules(one, blank) for one, blank in blanks.items()}
-        rooms = self._find_rooms({s: b for s, b in blanks.items() if not s.fixed}, rules)
+        rooms = self._find_rooms({s: b for s, b in blanks.items() if not s.fixed}, rules, cache)
         self._rooms = {segment.words[0]: room for segment, room in rooms.items()}
         for strip in (strip for strip in strips if strip.segment in rooms):
             fitted = self._fit_into_room(strip, blanks[strip.segment])
@@ -223,7 +225,10 @@ class PagePainter:
         return self._rules.rules(self._box(*blank.box), blank.solid)
 
     def _find_rooms(
-        self, blanks: Mapping[Segment, Blank], rules: Mapping[Segment, Sequence[Rule]]
+        self,
+        blanks: Mapping[Segment, Blank],
+        rules: Mapping[Segment, Sequence[Rule]],
+        cache: LineCache,
     ) -> dict[Segment, Room]:
         """The segments that can be set again. One that cannot may leave another no room."""
         set_anew = self._kept.set_anew
@@ -231,12 +236,12 @@ class PagePainter:
         rooms = {}
         for segment, blank in blanks.items():
             box, drawn = _to_box(self._box(*blank.box)), [_to_box(r.box) for r in rules[segment]]
-            if room := find_room(self.canvas, segment, box, drawn, self._kept.neighbours, set_anew):
+            if room := cache.find_room(segment, box, drawn, set_anew):
                 rooms[segment] = room
         if len(rooms) == len(blanks):
             return rooms
         set_anew.clear()
-        return self._find_rooms({segment: blanks[segment] for segment in rooms}, rules)
+        return self._find_rooms({segment: blanks[segment] for segment in rooms}, rules, cache)
 
     def _fit_into_room(self, strip: Strip, blank: Blank) -> Strip:
         first = strip.segment.words[0]

@@ -30,8 +30,3 @@ class PageCache:
 
 
 _in_use: WeakValueDictionary[Hashable, PageCache] = WeakValueDictionary()
-
-
-def share_page_cache(key: Hashable) -> PageCache:
-    """The cache that others hold under this key, or a new one; it goes with its last holder."""
-    return _in_use.setdefault(key, PageCache())

@@ -346,8 +346,13 @@ def prove_all(
     kept: Sequence[KeptMention] = (),
     witnesses: Sequence[Evidence | None] = (),
     withheld: Withheld | None = None,
+    *,
+    once: bool = False,
 ) -> Report:
-    """The same for several files in one run; findings name files by their position."""
+    """The same for several files in one run; findings name files by their position.
+
+    For a process that proves only ``once``, the verifier reads no reference specimen beforehand.
+    """
     handles = [_in_memory(content) for _, content in files]
     paged = {at: one for at, one in enumerate(witnesses) if isinstance(one, Witness) and one.pages}
     seen: dict[int, Evidence] = {
@@ -368,7 +373,7 @@ def prove_all(
                 for at, (name, _) in enumerate(files)
             ],
         }
-        typeset = any(
+        typeset = not once and any(
             content.startswith(b"%PDF") and at not in paged for at, (_, content) in enumerate(files)
         )
         found = ask_verifier(request, given, PROOF_SECONDS, typeset=typeset, pages=bool(paged))

@@ -46,9 +46,13 @@ class _Packed:
 
 
 class ShownPages:
-    """The pages of one source, up to ``most`` packed bytes. Several threads may use it."""
+    """The pages of one source, up to ``most`` packed bytes. Several threads may use it.
+
+    ``sample_key`` chooses the typed lines that are read. Set it to what the file's maker lacked.
+    """
 
     def __init__(self, most: int = MOST_BYTES) -> None:
+        self.sample_key = ""
         self.lock = threading.RLock()
         self._most, self._size = most, 0
         self._pages: dict[int, _Packed] = {}
@@ -112,8 +116,8 @@ class ShownPages:
                         one | {"words": _list_typed(reading, one["number"], one["dpi"])}
                         for one in pages
                     ]
-                request = {"read": {"fd": 0, "pages": pages, "models": models}}
-                answer = ask_verifier(request, [self.handle()], pages=True)
+                given = {"fd": 0, "pages": pages, "models": models, "sample_key": self.sample_key}
+                answer = ask_verifier({"read": given}, [self.handle()], pages=True)
                 for number, read in answer["readings"].items():
                     self._pages[int(number)] = replace(self._pages[int(number)], reading=read)
 

@@ -140,6 +140,7 @@ def _evidence(given: Any) -> Evidence:
         held = mmap.mmap(stream.fileno(), size, access=mmap.ACCESS_READ) if size else b""
     evidence = read_evidence(given.get("pages"), held, given.get("changes"))
     evidence.models = given.get("models") is not False
+    evidence.sample_key = str(given.get("sample_key", ""))
     evidence.pictures = read_pictures(given["pictures"]) if "pictures" in given else None
     evidence.memo.earlier = given["memo"] if isinstance(given.get("memo"), dict) else {}
     return evidence

@@ -1,22 +1,20 @@
-"""The typed lines of a page with pictures, which are taken from the file, apart from a sample."""
+"""The typed lines of a page, which are taken from the file, apart from a sample."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from PIL import Image, ImageOps
+from PIL import Image
 
 from services.redaction.proof import ocr
+from services.redaction.proof._shaded_blocks import find_shaded_blocks
 from services.redaction.proof.evidence import Seen
-from services.redaction.proof.morphology import Box, above, connected_components, opening
+from services.redaction.proof.morphology import Box
 from services.redaction.proof.ocr import _put_on_white
 from services.redaction.proof.placed_words import Word
 from services.redaction.proof.sameness import _around, _sound, lines_of, sample
-from services.redaction.proof.sharing import _ALIKE, _is_short
+from services.redaction.proof.sharing import _is_short
 from services.redaction.proof.specimen import likeness
-
-_SHADED = 24  # levels darker than paper
-_STROKE, _LEAST_HIGH, _LEAST_WIDE = 3, 20, 80  # pixels: half of a bold stroke, and a name
 
 
 class TypedLines:
@@ -38,30 +36,28 @@ class TypedLines:
             rest.paste(counts.index(max(counts)), box)
         for box in (_around(one) for line in self._sample for one in line):
             rest.paste(page.crop(box), box)
-        # An engine takes a shaded block for a picture, and passes over the words in it.
-        shaded = opening(above(ImageOps.invert(rest), _SHADED), _STROKE, _STROKE)
-        for block in connected_components(shaded, _LEAST_HIGH):
-            if block.box[2] - block.box[0] > _LEAST_WIDE:  # else it may be a large letter
-                rest.paste(_put_on_white(rest.crop(block.box)), block.box)
+        for box in find_shaded_blocks(rest):
+            rest.paste(_put_on_white(rest.crop(box)), box)
         rest.info[ocr.UNBLANKED] = page
         return rest
 
-    def agree_with(self, read: ocr.Read) -> bool:
-        """Whether the sample was read, at its place, as the file has it."""
+    def compare_sample(self, read: ocr.Read) -> float:
+        """The share of the sample that was read, at its place, as the file has it."""
         said, seen = list[str](), list[str]()
         for line in self._sample:
             boxes = list(map(_around, line))
             there = (one for one in read.words if any(_holds(box, one) for box in boxes))
             said += (one.text for one in line)
             seen += (one.text for one in sorted(there, key=lambda one: one.box))
-        return likeness(" ".join(said), " ".join(seen)) >= _ALIKE
+        return likeness(" ".join(said), " ".join(seen))
 
-    def list_words(self) -> tuple[Word, ...]:
-        """The file's words, on lines below zero, which an engine's words never share."""
-        return tuple(
-            Word(text, (round(left), round(top), round(right), round(bottom)), -1 - line)
-            for text, left, top, right, bottom, line in self.words
-        )
+
+def place_typed(words: Sequence[Seen]) -> tuple[Word, ...]:
+    """A file's words, on lines below zero, which an engine's words never share."""
+    return tuple(
+        Word(text, (round(left), round(top), round(right), round(bottom)), -1 - line)
+        for text, left, top, right, bottom, line in words
+    )
 
 
 def _holds(box: Box, word: Word) -> bool:

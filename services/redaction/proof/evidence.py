@@ -82,6 +82,7 @@ class Evidence:
     models: bool = True
     pictures: tuple[Box, ...] | None = None
     memo: Memo = field(default_factory=Memo)
+    sample_key: str = ""
 
     def hash_page(self, number: int) -> str:
         """The digest of a page's packed pixels, which ties a reading to them."""

@@ -359,7 +359,11 @@ def stacked(lines: Sequence[Image.Image]) -> Image.Image:
 
 def read_astray(page: Image.Image, engine: str, dpi: int) -> list[Read] | None:
     """What is written on a page sideways, aslant or pale; None when the engine fails."""
-    cuts, found, edge = find_astray(page), [], _MARGIN // 2
+    return _read_both_ways(find_astray(page), engine, dpi)
+
+
+def _read_both_ways(cuts: Iterator[Cut], engine: str, dpi: int) -> list[Read] | None:
+    found, edge = [], _MARGIN // 2
     while batch := list(islice(cuts, _CUTS)):
         framed = (cut.place(ImageOps.expand(cut.picture, edge, 255), -edge, -edge) for cut in batch)
         ways = [way for cut in framed for way in (cut, cut.rotate(180))]

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 import numpy as np
@@ -17,12 +17,14 @@ import pypdfium2
 from PIL import Image
 
 from services.redaction.proof import ocr, sharing
+from services.redaction.proof._typed_lines import place_typed
 from services.redaction.proof.evidence import Changes, Evidence, SourcePage
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.memo import make_key
 from services.redaction.proof.pixel_check import LOST, ExpectedPage
-from services.redaction.proof.placed_words import PageReading, Word
+from services.redaction.proof.placed_words import PageReading
 from services.redaction.proof.report import Finding
+from services.redaction.proof.sameness import count_sampled
 from services.redaction.proof.search import View
 from services.redaction.proof.staying_words import PLACE, StayingWords, paint_mask
 from services.redaction.proof.views import Found, Unreadable
@@ -48,6 +50,7 @@ class PageProof:
     engines: set[str] = field(default_factory=set)
     unmatched: list[tuple[int, Image.Image]] = field(default_factory=list)
     _written: WrittenCheck = field(default_factory=WrittenCheck)
+    sampled: int = 0  # typed lines that those engines read, at least
 
     def check_file(self, data: bytes, evidence: Evidence) -> Iterator[Found | Finding]:
         """Views of the words that each page still shows, and findings in its pixels."""
@@ -55,7 +58,7 @@ class PageProof:
             document = pypdfium2.PdfDocument(data)
         except pypdfium2.PdfiumError:
             return  # whoever reads the pages reports it
-        pictures = sharing.PagePictures(data)
+        pictures, self._written = sharing.PagePictures(data), WrittenCheck(evidence.memo)
         try:
             for number, changes in evidence.changes.items():
                 if not 1 <= number <= len(document):
@@ -108,7 +111,8 @@ class PageProof:
         if known is None and faults:
             return None
         if known is None or reading is not None:
-            faults += self._check_written(number, shown, expected, changes, reading)
+            recognised = None if known and known.words else reading
+            faults += self._check_written(number, shown, expected, changes, recognised)
         return faults
 
     def _choose_reading(
@@ -116,7 +120,13 @@ class PageProof:
     ) -> PageReading | None:
         with suppress(ValueError):  # none, or a damaged one
             reading = PageReading.load(known.reading)
-            return reading if reading.sha256 == evidence.hash_page(number) else None
+            if reading.sha256 != evidence.hash_page(number):
+                return None
+            if not known.words:
+                return reading
+            # All the file's own words count, even where the page was read whole.
+            read = tuple(one for one in reading.words if one.line >= 0)
+            return replace(reading, words=place_typed(known.words) + read)
         return _as_reading(known) if self.typed and known.words else None
 
     def check_words(
@@ -156,6 +166,7 @@ class PageProof:
         self.done.add(number)
         if reading and reading.engine:
             self.engines.add(reading.engine)
+            self.sampled += count_sampled(len({one.line for one in reading.words if one.line < 0}))
         yield View(WRITTEN, _write_new_words(changes), number)
 
     def _check_staying(
@@ -181,11 +192,7 @@ class PageProof:
 
 
 def _as_reading(known: SourcePage) -> PageReading:
-    words = tuple(
-        Word(one.text, (round(one.x0), round(one.y0), round(one.x1), round(one.y1)), one.line)
-        for one in known.words
-    )
-    return PageReading("", "", (known.width, known.height), words)
+    return PageReading("", "", (known.width, known.height), place_typed(known.words))
 
 
 def _write_new_words(changes: Changes) -> str:

@@ -52,7 +52,7 @@ class ExpectedPage:
         for box, _ in changes.written:
             cut_out(self._origin, box)[:] = _WRITTEN
         self._cleared = cv2.LUT(self.pixels, np.array(_CLEARED, np.uint8))
-        self._in_colour = self._clear_colours(source) if self._colour else self._cleared
+        self._picture = source
 
     def find_faults(self, picture: Image.Image) -> set[str]:
         """In which ways a grey page of the same size is not this one."""
@@ -84,13 +84,14 @@ class ExpectedPage:
         return made
 
     def _compare(self, shown: Grey, picture: Image.Image) -> Iterator[str]:
-        coded = self._in_colour
         if (shades := picture.getcolors(_FEW_SHADES)) is not None:
             own = np.array([level for _, level in shades], np.int16)
             levels = np.arange(256)
             nearest = own[np.abs(own[:, None] - levels).argmin(axis=0)]
             nearest = np.where(np.abs(nearest - levels) <= _FURTHEST, nearest, levels)
             coded = cv2.LUT(self.pixels, nearest.astype(np.uint8))
+        else:
+            coded = self._clear_colours(self._picture) if self._colour else self._cleared
         darkest = cv2.min(cv2.min(self.pixels, self._cleared), coded)
         lightest = cv2.max(cv2.max(self.pixels, self._cleared), coded)
         lighter, darker = cv2.subtract(shown, lightest), cv2.subtract(darkest, shown)
@@ -127,6 +128,9 @@ class ExpectedPage:
         """Whether the source's ink can be made out between the strokes of what is written."""
         own = cut_out(shown, box)
         strokes = cv2.dilate((np.abs(_find_depth(own)) > _INK).view(np.uint8), _FRINGE)
+        between = own[strokes == 0]
+        if not between.size or between.max() - between.min() <= _TRACE:
+            return False
         changed = cut_out(self.pixels, box) != cut_out(self.source, box)
         source = cut_out(self.source, box)
         hidden = changed | (np.abs(_find_depth(source)) <= _INK)

@@ -42,11 +42,6 @@ _CELL, _APART = 8, 7  # groups of writing are twice so many cells apart
 _LINE = 26  # the engine reads larger letters worse, and each flaw in them
 
 
-def cuts_astray(page: Image.Image) -> Iterator[Image.Image]:
-    """Every piece of such writing, dark on white and level; it may be upside down."""
-    return (cut.picture for cut in find_astray(page))
-
-
 def find_astray(page: Image.Image) -> Iterator[Cut]:
     """The same pieces, each with its place on the page."""
     grey = page if page.mode == "L" else page.convert("L")

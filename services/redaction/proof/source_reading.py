@@ -2,7 +2,8 @@
 
 Pages are read as a whole file's are (``ocr``), writing that is turned or pale included. A page with
 a planted name is read with them, and each part of it must be found at its place. Lines that
-come with a page as typed are only sampled; if the sample says otherwise, the page is read whole.
+come with a page as typed are only sampled. If the sample differs, the page is read whole; if it
+plainly says something else, every page is.
 """
 
 from __future__ import annotations
@@ -18,11 +19,13 @@ from numpy.typing import NDArray
 from PIL import Image
 
 from services.redaction.proof import model_client, ocr, planting
-from services.redaction.proof._typed_lines import TypedLines
+from services.redaction.proof._shaded_blocks import read_shaded_blocks
+from services.redaction.proof._typed_lines import TypedLines, place_typed
 from services.redaction.proof.control import require_read_in_place
 from services.redaction.proof.evidence import Evidence
 from services.redaction.proof.morphology import spans
 from services.redaction.proof.placed_words import LEVEL, PageReading, Word
+from services.redaction.proof.sharing import _ALIKE, _OTHER
 
 _LEAST_CONTRAST = 24  # levels
 _RULE = 25  # pixels, or the box's height and a half: so long a run of ink is a line, not a letter
@@ -47,7 +50,7 @@ def read_source(evidence: Evidence) -> dict[int, PageReading]:
         yield planting.page_to_read()
         for number in evidence.pages:
             if (picture := evidence.picture(number)) is not None:
-                key = evidence.hash_page(number).encode()
+                key = ascii((evidence.sample_key, evidence.hash_page(number))).encode()
                 typed = TypedLines(picture, evidence.pages[number].words, key)
                 asked.append((number, typed))
                 yield typed.blank(picture) if typed.words else picture
@@ -57,25 +60,28 @@ def read_source(evidence: Evidence) -> dict[int, PageReading]:
         found = ocr.read_all(list_pictures(), engine, ocr.DPI, whole=True)
         control = next(found)
         require_read_in_place(_list_words(control or [], planting.page_to_read())[0])
-        disagree = {}
+        alike = {}
         for at, reads in enumerate(found):
             number, typed = asked[at]
             if reads is None or (picture := evidence.picture(number)) is None:
                 continue
-            if typed.agree_with(reads[0]):
-                sure, doubtful = _list_words(reads, picture)
-                readings[number] = PageReading(
-                    name,
-                    evidence.hash_page(number),
-                    picture.size,
-                    typed.list_words() + sure,
-                    doubtful,
-                )
-            else:
-                disagree[number] = replace(evidence.pages[number], words=())
+            if typed.words:
+                alike[number] = typed.compare_sample(reads[0])
+            if (shaded := [] if typed.words else read_shaded_blocks(picture, engine)) is None:
+                continue
+            sure, doubtful = _list_words([*reads, *shaded], picture)
+            words, digest = place_typed(typed.words) + sure, evidence.hash_page(number)
+            readings[number] = PageReading(name, digest, picture.size, words, doubtful)
     finally:
         model_client.close()
-    return readings | (read_source(replace(evidence, pages=disagree)) if disagree else {})
+    distrusted = min(alike.values(), default=1) < _OTHER
+    again = {
+        number: replace(evidence.pages[number], words=())
+        for number, share in alike.items()
+        if distrusted or share < _ALIKE
+    }
+    readings = {number: one for number, one in readings.items() if number not in again}
+    return readings | (read_source(replace(evidence, pages=again)) if again else {})
 
 
 def _list_words(reads: Sequence[ocr.Read], page: Image.Image) -> list[tuple[Word, ...]]:

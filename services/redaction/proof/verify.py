@@ -219,6 +219,7 @@ def _view_page_edition(
         yield from proof.check_file(data, evidence)
         looked.compared, looked.proved = True, proof.done
         looked.engines |= proof.engines
+        looked.account.sampled += proof.sampled
         if proof.unmatched and may_read:
             looked.engine_used = True
             yield from proof.read_unmatched(engine)

@@ -6,6 +6,7 @@ matches must be read by an engine; if it is ink that a cover was to hide, it is 
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterator
 from functools import cache, lru_cache
 from pathlib import Path
@@ -15,6 +16,7 @@ import numpy as np
 from PIL import Image, ImageDraw, ImageFont
 
 from services.redaction.proof.evidence import Changes
+from services.redaction.proof.memo import Memo
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.pixel_check import ExpectedPage, Grey, cut_out
 
@@ -26,17 +28,33 @@ _STRETCH = 1.3  # by which the ink may be wider or narrower than the drawing, at
 _SLACK = 3  # pixels by which a letter may stand elsewhere: typesetters kern differently
 _AS_DRAWN, _AS_SOURCE = 0.8, 0.85  # correlations
 _SOFT = 0.8  # pixels of blur, which evens out where within a pixel a stroke begins
+_REMEMBERED = 20_000  # boxes of one source: in a JPEG no two are the same
 
 
 class WrittenCheck:
-    """Checks the written boxes of one file; the typeface that matched last is tried first."""
+    """Checks the written boxes of one file; the typeface that matched last is tried first.
 
-    def __init__(self) -> None:
+    The same text with the same pixels is compared once, with a ``memo`` once for all recipients.
+    """
+
+    def __init__(self, memo: Memo | None = None) -> None:
+        self._memo = memo or Memo()
         self._faces = sorted(_FACES.glob("*.ttf"), key=lambda path: "italic" in path.name)
 
     def is_as_claimed(self, shown: Grey, expected: ExpectedPage, box: Box, text: str) -> bool:
         """Whether a box has no new ink, or that of the text and no other."""
-        ink = _find_new_ink(shown, expected, box)
+        own, memo = cut_out(shown, box), self._memo
+        claim = ascii((text, own.shape)).encode()
+        pixels = own.tobytes() + cut_out(expected.pixels, box).tobytes()
+        key = f"word:{hashlib.sha256(claim + pixels).hexdigest()}"
+        if key in memo.new or key in memo.earlier:
+            return True
+        matches = self._match_drawing(_find_new_ink(shown, expected, box), text)
+        if matches and len(memo.new) + len(memo.earlier) < _REMEMBERED:
+            memo.put(key, ())
+        return matches
+
+    def _match_drawing(self, ink: Grey | None, text: str) -> bool:
         if ink is None:
             return True
         for face in self._faces:
@@ -73,7 +91,7 @@ def is_hidden_ink(shown: Grey, expected: ExpectedPage, box: Box) -> bool:
     for cover in expected.list_covered() if pieces else ():
         source = cut_out(expected.source, cover)
         depth = cv2.absdiff(source, np.full_like(source, int(np.median(source))))
-        hidden = _soften(np.pad(depth, ((len(ink),) * 2, (3 * len(ink),) * 2)))
+        hidden = _soften(_pad(depth, 3 * len(ink), len(ink)))
         if depth.max() >= _LEAST_CONTRAST and any(
             _correlate(piece, hidden) >= _AS_SOURCE for piece in pieces
         ):
@@ -101,7 +119,7 @@ def _is_alike(ink: Grey, drawing: Grey) -> bool:
     if not heights[0] - 1 <= high <= heights[1] + 1:
         return False
     fitted = cv2.resize(drawing, (wide, high), interpolation=cv2.INTER_AREA)
-    drawn = np.pad(_soften(fitted), ((1, 1), (_SLACK, _SLACK)))
+    drawn = _pad(_soften(fitted), _SLACK, 1)
     return all(
         _correlate(piece, drawn[:, left : left + piece.shape[1] + 2 * _SLACK]) >= _AS_DRAWN
         for left, piece in _split(_soften(ink), 2)
@@ -116,8 +134,12 @@ def _split(ink: Grey, times: int) -> Iterator[tuple[int, Grey]]:
         yield left, ink[:, left : left + step]
 
 
+def _pad(ink: Grey, across: int, down: int) -> Grey:
+    return cv2.copyMakeBorder(ink, down, down, across, across, cv2.BORDER_CONSTANT, value=(0,))
+
+
 def _soften(ink: Grey) -> Grey:
-    return np.asarray(cv2.GaussianBlur(np.pad(ink, 1), (0, 0), _SOFT), np.uint8)
+    return np.asarray(cv2.GaussianBlur(_pad(ink, 1, 1), (0, 0), _SOFT), np.uint8)
 
 
 def _correlate(piece: Grey, among: Grey) -> float:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass
 from functools import partial
@@ -199,13 +199,21 @@ class Desk:
 
     def page_pixels(self, item: Item, page: int, dpi: int) -> RenderedPage:
         """One page as pixels, drawn in the sandbox. Raises Invalid ``page-missing``."""
+        return self._open_page(item, page, dpi)()
+
+    def _open_page(self, item: Item, page: int, dpi: int) -> Callable[[], RenderedPage]:
+        """Put the look at a page on the record, and give the function that draws it."""
         if not 1 <= page <= item.pages:
             raise Invalid("page-missing", "There is no such page.")
         actor = Actor(identity().actor, "review", str(page))
         source = self.vault.open(item.object, source_context(item), actor)
-        with _DRAWINGS:
-            [drawn] = render_pages(self.sandbox, source, dpi, (page,))
-        return drawn
+
+        def draw() -> RenderedPage:
+            with _DRAWINGS:
+                [drawn] = render_pages(self.sandbox, source, dpi, (page,))
+            return drawn
+
+        return draw
 
     def preview(self, item: Item, reading: Reading, audience: Audience) -> list[Replacement]:
         """What an edition for this audience would write, by the decisions so far."""

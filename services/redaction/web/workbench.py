@@ -157,6 +157,7 @@ class Workbench:
         self._registers: Cache[Register] = Cache(desk.clock, MINUTE, 50)
         self._recipients: Cache[list[tuple[str, str]]] = Cache(desk.clock, MINUTE, 200)
         self._stopped: Cache[list[faults.Fault]] = Cache(desk.clock, 15 * MINUTE, 50)
+        self._pictures: Cache[bytes] = Cache(desk.clock, 5 * MINUTE, 64 << 20, len, sliding=True)
 
     def tag(self, document: str) -> str:
         """An entity tag of ``view``, made without opening a file."""
@@ -233,13 +234,18 @@ class Workbench:
     def picture(self, document: str, item: str, number: int, dpi: int) -> bytes:
         """The upright page without marks, as PNG. Raises Invalid ``page-missing``."""
         file, page = self._page(document, item, number)
-        if page.printed is None:
+        if (printed := page.printed) is None:
             raise Invalid("page-missing", "This page is text and has no picture.")
-        drawn = self._desk.page_pixels(file.item, number, dpi).upright(page.printed)
-        image = Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels)
-        out = io.BytesIO()
-        image.save(out, "PNG", compress_level=2)
-        return out.getvalue()
+        draw = self._desk._open_page(file.item, number, dpi)  # noqa: SLF001
+
+        def encode() -> bytes:
+            drawn = draw().upright(printed)
+            image = Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels)
+            out = io.BytesIO()
+            image.save(out, "PNG", compress_level=2)
+            return out.getvalue()
+
+        return self._pictures.get((file.item.object, file.item.reading, number, dpi), encode)
 
     def search(self, document: str, words: str) -> Json:
         """Where words stand, whatever their case; ``more`` when there are too many to list."""

@@ -37,11 +37,6 @@ def copy_entry(case: str, edition_object: str, vault: Vault) -> CopiedEntry:
     return CopiedEntry()
 
 
-def copy_title(case: str, edition_object: str, vault: Vault) -> bytes | None:
-    """The title alone, if it has one."""
-    return copy_entry(case, edition_object, vault).sealed_title
-
-
 def open_titles(view: ReleaseView, units: UnitOfWorkFactory, vault: Vault) -> dict[str, str]:
     """By edition, the titles of a release's files. They are for its recipient alone."""
     sealed = {one.id: one.sealed_title for one in _find_editions(view, units) if one.sealed_title}

@@ -223,18 +223,6 @@ def own_release(
     return view
 
 
-def readable_item(
-    release_id: str, item_id: str, subject: Subject, *, uow: UnitOfWork, clock: Clock
-) -> tuple[ReleaseItem, ObjectContext]:
-    """A file of a readable release, and what it is sealed as.
-
-    Raises as ``readable_release``; Refused ``not-found`` (hidden) for a file that is not in it.
-    """
-    view = readable_release(release_id, subject, uow=uow, clock=clock, only=(item_id,))
-    item = view.item(item_id)
-    return item, edition_context(view.release, item)
-
-
 def edition_context(release: Release, item: ReleaseItem) -> ObjectContext:
     """What an item's object must be bound to."""
     return ObjectContext(release.case, item.document, item.version, "edition", release.audience)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from unittest.mock import patch
 
+from services.redaction._cache import Cache
 from services.redaction.domain.records import Edition, Passage, Proposal, Review
-from services.redaction.handlers.documents.caches import Cache
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.reading.outdated_copies import _renew_file
 from services.redaction.handlers.rules.reconciling import reconcile_case

@@ -18,25 +18,21 @@ from services.intake.domain.documents import EditionNote, EditionState
 from services.intake.domain.uploads import UploadState
 from services.intake.handlers.case_records import Recording, holding, values_of
 from services.intake.handlers.deadlines import open_case_record
-from services.intake.handlers.desk import Desk
 from services.intake.notices import send_notice
 from services.intake.people.handlers import access_sources, directory, guest_links
 from services.intake.people.handlers.guest_links import Details, MadeLink
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import CaseMembership
 from services.intake.people.relatives import Advocate, EmailChoice
-from services.intake.review.handlers import projections
 from services.intake.review.handlers.family import relatives_of
 from services.intake.review.handlers.holds import find_hold
 from services.intake.review.handlers.own_documents import Sending, Sent, send_file, sent_of
 from services.intake.review.handlers.word_files import Passage, fingerprint_of, word_file
-from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import CONTRIBUTION, REPORT
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
-from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
 
 INVITATION, CHOICE = "family-invitation", "family-choice"
@@ -210,11 +206,6 @@ def shut_advocate_out(person: str, at: Recording) -> None:
         directory.revoke(
             one.membership, uow=at.uow, vault=at.desk.vault, clock=at.desk.clock, by=at.by
         )
-
-
-def on_release_recalled(event: Event, uow: UnitOfWork, desk: Desk) -> None:  # noqa: ARG001
-    """Forwards to ``projections.release_recalled``, for callers of 0.2.0."""
-    projections.release_recalled(event, uow)
 
 
 def contribute(relative: Participant, untrusted: str, at: Recording) -> str:

@@ -19,7 +19,7 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.second_reading import Approval, Holder, Look
+from services.redaction.domain.second_reading import Holder, Look
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.documents.reviews import (
     current_items,
@@ -27,7 +27,6 @@ from services.redaction.handlers.documents.reviews import (
     find_typed_titles,
 )
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from shared.domain.audience import AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -115,14 +114,6 @@ def _sort_copies(
     held = {one.audience for one in editions if one.state is EditionState.PROVED}
     groups = (released, live - released, held - live, made_for)
     return Copies(recipients.list_chosen(review), *(tuple(sorted(one)) for one in groups))
-
-
-def remembered(case: str, uow: UnitOfWork) -> tuple[str, ...]:
-    """For whom the last of the agencies' documents in a case was approved; never the public."""
-    last = uow.find(
-        Approval, case=case, is_return=True, order_by="approved_at", descending=True, limit=1
-    )
-    return tuple(one for one in last[0].audiences if one != AudienceKind.PUBLIC) if last else ()
 
 
 def take(review: Review, person: str, uow: UnitOfWork) -> None:

@@ -203,8 +203,3 @@ def measure_progress(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, Pr
         key: Progress(*(sums[key][name] for name in ("pages", "seen", "marks", "decided")))
         for key in ids
     }
-
-
-def progress_of(review: Review, uow: UnitOfWork) -> Progress:
-    """``measure_progress`` of one document."""
-    return measure_progress([review], uow)[review.id]

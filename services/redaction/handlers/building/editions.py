@@ -56,7 +56,7 @@ from services.redaction.handlers.building.papers import add_paper, is_picture_of
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
 from services.redaction.handlers.deciding.file_titles import CheckTitle
 from services.redaction.handlers.documents.decision_hashes import item_decisions
-from services.redaction.handlers.documents.labels import open_labels, reserving
+from services.redaction.handlers.documents.labels import reserving
 from services.redaction.handlers.documents.own_papers import list_unchosen, reopen_unchosen
 from services.redaction.handlers.documents.reviews import (
     current_items,
@@ -427,11 +427,6 @@ def reserved_labels(
         return labeller
 
     return reserving(case, use, units=units, vault=vault)
-
-
-def case_labels(record: CaseRegister, vault: Vault) -> dict[str, str]:
-    """The numbering of people and places that nobody registered."""
-    return dict(open_labels(record, vault).assigned)
 
 
 def _renderer(

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from services.redaction.domain.decisions import is_overtaken, places_of, proposed, reaches
+from services.redaction.domain.decisions import is_overtaken, places_of, proposed
 from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import (
     Item,
@@ -24,7 +24,6 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.regions import cover_id
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason, Span
-from services.redaction.handlers.deciding import case_decisions
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
@@ -98,43 +97,6 @@ def decide(
     """Accept, reject or reopen the named proposals of one document; return how many changed."""
     marks = find_named(open_review(document, uow), proposals, uow)
     return decide_marks(marks, None, state, person, uow, clock)[0]
-
-
-def decide_value(
-    document: str,
-    proposal: str,
-    state: ProposalState,
-    *,
-    person: str,
-    uow: UnitOfWork,
-    clock: Clock,
-) -> int:
-    """Decide every mention of the same value in the case's open documents, and its later ones."""
-    review = open_review(document, uow)
-    [example] = find_named(review, [proposal], uow)
-    case, values = review.case, (example.fingerprint,)
-    same = in_open_reviews(uow.find(Proposal, case=case, fingerprint=values), case, uow)
-    marks = [one for one in same if one.id == proposal or reaches(state, one)]
-    changed, lost = decide_marks(
-        select_reached(marks, state, document), None, state, person, uow, clock
-    )
-    if proposal not in lost:
-        case_decisions.remember(case, values, state, person=person, at=clock.now(), uow=uow)
-    return changed
-
-
-def decide_label(
-    document: str,
-    label: str,
-    state: ProposalState,
-    *,
-    person: str,
-    uow: UnitOfWork,
-    clock: Clock,
-) -> int:
-    """Decide everything that carries a label ("Child A") in all open documents of the case."""
-    marks = find_labelled(open_review(document, uow).case, label, uow)
-    return decide_marks(select_reached(marks, state, document), None, state, person, uow, clock)[0]
 
 
 def accept_rest(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> int:

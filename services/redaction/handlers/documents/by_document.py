@@ -11,8 +11,8 @@ from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, TypeVar, cast
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.records import Item, Proposal, Review
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
@@ -28,7 +29,6 @@ from services.redaction.domain.term_records import FileTerms
 from services.redaction.domain.terms import derive_id
 from services.redaction.domain.workbench_records import AppliedChange, PageCopy
 from services.redaction.engine.kept_values import select_hidden
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.labels import open_labels, with_labels

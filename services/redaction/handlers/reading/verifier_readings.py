@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from secrets import token_hex
 
 from services.redaction.domain import reading as read
 from services.redaction.domain.decisions import proposed, span_of
@@ -71,8 +72,11 @@ class VerifierReadings:
         """By page; none for a file that has not been shown as pixels and need not be.
 
         An identical file of the case, known by its ``digest``, lends its own. So does one of those
-        ``beside`` it, which are identical and not stored yet.
+        ``beside`` it, which are identical and not stored yet. A file comes with its digest when
+        it arrives: its typed pages are then read too, so that nobody waits for that after approval.
         """
+        if digest and reading.edition is not EditionKind.TEXT:
+            self._seal_typed_pages(item, reading, actor)
         if not list_scanned_pages(reading):
             return {}
         if self._is_sealed(self._name(item)) or (
@@ -96,6 +100,7 @@ class VerifierReadings:
                     shown.load(sealed)
                 return shown
             source = self.vault.open(item.object, source_context(item), actor)
+            shown.sample_key = token_hex()
             shown.draw_and_read(
                 reading, render_pages(self.sandbox, source, choose_dpi(reading, self.dpi), numbers)
             )
@@ -103,32 +108,33 @@ class VerifierReadings:
         return shown
 
     def open_all_pages(self, item: Item, reading: Reading, actor: Actor) -> ShownPages:
-        """``open_pages`` with the typed pages too, which are drawn and sealed when first needed.
+        """``open_pages`` with the typed pages too.
 
         Where what is sealed of them is damaged, they are left out, and the caller draws them.
         """
-        shown, name = self.open_pages(item, reading, actor), f"{self._name(item)}.typed"
+        shown = self.open_pages(item, reading, actor)
+        with shown.lock:
+            if typed := self._seal_typed_pages(item, reading, actor):
+                with ignore_damaged_cache(item):
+                    sealed = self.vault.open(self._name_typed(item), reading_context(item), actor)
+                    if min(typed) not in shown:
+                        shown.load(sealed)
+        return shown
+
+    def _seal_typed_pages(self, item: Item, reading: Reading, actor: Actor) -> list[int]:
+        """Have the typed pages without pictures drawn, read and sealed; gives their numbers."""
         scanned = {page.number for page in list_scanned_pages(reading)}
         typed = {page.number: page for page in reading.pages if page.number not in scanned}
-        if not typed:
-            return shown
-        with shown.lock:
-            if not self._is_sealed(name):
-                own, source = (
-                    ShownPages(),
-                    self.vault.open(item.object, source_context(item), actor),
-                )
-                for one in render_pages(
-                    self.sandbox, source, choose_dpi(reading, self.dpi), tuple(typed)
-                ):
-                    if one.number in typed:
-                        own.add(show_page(one, typed[one.number], reading))
-                self.vault.seal(name, reading_context(item), own.dump(), actor)
-            with ignore_damaged_cache(item):
-                sealed = self.vault.open(name, reading_context(item), actor)
-                if min(typed) not in shown:
-                    shown.load(sealed)
-        return shown
+        if typed and not self._is_sealed(self._name_typed(item)):
+            own, dpi = ShownPages(), choose_dpi(reading, self.dpi)
+            source = self.vault.open(item.object, source_context(item), actor)
+            for one in render_pages(self.sandbox, source, dpi, tuple(typed)):
+                if one.number in typed:
+                    own.add(show_page(one, typed[one.number], reading))
+            own.sample_key = token_hex()
+            own.read(list(typed), models=False, reading=reading)
+            self.vault.seal(self._name_typed(item), reading_context(item), own.dump(), actor)
+        return list(typed)
 
     def _copy_from_twin(
         self, item: Item, digest: str, beside: Sequence[Item], actor: Actor
@@ -157,6 +163,9 @@ class VerifierReadings:
 
     def _name(self, item: Item) -> str:
         return f"{item.reading}.verifier{_FORM}-{self.dpi}"
+
+    def _name_typed(self, item: Item) -> str:
+        return f"{self._name(item)}.typed"
 
 
 def list_kept_as_read(text: str, marks: Sequence[Proposal], register: Register) -> list[Proposal]:

@@ -9,6 +9,7 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.found_names import (
     BY_CASE,
     FileFindings,
@@ -20,7 +21,6 @@ from services.redaction.domain.spans import BY_HAND, SPREAD
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.taken_words import Taken, TakenWords
 from services.redaction.handlers.documents.by_document import derive_from_documents
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from services.redaction.handlers.documents.case_files import find_files, is_source
 from services.redaction.handlers.rules.found_names import CaseNames
 from services.redaction.handlers.rules.word_rules import WordRules

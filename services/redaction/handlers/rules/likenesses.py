@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 from PIL import Image
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.reading import SpotKind
@@ -23,7 +24,6 @@ from services.redaction.domain.secret_records import Likeness, Secret, SecretHit
 from services.redaction.domain.senders_words import blank_notes
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine.retellings import Ranking, Sentence, Stemmed, stem_sentences
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from services.redaction.handlers.documents.case_files import SEARCHER, list_files, open_noted_text
 from services.redaction.handlers.documents.reviews import open_reading, source_context
 from services.redaction.handlers.rules.case_secrets import open_wordings

@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import cache
 from typing import NamedTuple
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.people.everybody import list_keys
 from services.redaction.detectors.registered.name_fit import Person, split_name
 from services.redaction.detectors.registered.naming import is_shared_name
@@ -33,7 +34,6 @@ from services.redaction.domain.terms import is_stranger
 from services.redaction.domain.uncertain_labels import is_uncertain
 from services.redaction.engine.identifying import identify_names, list_named
 from services.redaction.handlers.documents.by_document import find_proposals
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels, with_labels
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import open_reading

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import chain
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.tables.cues import TITLES
 from services.redaction.domain.case_table import Decisions
 from services.redaction.domain.found_names import shorten_fingerprint
@@ -22,7 +23,6 @@ from services.redaction.domain.term_records import TermConfirmation, TermDecisio
 from services.redaction.domain.terms import MarkKey, Owner, Term, derive_id
 from services.redaction.engine.secret_matching import fold_letters
 from services.redaction.engine.taken_words import TOKEN, Taken, TakenWords
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from services.redaction.handlers.documents.labels import REMOVED, open_successors
 from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.rules.taken_words import (

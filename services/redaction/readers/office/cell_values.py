@@ -101,13 +101,3 @@ class CellFormats:
 def _builtin(key: str) -> str:
     number = int(key) if key.isdigit() else 0
     return _BRITISH.get(number) or BUILTIN_FORMATS.get(number, "General").replace("$", "\u00a3")
-
-
-def plain_number(number: Decimal, *, percent: bool = False) -> str:
-    """Digits without exponent, rounded to what the file's arithmetic can mean."""
-    if number.adjusted() > 308 or number.adjusted() < -308:  # noqa: PLR2004 - beyond any real cell
-        return str(number)
-    rounded = Decimal(f"{number:.{_SIGNIFICANT}g}") * (100 if percent else 1)
-    text = f"{rounded:f}"
-    text = text.rstrip("0").rstrip(".") if "." in text else text
-    return f"{text}%" if percent else text

@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import reduce
 
-from services.redaction.readers.base.assemble import MERGED_COLUMNS
 from services.redaction.readers.base.package import MAX_XML, Package
 from services.redaction.readers.base.tables import check_size
 from shared.ports.program import ProgramRefusal
@@ -52,12 +51,6 @@ def find_merges(package: Package, part: str) -> Merges:
         check_size(cells=len(found))
         rest = piece[-_LONGEST_MERGE:]
     return found
-
-
-def merged_down(package: Package, part: str) -> dict[tuple[int, int], int]:
-    """The last row of each merged cell in the first columns, by its first row and its column."""
-    merges = find_merges(package, part).items()
-    return {first: last[0] for first, last in merges if first[1] < MERGED_COLUMNS}
 
 
 def _count_columns(letters: bytes) -> int:

@@ -22,14 +22,6 @@ from services.redaction.readers.recognition.skew import tilt_of
 _DIMMEST, _BRIGHT, _PAPER = 110, 235, 255
 
 
-def read_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, Turn]:
-    """The words in reading order, where they stand after the turn that sets the page upright.
-
-    None, and no turn, for a page that no engine could read.
-    """
-    return read_ringed_scan(image, dpi)[:2]
-
-
 def read_ringed_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, Turn, list[Mark]]:
     """What ``read_scan`` answers, and the page's codes and the rings round any of its words."""
     rings: list[Mark] = []

@@ -9,7 +9,6 @@ from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category
 from services.redaction.handlers.approving.deadlines import FOI, is_running
-from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience, AudienceKind
@@ -82,13 +81,6 @@ def recipients_of(desk: Desk, review: Review) -> list[tuple[str, str]]:
         if purpose in {REPORT, IMPROVEMENTS} or is_running(review.case, uow, FOI):
             every.append((str(AudienceKind.PUBLIC), Audience(AudienceKind.PUBLIC).called))
     return [one for one in every if only in {"", one[0]}]
-
-
-def meant_for(desk: Desk, review: Review) -> list[str]:
-    """Whom the partnership wrote a document for; nobody for a return."""
-    with desk.units() as uow:
-        title = titles_of([review.id], uow)[review.id]
-    return list(list_written_for(title))
 
 
 def files_named(items: Sequence[Item]) -> list[tuple[str, str]]:

@@ -97,3 +97,24 @@ def test_faint_words_do_not_merge_with_their_fill():
     pen.rectangle((40, 600, 760, 700), (218,) * 3)
     pen.text((60, 630), "2.5 ml", (192,) * 3, font_size=18)
     assert encode_image(page, typed=True).filter == "DCTDecode"
+
+
+@pytest.mark.outside
+@pytest.mark.parametrize("ground", [40, 110, 170, 215])
+def test_names_in_the_shaded_blocks_of_a_scan_are_read(ground):
+    """One upright and one upside down."""
+    page = ImageOps.expand(printed(10)[0], (0, 0, 0, 200), 255)
+    for at, name in enumerate(("Amelia", "Okafor")):
+        logo = Image.new("L", (200, 80), ground)
+        ImageDraw.Draw(logo).text((40, 20), name, 255 * (ground < 128), font_size=32)
+        page.paste(logo.rotate(180 * at), (40 + 400 * at, page.height - 140))
+    assert {"Amelia", "Okafor"} <= {one.text for one in _read(page, ())}
+
+
+@pytest.mark.outside
+def test_the_page_alone_does_not_decide_which_lines_are_sampled():
+    """Its maker would know which line can lie."""
+    page, words = printed(10)
+    packed, _ = zlib.compress(page.tobytes()), engine()
+    pages = {1: SourcePage(*page.size, tuple(words), 0, len(packed))}
+    assert len({read_source(Evidence(pages, packed, sample_key=key))[1] for key in "abc"}) > 1

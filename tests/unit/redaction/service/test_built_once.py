@@ -98,13 +98,13 @@ def painted(monkeypatch) -> list[int]:
 
 @pytest.fixture
 def proofs(monkeypatch) -> list[int]:
-    """For each edition of pages, how many entries the verifier added to its memo."""
+    """For each edition of pages, how many entries on whole pages the verifier added to its memo."""
     counts, real = [], pipeline.ask_verifier
 
     def ask(request, *more, **named):
         found = real(request, *more, **named)
         if named["pages"]:
-            counts.append(len(found.get("memo", {}).get("0", ())))
+            counts.append(sum("word:" not in key for key in found.get("memo", {}).get("0", ())))
         return found
 
     monkeypatch.setattr(pipeline, "ask_verifier", ask)

@@ -8,10 +8,10 @@ from dataclasses import replace
 
 import pytest
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving import clearance, file_questions
 from services.redaction.handlers.documents import by_document, parsed_readings
-from services.redaction.handlers.documents.caches import MINUTE, Cache
 from services.redaction.handlers.released import load_taken
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Refused

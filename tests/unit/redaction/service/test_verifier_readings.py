@@ -218,7 +218,7 @@ def test_a_typed_page_with_a_box_is_proved_by_its_pixels(make_database, clock, w
     site.through("doc-1")
     (edition,) = site.editions("doc-1", EditionState.PROVED)
     assert "covers" in open_certificate(site, edition)["checks"]
-    assert work == ["render_pages"]
+    assert work == ["render_pages", "ask_verifier"]
 
 
 def test_typed_pages_are_drawn_once_for_all_who_build_from_them(make_database, clock, work):
@@ -234,7 +234,7 @@ def test_typed_pages_are_drawn_once_for_all_who_build_from_them(make_database, c
     )
     assert first == second
     assert first[0].pixels != first[1].pixels
-    assert work == ["render_pages"]
+    assert work == ["render_pages", "ask_verifier"]
 
 
 def test_a_line_that_nobody_checked_stops_the_copy(site):

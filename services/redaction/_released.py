@@ -1,0 +1,249 @@
+"""Functions that only programs written against earlier releases call (``shared._moved``)."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime
+from decimal import Decimal
+
+from PIL import Image
+
+from services.redaction.domain.decisions import _WITHIN, by_hand, places_of, reaches
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
+from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
+from services.redaction.domain.second_reading import Approval
+from services.redaction.domain.spans import BY_HAND, Category
+from services.redaction.domain.term_records import TermDecision
+from services.redaction.domain.terms import MarkKey, Term, Terms
+from services.redaction.domain.workbench_records import CaseDecision
+from services.redaction.engine.page_cache import PageCache, _in_use
+from services.redaction.handlers.approving.recipients import list_written_for
+from services.redaction.handlers.approving.work_queue import Progress, measure_progress
+from services.redaction.handlers.deciding.case_decisions import _take_out
+from services.redaction.handlers.deciding.proposals import (
+    decide_marks,
+    find_labelled,
+    find_named,
+    in_open_reviews,
+    open_review,
+    select_reached,
+)
+from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.rules.older_decisions import WORDS
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.secret_origins import announce_secrets
+from services.redaction.handlers.rules.word_rules import load_word_rules
+from services.redaction.proof.rotated_and_faint import find_astray
+from services.redaction.readers.base.assemble import MERGED_COLUMNS
+from services.redaction.readers.base.lines import RawWord
+from services.redaction.readers.base.package import Package
+from services.redaction.readers.base.turning import Turn
+from services.redaction.readers.marks.mark import get_box, is_within
+from services.redaction.readers.office.cell_values import _SIGNIFICANT
+from services.redaction.readers.office.sheet_parts import find_merges
+from services.redaction.readers.recognition.ocr import GreyImage, recognise
+from services.redaction.readers.recognition.scans import read_ringed_scan
+from services.redaction.web.desk import Desk
+from shared.domain.audience import AudienceKind
+from shared.ports.clock import Clock
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+from shared.web.titles import titles_of
+
+
+def strip_remarks(text: str) -> str:
+    """A text without what reads like a reader's notes. A reading says where they are."""
+    return strip_notes(text).strip()
+
+
+def whole_words(text: str, words: str) -> list[tuple[int, int]]:
+    """The same where they are no piece of a longer word."""
+    return [
+        (start, end)
+        for start, end in places_of(text, words)
+        if not any(at and _WITHIN.match(text, at - 1) for at in (start, end))
+    ]
+
+
+def strip_notes(text: str) -> str:
+    """The text without the ranges of ``find_notes``."""
+    return _NOTE.sub(r"\g<words>", text) if "[" in text else text
+
+
+def find_notes(text: str) -> Iterator[Range]:
+    """The ranges of a text without pages that read like notes, in order."""
+    return _guess_notes(text, _NOTE)
+
+
+def make_named_term(fingerprint: str, label: str) -> Term:
+    """The term that a name will have which an officer took out under a label."""
+    key = MarkKey("", fingerprint, Category.PERSON, label, label, BY_HAND, 1.0, -1)
+    return Terms(b"", Labeller()).meet_value(key, "")
+
+
+def share_page_cache(key: Hashable) -> PageCache:
+    """The cache that others hold under this key, or a new one; it goes with its last holder."""
+    return _in_use.setdefault(key, PageCache())
+
+
+def remembered(case: str, uow: UnitOfWork) -> tuple[str, ...]:
+    """For whom the last of the agencies' documents in a case was approved; never the public."""
+    last = uow.find(
+        Approval, case=case, is_return=True, order_by="approved_at", descending=True, limit=1
+    )
+    return tuple(one for one in last[0].audiences if one != AudienceKind.PUBLIC) if last else ()
+
+
+def progress_of(review: Review, uow: UnitOfWork) -> Progress:
+    """``measure_progress`` of one document."""
+    return measure_progress([review], uow)[review.id]
+
+
+def case_labels(record: CaseRegister, vault: Vault) -> dict[str, str]:
+    """The numbering of people and places that nobody registered."""
+    return dict(open_labels(record, vault).assigned)
+
+
+def selected_words(
+    case: str, texts: Sequence[tuple[Item, str]], salt: bytes, *, uow: UnitOfWork, vault: Vault
+) -> Iterator[Proposal]:
+    """Proposals for the words that people selected everywhere, decided as they decided them."""
+    reconcile_case(case, (), uow, vault, uow.get(CaseRegister, case).changed_at)
+    for one in (one for one in load_word_rules(case, uow, vault).binding if one.like.entry):
+        for item, text in texts:
+            places = whole_words(text, one.words)
+            for made in by_hand(item, text, places, one.like.category, one.like.label, salt):
+                yield _take_out(made, one.decided_by, one.binds_since)
+
+
+def remember_words(example: Proposal, words: str, *, uow: UnitOfWork, vault: Vault) -> None:
+    """Have the words that a person took out as ``example`` sought in later documents."""
+    assert example.decided_at is not None
+    key = f"{example.case}.{example.fingerprint}"
+    uow.remove(CaseDecision, key)
+    uow.add(
+        CaseDecision(
+            id=key,
+            case=example.case,
+            fingerprint=example.fingerprint,
+            take_out=True,
+            decided_by=example.decided_by,
+            decided_at=example.decided_at,
+            sealed_words=vault.seal_value(example.case, WORDS, words.encode()),
+            category=example.category,
+            label=example.label,
+        )
+    )
+    announce_secrets(example.case, uow)
+
+
+def remember(
+    case: str,
+    fingerprints: Iterable[str],
+    state: ProposalState,
+    *,
+    person: str,
+    at: datetime,
+    uow: UnitOfWork,
+) -> None:
+    """Let a decision on these values hold for later documents; OPEN forgets it."""
+    for value in fingerprints:
+        key = f"{case}.{value}"
+        if state is ProposalState.ACCEPTED and uow.count(CaseDecision, id=key, take_out=True):
+            continue
+        uow.remove(CaseDecision, key)
+        if state is not ProposalState.ACCEPTED:
+            for one in uow.find(TermDecision, case=case, change=key, confirmed=None):
+                uow.remove(TermDecision, one.id)
+        if state is not ProposalState.OPEN:
+            uow.add(CaseDecision(key, case, value, state is ProposalState.ACCEPTED, person, at))
+    announce_secrets(case, uow)
+
+
+def decide_label(
+    document: str,
+    label: str,
+    state: ProposalState,
+    *,
+    person: str,
+    uow: UnitOfWork,
+    clock: Clock,
+) -> int:
+    """Decide everything that carries a label ("Child A") in all open documents of the case."""
+    marks = find_labelled(open_review(document, uow).case, label, uow)
+    return decide_marks(select_reached(marks, state, document), None, state, person, uow, clock)[0]
+
+
+def decide_value(
+    document: str,
+    proposal: str,
+    state: ProposalState,
+    *,
+    person: str,
+    uow: UnitOfWork,
+    clock: Clock,
+) -> int:
+    """Decide every mention of the same value in the case's open documents, and its later ones."""
+    review = open_review(document, uow)
+    [example] = find_named(review, [proposal], uow)
+    case, values = review.case, (example.fingerprint,)
+    same = in_open_reviews(uow.find(Proposal, case=case, fingerprint=values), case, uow)
+    marks = [one for one in same if one.id == proposal or reaches(state, one)]
+    changed, lost = decide_marks(
+        select_reached(marks, state, document), None, state, person, uow, clock
+    )
+    if proposal not in lost:
+        remember(case, values, state, person=person, at=clock.now(), uow=uow)
+    return changed
+
+
+def cuts_astray(page: Image.Image) -> Iterator[Image.Image]:
+    """Every piece of such writing, dark on white and level; it may be upside down."""
+    return (cut.picture for cut in find_astray(page))
+
+
+def plain_number(number: Decimal, *, percent: bool = False) -> str:
+    """Digits without exponent, rounded to what the file's arithmetic can mean."""
+    if number.adjusted() > 308 or number.adjusted() < -308:  # noqa: PLR2004 - beyond any real cell
+        return str(number)
+    rounded = Decimal(f"{number:.{_SIGNIFICANT}g}") * (100 if percent else 1)
+    text = f"{rounded:f}"
+    text = text.rstrip("0").rstrip(".") if "." in text else text
+    return f"{text}%" if percent else text
+
+
+def merged_down(package: Package, part: str) -> dict[tuple[int, int], int]:
+    """The last row of each merged cell in the first columns, by its first row and its column."""
+    merges = find_merges(package, part).items()
+    return {first: last[0] for first, last in merges if first[1] < MERGED_COLUMNS}
+
+
+def read_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None, Turn]:
+    """The words in reading order, where they stand after the turn that sets the page upright.
+
+    None, and no turn, for a page that no engine could read.
+    """
+    return read_ringed_scan(image, dpi)[:2]
+
+
+def with_turned(words: list[RawWord], image: GreyImage, dpi: float) -> list[RawWord] | None:
+    """Words that something else read on an image, with the turned ones as they are meant, last.
+
+    ``recognise`` does this by itself. None when the engine gives no answer.
+    """
+    found = recognise(image, dpi)
+    if found is None:
+        return None
+    after = max((word.group for word in words), default=0) + 1
+    turned = [replace(word, group=after + word.group) for word in found if word.turned]
+    boxes = list(map(get_box, turned))
+    return [word for word in words if not is_within(get_box(word), boxes)] + turned
+
+
+def meant_for(desk: Desk, review: Review) -> list[str]:
+    """Whom the partnership wrote a document for; nobody for a return."""
+    with desk.units() as uow:
+        title = titles_of([review.id], uow)[review.id]
+    return list(list_written_for(title))
