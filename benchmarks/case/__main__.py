@@ -37,7 +37,7 @@ approve every document for all five.
 {table}
 
 Each figure is of one run. CPU and memory are of all the service's processes. The floor is PP-OCR,
-tesseract, pdfium and the name model, bare, once on each distinct page.
+tesseract, pdfium and the name model, bare, once on each distinct page or chosen passage.
 """
 _TENTH = "a tenth of the case"
 
@@ -53,7 +53,6 @@ def list_costs(own: Figures, old: Figures) -> Iterator[Row]:
         ("CPU after submission", "after", " s", 1),
         ("CPU", "cpu", " s", 1),
         ("peak memory", "peak", " MB", 1e6),
-        (f"pages to look at, of {own['shown']:,.0f}", "to_look_at", " pages", 1),
         ("documents sent back", "sent_back", "", 1),
     ):
         other = f"{NAME}: {old[key] / size:,.0f}{unit}"

@@ -1,7 +1,7 @@
 """The least that the case can cost: Lockgate's engines alone, once on each distinct page.
 
 The models and their precision are Lockgate's. Its cleaning, its sandboxes and its second passes are
-left out, and so are its savings: the name model reads every sentence, and no line is narrowed.
+left out, and no line is narrowed. The name model reads the passages that Lockgate shows it.
 """
 
 from __future__ import annotations
@@ -22,14 +22,13 @@ from benchmarks.speed.cost import costing
 from benchmarks.speed.limits import draw_grey_pages, run_tesseract
 from services.redaction.ner.installed import Installed, find_installed
 from services.redaction.ner.program import open_session
-from services.redaction.ner.wordpiece import WORD, Vocabulary
+from services.redaction.ner.scoring import Answer, Scorer
+from services.redaction.ner.wordpiece import Vocabulary
 from services.redaction.readers.recognition.ppocr import models
 from services.redaction.readers.recognition.ppocr.detection import find_lines
 from services.redaction.readers.recognition.ppocr.lines import cut_quick
 from shared.cores import count_cores
 from shared.settings import load_settings
-
-_TOKENS = 128  # to one run of the name model: a token costs more in a longer one
 
 
 def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
@@ -67,7 +66,7 @@ def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:
 
 def _list_new_texts(paper: Paper) -> list[str]:
     pages = islice(pypdfium2.PdfDocument(paper.pdf), paper.pages - paper.repeated)
-    return [page.get_textpage().get_text_bounded() for page in pages]
+    return [page.get_textpage().get_text_bounded().replace("\r", "") for page in pages]
 
 
 def _draw_distinct_scans(papers: Sequence[Paper]) -> dict[bytes, bool]:
@@ -90,16 +89,14 @@ def _recognise_page(picture: bytes) -> str:
     return "\n".join(lines)
 
 
-def _load_name_model(installed: Installed) -> Callable[[str], None]:
-    """A function that runs the model once on every token of a text."""
+def _load_name_model(installed: Installed) -> Callable[[str], object]:
+    """A function that runs the model once on each passage of a text that may hold a name."""
     vocabulary = Vocabulary(installed.pieces, uncased=installed.model.uncased)
     session = open_session(str(installed.graph))
 
-    def read(text: str) -> None:
-        words = WORD.finditer(" ".join(text.split()))
-        tokens = [token for word in words for token in vocabulary.split(word)]
-        for at in range(0, len(tokens), _TOKENS):
-            ids = [vocabulary.opening, *tokens[at : at + _TOKENS], vocabulary.closing]
-            session.run(None, {"ids": np.array([ids], np.int64)})
+    def ask(passages: Sequence[Sequence[int]]) -> list[Answer]:
+        for tokens in passages:
+            session.run(None, {"ids": np.array([tokens], np.int64)})
+        return [() for _ in passages]
 
-    return read
+    return Scorer(vocabulary, ask).score_words
