@@ -15,7 +15,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cache, cached_property
 from itertools import pairwise
-from typing import Any
 
 import numpy as np
 
@@ -176,7 +175,8 @@ class TakenWords:
         self.every = list(every)
         sets = [(one, keys) for one in self.every if salt for keys in one.list_key_sets(salt)]
         self._sets = [one for one in sets if one[1]]
-        self._firsts = np.array([keys[0] for _, keys in self._sets], np.uint32)
+        self._keys = np.array([key for _, keys in self._sets for key in keys], np.uint32)
+        self._starts = np.cumsum([0, *(len(keys) for _, keys in self._sets[:-1])])
         self._unindexed = [one for one in self.every if not (salt and one.is_indexed)]
 
     def select_for(self, index: bytes, *, under_marks: bool = False) -> list[Taken]:
@@ -189,17 +189,16 @@ class TakenWords:
         return sorted(found, key=lambda one: (-len(one.parts), one.parts))
 
     def _select(self, index: bytes, *, under_marks: bool) -> Iterator[Taken]:
-        there = np.frombuffer(index, np.uint32)
-
-        def find_next(keys: Any) -> Any:
-            return there.take(there.searchsorted(keys), mode="clip")
-
         yield from self._unindexed
-        for at in np.flatnonzero(find_next(self._firsts) ^ self._firsts <= _COVERED):
-            one, keys = self._sets[at]
-            states = {a ^ b for a, b in zip(find_next(keys).tolist(), keys, strict=True)}
-            anywhere = one.binds_since and (under_marks or one.from_all)
-            if states <= {0, _COVERED} and (anywhere or 0 in states):
+        if not self._sets:
+            return
+        there = np.frombuffer(index, np.uint32)
+        states = there.take(there.searchsorted(self._keys), mode="clip") ^ self._keys
+        held = np.maximum.reduceat(states, self._starts) <= _COVERED
+        free = np.minimum.reduceat(states, self._starts) == 0
+        for at, is_free in zip(np.flatnonzero(held).tolist(), free[held].tolist(), strict=True):
+            one = self._sets[at][0]
+            if is_free or (one.binds_since and (under_marks or one.from_all)):
                 yield one
 
 

@@ -101,23 +101,19 @@ def _list_people(file: NotedFile) -> Iterator[Person]:
 def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
     """Resolve anew the files whose namesakes have changed; answers whether any mark did."""
     files, salt = load_files(case, None, uow, vault), open_salt(case, uow, vault)
-    known, shared = _SUMMARIES.get((case, salt), dict), defaultdict(set)
+    known = _SUMMARIES.get((case, salt), dict)
     summaries = {}
     for file in files:
         if (summary := known.get(file.item.id)) is None or summary.file is not file:
             summary = known[file.item.id] = _summarise(file)
         summaries[file.item.id] = summary
-    for person in set().union(*(one.people for one in summaries.values())):
-        for word in person.list_words():
-            shared[word].add(person)
-    several = {word for word, its in shared.items() if len({one.names for one in its}) > 1}
+    people = frozenset[Person]().union(*(one.people for one in summaries.values()))
+    bearers = _BEARERS.get((salt, people), lambda: _Bearers(people, salt))
     open_now = cache(lambda: open_register(uow.get(CaseRegister, case), vault, SEARCHER).register)
     changed = False
     for item, before in uow.tally(FileFindings, ("id", "namesakes"), case=case):
         if summary := summaries.get(item):
-            words = (summary.matched & shared.keys()) | (summary.short & several)
-            said = repr([(one, sorted(shared[one])) for one in sorted(words)]).encode()
-            digest = hmac.digest(salt, said, "sha256").hex()[:32] if words else None
+            digest = bearers.hash_namesakes(summary)
             if digest != before:
                 with pass_over(summary.file.item):
                     changed |= _resolve_again(summary.file.item, open_now(), uow, vault)
@@ -134,6 +130,31 @@ class _Summary(NamedTuple):
     matched: set[str]
 
 
+class _Bearers:
+    """Who in a case bears each word. It serves until somebody new is named."""
+
+    def __init__(self, people: Iterable[Person], salt: bytes) -> None:
+        shared = defaultdict(list)
+        for person in sorted(people):
+            for word in person.list_words():
+                shared[word].append(person)
+        self._all, self._salt = set(shared), salt
+        self._several = {word for word, its in shared.items() if len({p.names for p in its}) > 1}
+        self._describe = cache(lambda word: repr((word, shared[word])))
+        self._digests: dict[str, tuple[_Summary, str | None]] = {}
+
+    def hash_namesakes(self, summary: _Summary) -> str | None:
+        """A digest of all whom a file's short names could mean, if there are any."""
+        known = self._digests.get(summary.file.item.id)
+        if known is None or known[0] is not summary:
+            words = (summary.matched & self._all) | (summary.short & self._several)
+            said = f"[{', '.join(map(self._describe, sorted(words)))}]".encode()
+            digest = hmac.digest(self._salt, said, "sha256").hex()[:32] if words else None
+            known = self._digests[summary.file.item.id] = summary, digest
+        return known[1]
+
+
+_BEARERS: Cache[_Bearers] = Cache(None, 2 * MINUTE, 16, sliding=True)
 _SUMMARIES: Cache[dict[str, _Summary]] = Cache(None, 2 * MINUTE, 16, sliding=True)
 
 
