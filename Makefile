@@ -103,6 +103,7 @@ bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside p
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.case.growth)
 	@$(BIN)/python -m benchmarks.case_table $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.typed_pdfs
 	@$(BIN)/python -m benchmarks.scans
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.scans --changed)
 	@$(BIN)/python -m benchmarks.name_model $(if $(QUICK),--quick)

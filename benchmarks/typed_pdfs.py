@@ -1,0 +1,87 @@
+"""Typed PDFs through the whole command, beside the last release and Presidio with PyMuPDF.
+
+python -m benchmarks.typed_pdfs [FILE...]
+
+With files of your own, it prints the table and leaves the page as it is.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import os
+import subprocess
+import sys
+import tempfile
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from statistics import median
+
+from benchmarks.case.__main__ import COMMIT, NAME
+from benchmarks.case.papers import Family, _type
+from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.speed import release
+from benchmarks.speed.cost import costing
+from benchmarks.speed.report import format_cells
+from services.redaction.domain.register import dump_register
+
+_RUNS = 3
+_CHILD_SUBREAPER = 36  # of prctl
+_TEXT = """\
+## Typed PDFs
+
+Measured by `python -m benchmarks.typed_pdfs` on commit {commit}: {machine}.
+
+Four of the case's PDFs, of four pages each, go through one command, start included. Figures are
+medians of three turns. None uses a name model. Presidio has its British patterns and the
+register's names; PyMuPDF edits the source in place, and nothing checks the result.
+
+{table}
+"""
+
+
+def measure_command(tree: Path, words: Sequence[str]) -> tuple[float, int]:
+    """The CPU seconds of a module and all that it starts, and the bytes of its PDFs."""
+    with tempfile.TemporaryDirectory() as out:
+        command = [sys.executable, "-m", *words, "--out", out]
+        environment = os.environ | release.choose_rules_alone(tree)
+        with costing() as cost, suppress(ChildProcessError):
+            subprocess.run(command, cwd=tree, env=environment, check=True, stdout=sys.stderr)
+            while True:
+                os.wait()
+        return cost.seconds, sum(one.stat().st_size for one in Path(out).glob("*.pdf"))
+
+
+def main() -> None:
+    """Measures, prints the table and writes the section."""
+    if why := release.lacks(COMMIT):
+        print(f"Typed PDFs are not measured, because {why}.", file=sys.stderr)
+        return
+    ctypes.CDLL(None).prctl(_CHILD_SUBREAPER, 1, 0, 0, 0)  # servers end after their command
+    family, files = Family(), [Path(one).resolve() for one in sys.argv[1:]]
+    with tempfile.TemporaryDirectory() as folder:
+        (register := Path(folder, "register.json")).write_text(dump_register(family.register))
+        for number in range(0 if files else 4):
+            files.append(Path(folder, f"{number}.pdf"))
+            files[-1].write_bytes(_type(family.write_pages(4), headed=True).content)
+        given = ["--register", str(register), *map(str, files)]
+        redact = ["services.cli", "redact", "--jobs", "1", "--audience", "REVIEWER", *given]
+        commands = {
+            "Lockgate": (PROJECT, redact),
+            f"Lockgate {NAME}": (Path(release.unpacked(Path(folder), COMMIT)), redact),
+            "Presidio with PyMuPDF": (PROJECT, ["benchmarks.speed.presidio_pdfs", *given]),
+        }
+        turns = [[measure_command(*one) for one in commands.values()] for _ in range(_RUNS)]
+    cells = [("program", "CPU", "Lockgate's ratio to it", "copies")]
+    for at, name in enumerate(commands):
+        seconds = median(turn[at][0] for turn in turns)
+        ratio = median(turn[0][0] / turn[at][0] for turn in turns)
+        cells.append((name, f"{seconds:.1f} s", f"{ratio:.2f}", f"{turns[0][at][1] / 1e3:,.0f} kB"))
+    print(table := format_cells(cells))
+    if not sys.argv[1:]:
+        text = _TEXT.format(commit=name_commit(), machine=describe_machine(), table=table)
+        write_section(PAGE, text)
+
+
+if __name__ == "__main__":
+    main()
