@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -9,6 +10,17 @@ import tempfile
 from pathlib import Path
 
 from PIL import Image
+from playwright.sync_api import sync_playwright
+
+from benchmarks.case.measure import serve_folder
+from benchmarks.case.papers import Paper
+from benchmarks.case.review import Review
+from services.commands.demo import files
+from services.commands.demo.cast import REGISTER
+from services.redaction.domain.register import load_register
+from tests.browser.workbench_steps import settle
+from tests.builders.files import pdf_text
+from tests.chromium import CHROMIUM
 
 HERE = Path(__file__).parent
 PICTURES = HERE.parents[1] / "docs" / "pictures"
@@ -16,10 +28,6 @@ WINDOW = 800
 """How much of a page's height is shown, in pixels."""
 _READING = "test_reader.py::test_reading_noting_and_a_recall"
 SHOWN = {
-    "workbench": (
-        "test_workbench.py::test_a_printed_page_is_selected_and_covered_with_the_mouse",
-        "officer-printed-page-1280",
-    ),
     "second-reading": (
         "test_effort.py::test_a_second_reader_turns_to_another_recipient_and_sends_back",
         "per-approver-second-look-1280",
@@ -30,13 +38,34 @@ SHOWN = {
 """For each picture, the test that comes to its page and the name of its screenshot there."""
 
 
+def photograph_workbench(folder: Path) -> None:
+    """Save the README's screenshot, from a `lockgate run` with the defaults and the name model."""
+    with (
+        serve_folder(HERE.parents[1], folder / "data", model=True) as settings,
+        sync_playwright() as playwright,
+    ):
+        review = Review.open(settings, load_register(json.dumps(REGISTER)))
+        review.read([Paper("police.pdf", pdf_text([files.POLICE]), 1, b"")])
+        (document,) = review._list_states()
+        cookies = review.story.players["redaction-officer"].browser().cookies
+        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
+        page = browser.new_page(viewport={"width": 1280, "height": WINDOW})
+        page.context.add_cookies(
+            [{"name": one.name, "value": one.value, "url": settings.base_url} for one in cookies]
+        )
+        page.goto(f"{settings.base_url}/redaction/documents/{document}", wait_until="networkidle")
+        settle(page)
+        page.screenshot(path=folder / "workbench.png")
+
+
 def main() -> None:
     """Run those tests, and keep the top of each screenshot in few colours."""
     tests = sorted({f"{HERE / test}" for test, _ in SHOWN.values()})
     with tempfile.TemporaryDirectory() as folder:
         environment = os.environ | {"BROWSER_PICTURES": folder}
         subprocess.run([sys.executable, "-m", "pytest", "-q", *tests], env=environment, check=True)
-        for name, (_, screenshot) in SHOWN.items():
+        photograph_workbench(Path(folder))
+        for name, (_, screenshot) in {**SHOWN, "workbench": ("", "workbench")}.items():
             with Image.open(Path(folder, f"{screenshot}.png")) as page:
                 top = page.convert("RGB").crop((0, 0, page.width, min(page.height, WINDOW)))
             top.quantize(128).save(PICTURES / f"{name}.png", optimize=True)
